@@ -2,7 +2,7 @@ package org.bolabaden.outrider;
 
 import io.quarkus.runtime.annotations.QuarkusMain;
 import org.bolabaden.outrider.cli.CommandLineInterface;
-import org.bolabaden.outrider.names.JdkNameCache;
+import org.bolabaden.outrider.support.names.JdkNameCache;
 
 /** The entry point of the program. */
 @QuarkusMain

@@ -10,8 +10,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import org.bolabaden.outrider.api.ServiceJson;
-import org.bolabaden.outrider.docker.UnreadyContainer;
+import org.bolabaden.outrider.fleet.docker.UnreadyContainer;
+import org.bolabaden.outrider.report.api.ServiceJson;
 
 /**
  * Waits until the new container of a redeployment answers: the sidecar's checks pass, and so does Docker's health check

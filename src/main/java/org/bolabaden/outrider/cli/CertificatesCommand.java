@@ -3,7 +3,7 @@ package org.bolabaden.outrider.cli;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.time.Instant;
-import org.bolabaden.outrider.api.CertificatesJson;
+import org.bolabaden.outrider.report.api.CertificatesJson;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;

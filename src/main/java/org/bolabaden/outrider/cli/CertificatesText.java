@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
-import org.bolabaden.outrider.api.CertificatesJson;
+import org.bolabaden.outrider.report.api.CertificatesJson;
 
 /** Prints the list of certificates as text. */
 record CertificatesText(Terminal terminal, Instant now) {

@@ -4,8 +4,8 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import java.nio.file.Files;
 import java.util.Arrays;
 import java.util.List;
-import org.bolabaden.outrider.observe.LibraryLog;
-import org.bolabaden.outrider.registry.yaml.ConfigurationException;
+import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
+import org.bolabaden.outrider.support.observe.LibraryLog;
 import picocli.CommandLine;
 
 /** Runs the command that the arguments name, and turns every failure into one line and an exit code. */

@@ -1,7 +1,7 @@
 package org.bolabaden.outrider.cli;
 
 import java.security.SecureRandom;
-import org.bolabaden.outrider.observe.PrintableText;
+import org.bolabaden.outrider.support.observe.PrintableText;
 
 /**
  * Tells Outrider's own terminal control sequences from all others. Until they are written, Outrider's sequences contain

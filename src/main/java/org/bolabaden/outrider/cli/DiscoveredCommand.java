@@ -6,8 +6,8 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import org.bolabaden.outrider.api.DiscoveredJson;
-import org.bolabaden.outrider.registry.RouteGuard;
+import org.bolabaden.outrider.config.registry.RouteGuard;
+import org.bolabaden.outrider.report.api.DiscoveredJson;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 

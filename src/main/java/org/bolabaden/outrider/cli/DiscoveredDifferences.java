@@ -3,8 +3,8 @@ package org.bolabaden.outrider.cli;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import org.bolabaden.outrider.api.DiscoveredJson;
-import org.bolabaden.outrider.api.DiscoveredJson.Written;
+import org.bolabaden.outrider.report.api.DiscoveredJson;
+import org.bolabaden.outrider.report.api.DiscoveredJson.Written;
 
 /** Compares the services in services.yaml with those in container labels. */
 record DiscoveredDifferences(DiscoveredJson.Discovered all) {

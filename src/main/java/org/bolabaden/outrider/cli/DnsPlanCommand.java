@@ -2,17 +2,17 @@ package org.bolabaden.outrider.cli;
 
 import java.io.IOException;
 import java.io.PrintWriter;
-import org.bolabaden.outrider.api.DnsJson;
-import org.bolabaden.outrider.dns.DnsStatus;
-import org.bolabaden.outrider.dns.SetPlan;
-import org.bolabaden.outrider.dns.ZoneRecord;
-import org.bolabaden.outrider.dns.update.ZonePreview;
-import org.bolabaden.outrider.drain.Drains;
-import org.bolabaden.outrider.registry.DnsSettings;
-import org.bolabaden.outrider.registry.NodeSettings;
-import org.bolabaden.outrider.registry.Registry;
-import org.bolabaden.outrider.registry.load.ConfigurationDirectory;
-import org.bolabaden.outrider.registry.yaml.ConfigurationException;
+import org.bolabaden.outrider.apply.dns.DnsStatus;
+import org.bolabaden.outrider.apply.dns.SetPlan;
+import org.bolabaden.outrider.apply.dns.ZoneRecord;
+import org.bolabaden.outrider.apply.dns.update.ZonePreview;
+import org.bolabaden.outrider.config.registry.DnsSettings;
+import org.bolabaden.outrider.config.registry.NodeSettings;
+import org.bolabaden.outrider.config.registry.Registry;
+import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
+import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
+import org.bolabaden.outrider.health.drain.Drains;
+import org.bolabaden.outrider.report.api.DnsJson;
 import picocli.CommandLine.Command;
 
 /** {@code outrider dns plan} shows which records of the zone would be changed now, and why. */

@@ -1,11 +1,11 @@
 package org.bolabaden.outrider.cli;
 
 import java.util.List;
-import org.bolabaden.outrider.dns.Change;
-import org.bolabaden.outrider.dns.ZoneRecord;
-import org.bolabaden.outrider.dns.update.RemovedNode;
-import org.bolabaden.outrider.registry.DnsSettings;
-import org.bolabaden.outrider.registry.NodeSettings;
+import org.bolabaden.outrider.apply.dns.Change;
+import org.bolabaden.outrider.apply.dns.ZoneRecord;
+import org.bolabaden.outrider.apply.dns.update.RemovedNode;
+import org.bolabaden.outrider.config.registry.DnsSettings;
+import org.bolabaden.outrider.config.registry.NodeSettings;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 

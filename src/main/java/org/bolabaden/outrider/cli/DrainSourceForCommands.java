@@ -6,11 +6,11 @@ import java.time.DateTimeException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import org.bolabaden.outrider.drain.Drain;
-import org.bolabaden.outrider.drain.DrainFile;
-import org.bolabaden.outrider.drain.DrainJson;
-import org.bolabaden.outrider.drain.Drains;
-import org.bolabaden.outrider.registry.NodeSettings;
+import org.bolabaden.outrider.config.registry.NodeSettings;
+import org.bolabaden.outrider.health.drain.Drain;
+import org.bolabaden.outrider.health.drain.DrainFile;
+import org.bolabaden.outrider.health.drain.DrainJson;
+import org.bolabaden.outrider.health.drain.Drains;
 
 /** Gets the drains for a command that makes a plan: from the running sidecar, or else from the state directory. */
 final class DrainSourceForCommands {

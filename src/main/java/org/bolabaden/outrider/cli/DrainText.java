@@ -5,8 +5,8 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import org.bolabaden.outrider.api.DrainsJson.Drain;
-import org.bolabaden.outrider.api.DrainsJson.DrainThere;
+import org.bolabaden.outrider.report.api.DrainsJson.Drain;
+import org.bolabaden.outrider.report.api.DrainsJson.DrainThere;
 
 /** Formats drains as text. */
 final class DrainText {

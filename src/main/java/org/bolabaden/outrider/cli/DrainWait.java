@@ -3,7 +3,7 @@ package org.bolabaden.outrider.cli;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
-import org.bolabaden.outrider.api.DrainsJson.Drain;
+import org.bolabaden.outrider.report.api.DrainsJson.Drain;
 
 /**
  * Waits until a drained target has no sessions left, and shows the progress. A terminal gets one line that is updated;

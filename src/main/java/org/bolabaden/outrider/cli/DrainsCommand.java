@@ -2,7 +2,7 @@ package org.bolabaden.outrider.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
-import org.bolabaden.outrider.api.DrainsJson;
+import org.bolabaden.outrider.report.api.DrainsJson;
 import picocli.CommandLine.Command;
 
 /** {@code outrider drains} lists the drains and the sessions that their targets still have. */

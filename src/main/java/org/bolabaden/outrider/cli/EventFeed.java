@@ -7,7 +7,7 @@ import java.util.LinkedHashSet;
 import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
-import org.bolabaden.outrider.observe.EventLog;
+import org.bolabaden.outrider.support.observe.EventLog;
 
 /**
  * Delivers each event of a sidecar once. Events come from the sidecar's list of the last thousand and from its live

@@ -1,8 +1,8 @@
 package org.bolabaden.outrider.cli;
 
 import java.util.List;
-import org.bolabaden.outrider.api.PrimaryJson;
-import org.bolabaden.outrider.api.ServiceJson;
+import org.bolabaden.outrider.report.api.PrimaryJson;
+import org.bolabaden.outrider.report.api.ServiceJson;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;

@@ -1,7 +1,7 @@
 package org.bolabaden.outrider.cli;
 
-import org.bolabaden.outrider.api.PrimaryJson;
-import org.bolabaden.outrider.api.ServiceJson;
+import org.bolabaden.outrider.report.api.PrimaryJson;
+import org.bolabaden.outrider.report.api.ServiceJson;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 

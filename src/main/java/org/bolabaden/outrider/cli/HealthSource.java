@@ -8,15 +8,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.api.ServiceJson;
-import org.bolabaden.outrider.drain.Drains;
-import org.bolabaden.outrider.health.Verdict;
+import org.bolabaden.outrider.config.registry.BackendId;
+import org.bolabaden.outrider.config.registry.NodeSettings;
+import org.bolabaden.outrider.config.registry.Registry;
+import org.bolabaden.outrider.health.drain.Drains;
+import org.bolabaden.outrider.health.verdicts.Verdict;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.plan.PlanInput;
 import org.bolabaden.outrider.plan.Planner;
-import org.bolabaden.outrider.registry.BackendId;
-import org.bolabaden.outrider.registry.NodeSettings;
-import org.bolabaden.outrider.registry.Registry;
+import org.bolabaden.outrider.report.api.ServiceJson;
 
 /**
  * The health of backends for a command that makes a plan. Verdicts come from the running sidecar. A backend counts as

@@ -1,11 +1,11 @@
 package org.bolabaden.outrider.cli;
 
-import org.bolabaden.outrider.discovery.LastDiscovered;
-import org.bolabaden.outrider.docker.KnownContainers;
-import org.bolabaden.outrider.registry.NodeSettings;
-import org.bolabaden.outrider.registry.Registry;
-import org.bolabaden.outrider.registry.load.ConfigurationDirectory;
-import org.bolabaden.outrider.registry.yaml.ConfigurationException;
+import org.bolabaden.outrider.config.registry.NodeSettings;
+import org.bolabaden.outrider.config.registry.Registry;
+import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
+import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
+import org.bolabaden.outrider.fleet.discovery.LastDiscovered;
+import org.bolabaden.outrider.fleet.docker.KnownContainers;
 
 /**
  * The whole configuration, as a command loads it.

@@ -1,11 +1,11 @@
 package org.bolabaden.outrider.cli;
 
-import org.bolabaden.outrider.registry.Node;
-import org.bolabaden.outrider.registry.NodeName;
-import org.bolabaden.outrider.registry.Registry;
-import org.bolabaden.outrider.registry.edit.NodeLines;
-import org.bolabaden.outrider.registry.edit.RegistryEdit;
-import org.bolabaden.outrider.registry.running.MassRemovalGuard;
+import org.bolabaden.outrider.config.registry.Node;
+import org.bolabaden.outrider.config.registry.NodeName;
+import org.bolabaden.outrider.config.registry.Registry;
+import org.bolabaden.outrider.config.registry.edit.NodeLines;
+import org.bolabaden.outrider.config.registry.edit.RegistryEdit;
+import org.bolabaden.outrider.config.registry.running.MassRemovalGuard;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;

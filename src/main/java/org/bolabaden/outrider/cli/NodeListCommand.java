@@ -3,8 +3,8 @@ package org.bolabaden.outrider.cli;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import java.util.Collection;
-import org.bolabaden.outrider.registry.Node;
-import org.bolabaden.outrider.registry.load.ConfigurationDirectory;
+import org.bolabaden.outrider.config.registry.Node;
+import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
 import picocli.CommandLine.Command;
 
 /** {@code outrider node list}: the scripts of helm-free-deploy read its two columns. */

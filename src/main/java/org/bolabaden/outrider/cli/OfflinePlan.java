@@ -4,22 +4,22 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
-import org.bolabaden.outrider.observe.EventSink;
+import org.bolabaden.outrider.apply.render.OutputStatus;
+import org.bolabaden.outrider.apply.render.Outputs;
+import org.bolabaden.outrider.apply.render.Preview;
+import org.bolabaden.outrider.apply.render.TemplateModel;
+import org.bolabaden.outrider.apply.render.TemplateModelBuilder;
+import org.bolabaden.outrider.config.registry.NodeSettings;
+import org.bolabaden.outrider.config.registry.NodeSettings.Template;
+import org.bolabaden.outrider.config.registry.Registry;
+import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
+import org.bolabaden.outrider.config.registry.running.MassRemovalGuard;
+import org.bolabaden.outrider.config.registry.running.RegistryHistory;
+import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
+import org.bolabaden.outrider.fleet.traefik.RunningTraefik;
 import org.bolabaden.outrider.plan.Plan;
-import org.bolabaden.outrider.registry.NodeSettings;
-import org.bolabaden.outrider.registry.NodeSettings.Template;
-import org.bolabaden.outrider.registry.Registry;
-import org.bolabaden.outrider.registry.load.ConfigurationDirectory;
-import org.bolabaden.outrider.registry.running.MassRemovalGuard;
-import org.bolabaden.outrider.registry.running.RegistryHistory;
-import org.bolabaden.outrider.registry.yaml.ConfigurationException;
-import org.bolabaden.outrider.render.OutputStatus;
-import org.bolabaden.outrider.render.Outputs;
-import org.bolabaden.outrider.render.Preview;
-import org.bolabaden.outrider.render.TemplateModel;
-import org.bolabaden.outrider.render.TemplateModelBuilder;
 import org.bolabaden.outrider.sidecar.ProxyOutputs;
-import org.bolabaden.outrider.traefik.RunningTraefik;
+import org.bolabaden.outrider.support.observe.EventSink;
 
 /**
  * The current plan and its output files, computed by a command itself from the configuration.

@@ -9,14 +9,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import org.bolabaden.outrider.registry.DistributionSettings;
-import org.bolabaden.outrider.registry.NodeSettings;
-import org.bolabaden.outrider.registry.Registry;
-import org.bolabaden.outrider.registry.load.AccessAdvice;
-import org.bolabaden.outrider.registry.load.ConfigurationDirectory;
-import org.bolabaden.outrider.registry.yaml.ConfigurationException;
-import org.bolabaden.outrider.secret.Permissions;
-import org.bolabaden.outrider.secret.Writers;
+import org.bolabaden.outrider.config.registry.DistributionSettings;
+import org.bolabaden.outrider.config.registry.NodeSettings;
+import org.bolabaden.outrider.config.registry.Registry;
+import org.bolabaden.outrider.config.registry.load.AccessAdvice;
+import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
+import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
+import org.bolabaden.outrider.support.secret.Permissions;
+import org.bolabaden.outrider.support.secret.Writers;
 
 /**
  * Checks this machine for files, sockets and listeners that are open to too many users. {@link AccessAdvice} has the

@@ -5,11 +5,11 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
-import org.bolabaden.outrider.api.OverviewJson;
-import org.bolabaden.outrider.history.Incident;
-import org.bolabaden.outrider.history.Uptime;
-import org.bolabaden.outrider.overview.Cause;
-import org.bolabaden.outrider.overview.Condition;
+import org.bolabaden.outrider.report.api.OverviewJson;
+import org.bolabaden.outrider.report.history.Incident;
+import org.bolabaden.outrider.report.history.Uptime;
+import org.bolabaden.outrider.report.overview.Cause;
+import org.bolabaden.outrider.report.overview.Condition;
 
 /** Prints the overall verdict and its causes as text. */
 final class OverviewText {

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
-import org.bolabaden.outrider.api.PeerJson;
+import org.bolabaden.outrider.report.api.PeerJson;
 import picocli.CommandLine.Command;
 
 /** {@code outrider peers} lists the sidecars of the other nodes. */

@@ -6,8 +6,8 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.observe.ShownRule;
-import org.bolabaden.outrider.render.Preview;
+import org.bolabaden.outrider.apply.render.Preview;
+import org.bolabaden.outrider.support.observe.ShownRule;
 
 /** Prints the files that would be written, or their differences from the files on disk. */
 record PreviewPrinter(Terminal terminal, boolean diff) {

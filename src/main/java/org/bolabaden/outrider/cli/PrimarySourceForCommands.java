@@ -6,15 +6,15 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
-import org.bolabaden.outrider.registry.Backend;
-import org.bolabaden.outrider.registry.BackendId;
-import org.bolabaden.outrider.registry.Endpoint;
-import org.bolabaden.outrider.registry.PrimarySource;
-import org.bolabaden.outrider.registry.Registry;
-import org.bolabaden.outrider.registry.Service;
-import org.bolabaden.outrider.registry.ServiceName;
-import org.bolabaden.outrider.sentinel.Primary;
-import org.bolabaden.outrider.sentinel.PrimaryStateFile;
+import org.bolabaden.outrider.config.registry.Backend;
+import org.bolabaden.outrider.config.registry.BackendId;
+import org.bolabaden.outrider.config.registry.Endpoint;
+import org.bolabaden.outrider.config.registry.PrimarySource;
+import org.bolabaden.outrider.config.registry.Registry;
+import org.bolabaden.outrider.config.registry.Service;
+import org.bolabaden.outrider.config.registry.ServiceName;
+import org.bolabaden.outrider.health.sentinel.Primary;
+import org.bolabaden.outrider.health.sentinel.PrimaryStateFile;
 
 /**
  * Gets the primaries for a command that makes a plan. They are those that the registry names, or else those that the

@@ -4,8 +4,8 @@ import java.io.PrintWriter;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
-import org.bolabaden.outrider.api.PrimaryJson;
-import org.bolabaden.outrider.api.ServiceJson.Service;
+import org.bolabaden.outrider.report.api.PrimaryJson;
+import org.bolabaden.outrider.report.api.ServiceJson.Service;
 
 /** Prints the state of a service's primary as text. */
 final class PrimaryText {

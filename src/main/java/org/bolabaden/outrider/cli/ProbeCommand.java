@@ -6,10 +6,10 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.bolabaden.outrider.probe.FailureReason;
-import org.bolabaden.outrider.probe.ProbeResult;
-import org.bolabaden.outrider.registry.Backend;
-import org.bolabaden.outrider.registry.Registry;
+import org.bolabaden.outrider.config.registry.Backend;
+import org.bolabaden.outrider.config.registry.Registry;
+import org.bolabaden.outrider.health.probe.FailureReason;
+import org.bolabaden.outrider.health.probe.ProbeResult;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 

@@ -10,8 +10,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
-import org.bolabaden.outrider.api.DrainsJson.Drain;
-import org.bolabaden.outrider.api.ServiceJson;
+import org.bolabaden.outrider.report.api.DrainsJson.Drain;
+import org.bolabaden.outrider.report.api.ServiceJson;
 
 /**
  * Replaces one container: drains it, runs the command, and waits for the new one. At the end it undoes its drains, or

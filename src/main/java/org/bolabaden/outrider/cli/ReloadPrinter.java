@@ -9,9 +9,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
-import org.bolabaden.outrider.api.StatusJson;
-import org.bolabaden.outrider.api.StatusJson.Output;
-import org.bolabaden.outrider.api.StatusJson.RegistryStatus;
+import org.bolabaden.outrider.report.api.StatusJson;
+import org.bolabaden.outrider.report.api.StatusJson.Output;
+import org.bolabaden.outrider.report.api.StatusJson.RegistryStatus;
 
 /**
  * Prints the state of each output file after a reload, one per line. Outputs that do not wait for a validate command

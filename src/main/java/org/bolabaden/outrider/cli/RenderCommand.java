@@ -1,8 +1,8 @@
 package org.bolabaden.outrider.cli;
 
 import java.util.List;
-import org.bolabaden.outrider.render.Outputs;
-import org.bolabaden.outrider.render.Preview;
+import org.bolabaden.outrider.apply.render.Outputs;
+import org.bolabaden.outrider.apply.render.Preview;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 

@@ -8,11 +8,11 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.docker.Container;
-import org.bolabaden.outrider.docker.DockerApi;
-import org.bolabaden.outrider.docker.UnreadyContainer;
-import org.bolabaden.outrider.registry.DiscoverySettings;
-import org.bolabaden.outrider.registry.NodeSettings;
+import org.bolabaden.outrider.config.registry.DiscoverySettings;
+import org.bolabaden.outrider.config.registry.NodeSettings;
+import org.bolabaden.outrider.fleet.docker.Container;
+import org.bolabaden.outrider.fleet.docker.DockerApi;
+import org.bolabaden.outrider.fleet.docker.UnreadyContainer;
 
 /**
  * The containers that a redeployment replaces, and their health according to Docker. A Compose service name does not

@@ -1,7 +1,7 @@
 package org.bolabaden.outrider.cli;
 
-import org.bolabaden.outrider.observe.EventSchema;
-import org.bolabaden.outrider.registry.load.SchemaPrinter;
+import org.bolabaden.outrider.config.registry.load.SchemaPrinter;
+import org.bolabaden.outrider.support.observe.EventSchema;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 

@@ -8,11 +8,11 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import org.bolabaden.outrider.registry.NodeSettings;
-import org.bolabaden.outrider.registry.Registry;
-import org.bolabaden.outrider.registry.load.SecretPaths;
-import org.bolabaden.outrider.secret.SecretDoubts;
-import org.bolabaden.outrider.secret.SecretFile;
+import org.bolabaden.outrider.config.registry.NodeSettings;
+import org.bolabaden.outrider.config.registry.Registry;
+import org.bolabaden.outrider.config.registry.load.SecretPaths;
+import org.bolabaden.outrider.support.secret.SecretDoubts;
+import org.bolabaden.outrider.support.secret.SecretFile;
 
 /** Finds the warnings of {@code outrider lint} about the files that hold secrets. */
 final class SecretAdvice {

@@ -6,11 +6,11 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.api.OverviewJson;
-import org.bolabaden.outrider.api.ServiceJson.Backend;
-import org.bolabaden.outrider.api.ServiceJson.Service;
-import org.bolabaden.outrider.api.StatusJson;
-import org.bolabaden.outrider.overview.Cause;
+import org.bolabaden.outrider.report.api.OverviewJson;
+import org.bolabaden.outrider.report.api.ServiceJson.Backend;
+import org.bolabaden.outrider.report.api.ServiceJson.Service;
+import org.bolabaden.outrider.report.api.StatusJson;
+import org.bolabaden.outrider.report.overview.Cause;
 
 /**
  * The output of {@code outrider status} without options: the verdict, what is wrong, and one line for all services that

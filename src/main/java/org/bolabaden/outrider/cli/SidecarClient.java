@@ -16,14 +16,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
-import org.bolabaden.outrider.api.StatusJson;
-import org.bolabaden.outrider.http.ByteConnection;
-import org.bolabaden.outrider.http.HttpExchange;
-import org.bolabaden.outrider.http.UnixConnection;
-import org.bolabaden.outrider.observe.PrintableText;
-import org.bolabaden.outrider.registry.Endpoint;
-import org.bolabaden.outrider.registry.NodeSettings;
-import org.bolabaden.outrider.secret.SecretFile;
+import org.bolabaden.outrider.config.registry.Endpoint;
+import org.bolabaden.outrider.config.registry.NodeSettings;
+import org.bolabaden.outrider.report.api.StatusJson;
+import org.bolabaden.outrider.support.http.ByteConnection;
+import org.bolabaden.outrider.support.http.HttpExchange;
+import org.bolabaden.outrider.support.http.UnixConnection;
+import org.bolabaden.outrider.support.observe.PrintableText;
+import org.bolabaden.outrider.support.secret.SecretFile;
 
 /**
  * The client of commands for this node's sidecar. It uses the sidecar's UNIX socket, which needs no token because only

@@ -7,7 +7,7 @@ import java.nio.channels.FileLock;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import org.bolabaden.outrider.files.DurableDirectory;
+import org.bolabaden.outrider.support.files.DurableDirectory;
 import org.jspecify.annotations.Nullable;
 
 /**

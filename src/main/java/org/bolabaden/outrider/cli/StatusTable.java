@@ -6,11 +6,11 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import org.bolabaden.outrider.api.ServiceJson.Backend;
-import org.bolabaden.outrider.api.ServiceJson.Service;
-import org.bolabaden.outrider.api.StatusJson;
-import org.bolabaden.outrider.health.Isolation;
-import org.bolabaden.outrider.observe.Traffic;
+import org.bolabaden.outrider.health.verdicts.Isolation;
+import org.bolabaden.outrider.report.api.ServiceJson.Backend;
+import org.bolabaden.outrider.report.api.ServiceJson.Service;
+import org.bolabaden.outrider.report.api.StatusJson;
+import org.bolabaden.outrider.support.observe.Traffic;
 
 /** Prints the status as a table, with one line for each backend under its service. */
 final class StatusTable {

@@ -4,8 +4,8 @@ import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
 import java.util.function.Predicate;
-import org.bolabaden.outrider.api.ServiceJson;
-import org.bolabaden.outrider.api.StatusJson;
+import org.bolabaden.outrider.report.api.ServiceJson;
+import org.bolabaden.outrider.report.api.StatusJson;
 import org.jspecify.annotations.Nullable;
 
 /** Runs {@code status --watch} on a terminal, and redraws the whole window every second. */

@@ -7,8 +7,8 @@ import java.nio.file.Path;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
-import org.bolabaden.outrider.process.SocketOwners;
-import org.bolabaden.outrider.registry.NodeSettings;
+import org.bolabaden.outrider.config.registry.NodeSettings;
+import org.bolabaden.outrider.support.process.SocketOwners;
 
 /**
  * Decides whether a token may be sent without TLS. The listening process must belong to a user who could read the token

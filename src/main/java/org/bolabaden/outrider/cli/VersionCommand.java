@@ -1,8 +1,8 @@
 package org.bolabaden.outrider.cli;
 
 import java.util.Map;
-import org.bolabaden.outrider.observe.Version;
-import org.bolabaden.outrider.process.Build;
+import org.bolabaden.outrider.support.observe.Version;
+import org.bolabaden.outrider.support.process.Build;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.IVersionProvider;
 

@@ -4,8 +4,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import org.bolabaden.outrider.api.ServiceJson.Service;
-import org.bolabaden.outrider.api.StatusJson;
+import org.bolabaden.outrider.report.api.ServiceJson.Service;
+import org.bolabaden.outrider.report.api.StatusJson;
 
 /**
  * One frame of {@code status --watch}: as much of the status as fits into the window, problems first.

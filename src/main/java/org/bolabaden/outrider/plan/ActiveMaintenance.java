@@ -6,11 +6,11 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.registry.Backend;
-import org.bolabaden.outrider.registry.MaintenanceWindow;
-import org.bolabaden.outrider.registry.MaintenanceWindow.Mode;
-import org.bolabaden.outrider.registry.Node;
-import org.bolabaden.outrider.registry.Registry;
+import org.bolabaden.outrider.config.registry.Backend;
+import org.bolabaden.outrider.config.registry.MaintenanceWindow;
+import org.bolabaden.outrider.config.registry.MaintenanceWindow.Mode;
+import org.bolabaden.outrider.config.registry.Node;
+import org.bolabaden.outrider.config.registry.Registry;
 
 /** Which maintenance windows concern a backend: those of its service and those of its node. */
 final class ActiveMaintenance {

@@ -2,9 +2,9 @@ package org.bolabaden.outrider.plan;
 
 import java.time.Instant;
 import java.util.Optional;
-import org.bolabaden.outrider.health.BackendHealth;
-import org.bolabaden.outrider.health.Latency;
-import org.bolabaden.outrider.health.Verdict;
+import org.bolabaden.outrider.health.verdicts.BackendHealth;
+import org.bolabaden.outrider.health.verdicts.Latency;
+import org.bolabaden.outrider.health.verdicts.Verdict;
 
 /**
  * What is known of one backend when a plan is made.

@@ -6,10 +6,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
-import org.bolabaden.outrider.drain.Drain;
-import org.bolabaden.outrider.registry.Backend;
-import org.bolabaden.outrider.registry.BackendId;
-import org.bolabaden.outrider.registry.Service;
+import org.bolabaden.outrider.config.registry.Backend;
+import org.bolabaden.outrider.config.registry.BackendId;
+import org.bolabaden.outrider.config.registry.Service;
+import org.bolabaden.outrider.health.drain.Drain;
 
 /**
  * Decides which backends of a service are out on purpose: drained by an operator, or in a maintenance window with

@@ -4,16 +4,16 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
-import org.bolabaden.outrider.drain.Drain;
-import org.bolabaden.outrider.drain.DrainTarget;
-import org.bolabaden.outrider.drain.Drains;
-import org.bolabaden.outrider.registry.Backend;
-import org.bolabaden.outrider.registry.BackendId;
-import org.bolabaden.outrider.registry.MaintenanceWindow;
-import org.bolabaden.outrider.registry.NodeName;
-import org.bolabaden.outrider.registry.Registry;
-import org.bolabaden.outrider.registry.Service;
-import org.bolabaden.outrider.registry.ServiceName;
+import org.bolabaden.outrider.config.registry.Backend;
+import org.bolabaden.outrider.config.registry.BackendId;
+import org.bolabaden.outrider.config.registry.MaintenanceWindow;
+import org.bolabaden.outrider.config.registry.NodeName;
+import org.bolabaden.outrider.config.registry.Registry;
+import org.bolabaden.outrider.config.registry.Service;
+import org.bolabaden.outrider.config.registry.ServiceName;
+import org.bolabaden.outrider.health.drain.Drain;
+import org.bolabaden.outrider.health.drain.DrainTarget;
+import org.bolabaden.outrider.health.drain.Drains;
 
 /**
  * Says which events are muted, and why. A service's events are muted while a service that it depends on has no backend

@@ -5,19 +5,19 @@ import java.time.InstantSource;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import org.bolabaden.outrider.drain.Drains;
-import org.bolabaden.outrider.health.BackendHealth;
-import org.bolabaden.outrider.health.HealthEvents;
-import org.bolabaden.outrider.health.HealthTracker;
-import org.bolabaden.outrider.health.Verdict;
-import org.bolabaden.outrider.health.VerdictChange;
-import org.bolabaden.outrider.observe.Event;
-import org.bolabaden.outrider.observe.EventSink;
-import org.bolabaden.outrider.registry.Backend;
-import org.bolabaden.outrider.registry.BackendId;
-import org.bolabaden.outrider.registry.Configuration;
-import org.bolabaden.outrider.registry.Registry;
-import org.bolabaden.outrider.registry.Stage;
+import org.bolabaden.outrider.config.registry.Backend;
+import org.bolabaden.outrider.config.registry.BackendId;
+import org.bolabaden.outrider.config.registry.Configuration;
+import org.bolabaden.outrider.config.registry.Registry;
+import org.bolabaden.outrider.config.registry.Stage;
+import org.bolabaden.outrider.health.drain.Drains;
+import org.bolabaden.outrider.health.verdicts.BackendHealth;
+import org.bolabaden.outrider.health.verdicts.HealthEvents;
+import org.bolabaden.outrider.health.verdicts.HealthTracker;
+import org.bolabaden.outrider.health.verdicts.Verdict;
+import org.bolabaden.outrider.health.verdicts.VerdictChange;
+import org.bolabaden.outrider.support.observe.Event;
+import org.bolabaden.outrider.support.observe.EventSink;
 
 /** Reports what becomes of backends and services as events: at their usual level, or muted with the reason. */
 public final class HealthEventReporter implements Stage {

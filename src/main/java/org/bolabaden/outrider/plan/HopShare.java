@@ -1,9 +1,9 @@
 package org.bolabaden.outrider.plan;
 
 import java.util.Set;
-import org.bolabaden.outrider.registry.NodeName;
-import org.bolabaden.outrider.registry.RouteLeg;
-import org.bolabaden.outrider.registry.Weight;
+import org.bolabaden.outrider.config.registry.NodeName;
+import org.bolabaden.outrider.config.registry.RouteLeg;
+import org.bolabaden.outrider.config.registry.Weight;
 
 /**
  * The planned weight of a node's server in a pool of the PROXY hop. Pure.

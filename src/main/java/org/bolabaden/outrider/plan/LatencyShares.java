@@ -4,9 +4,9 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Locale;
 import java.util.Optional;
-import org.bolabaden.outrider.health.Latency;
+import org.bolabaden.outrider.config.registry.Percent;
+import org.bolabaden.outrider.health.verdicts.Latency;
 import org.bolabaden.outrider.plan.PlanCarryOver.Applied;
-import org.bolabaden.outrider.registry.Percent;
 
 /**
  * Lowers the weight of a backend that answers more slowly than its pool. It keeps the share {@code median / average},

@@ -4,12 +4,12 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.bolabaden.outrider.config.registry.Copies;
+import org.bolabaden.outrider.config.registry.Service;
+import org.bolabaden.outrider.config.registry.Weight;
 import org.bolabaden.outrider.plan.ServerPlan.Admin;
 import org.bolabaden.outrider.plan.ServerPlan.Caveat;
 import org.bolabaden.outrider.plan.ServerPlan.Role;
-import org.bolabaden.outrider.registry.Copies;
-import org.bolabaden.outrider.registry.Service;
-import org.bolabaden.outrider.registry.Weight;
 
 /**
  * Gives all requests of a service whose labels say {@code one-at-a-time} to the first backend that can serve. Every

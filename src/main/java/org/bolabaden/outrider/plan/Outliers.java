@@ -3,11 +3,11 @@ package org.bolabaden.outrider.plan;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
-import org.bolabaden.outrider.health.Verdict;
+import org.bolabaden.outrider.config.registry.BackendId;
+import org.bolabaden.outrider.config.registry.ServiceName;
+import org.bolabaden.outrider.config.registry.Weight;
+import org.bolabaden.outrider.health.verdicts.Verdict;
 import org.bolabaden.outrider.plan.ServerPlan.Caveat;
-import org.bolabaden.outrider.registry.BackendId;
-import org.bolabaden.outrider.registry.ServiceName;
-import org.bolabaden.outrider.registry.Weight;
 
 /**
  * The changes to a plan that outlier detection asks for, from visitors' results. Pure.

@@ -2,8 +2,8 @@ package org.bolabaden.outrider.plan;
 
 import java.util.Collection;
 import java.util.Optional;
-import org.bolabaden.outrider.health.Verdict;
-import org.bolabaden.outrider.registry.Percent;
+import org.bolabaden.outrider.config.registry.Percent;
+import org.bolabaden.outrider.health.verdicts.Verdict;
 
 /**
  * The panic threshold: when too few of a service's backends are up, it is likelier that the checks are wrong, or that

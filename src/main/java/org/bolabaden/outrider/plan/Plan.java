@@ -5,10 +5,10 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.bolabaden.outrider.config.registry.BackendId;
+import org.bolabaden.outrider.config.registry.Forwarding;
+import org.bolabaden.outrider.config.registry.ServiceName;
 import org.bolabaden.outrider.plan.ServerPlan.Admin;
-import org.bolabaden.outrider.registry.BackendId;
-import org.bolabaden.outrider.registry.Forwarding;
-import org.bolabaden.outrider.registry.ServiceName;
 
 /**
  * The desired state of every server, as one immutable and consistent value.

@@ -3,9 +3,9 @@ package org.bolabaden.outrider.plan;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Set;
-import org.bolabaden.outrider.registry.BackendId;
-import org.bolabaden.outrider.registry.Percent;
-import org.bolabaden.outrider.registry.ServiceName;
+import org.bolabaden.outrider.config.registry.BackendId;
+import org.bolabaden.outrider.config.registry.Percent;
+import org.bolabaden.outrider.config.registry.ServiceName;
 
 /**
  * The state that one plan leaves for the next, so that decisions have inertia.

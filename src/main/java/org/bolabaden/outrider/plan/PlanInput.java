@@ -7,16 +7,16 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.bolabaden.outrider.drain.Drain;
-import org.bolabaden.outrider.drain.Drains;
-import org.bolabaden.outrider.health.Verdict;
-import org.bolabaden.outrider.registry.Backend;
-import org.bolabaden.outrider.registry.BackendId;
-import org.bolabaden.outrider.registry.PoolRules;
-import org.bolabaden.outrider.registry.Registry;
-import org.bolabaden.outrider.registry.Service;
-import org.bolabaden.outrider.registry.ServiceName;
-import org.bolabaden.outrider.sentinel.Primary;
+import org.bolabaden.outrider.config.registry.Backend;
+import org.bolabaden.outrider.config.registry.BackendId;
+import org.bolabaden.outrider.config.registry.PoolRules;
+import org.bolabaden.outrider.config.registry.Registry;
+import org.bolabaden.outrider.config.registry.Service;
+import org.bolabaden.outrider.config.registry.ServiceName;
+import org.bolabaden.outrider.health.drain.Drain;
+import org.bolabaden.outrider.health.drain.Drains;
+import org.bolabaden.outrider.health.sentinel.Primary;
+import org.bolabaden.outrider.health.verdicts.Verdict;
 
 /**
  * Everything that a plan depends on, as one value: the same input gives the same plan.

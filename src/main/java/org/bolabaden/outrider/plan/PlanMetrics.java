@@ -8,11 +8,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
-import org.bolabaden.outrider.health.BackendHealth;
-import org.bolabaden.outrider.health.Verdict;
-import org.bolabaden.outrider.observe.LabelSet;
-import org.bolabaden.outrider.observe.MetricsWriter;
-import org.bolabaden.outrider.registry.BackendId;
+import org.bolabaden.outrider.config.registry.BackendId;
+import org.bolabaden.outrider.health.verdicts.BackendHealth;
+import org.bolabaden.outrider.health.verdicts.Verdict;
+import org.bolabaden.outrider.support.observe.LabelSet;
+import org.bolabaden.outrider.support.observe.MetricsWriter;
 
 /**
  * Exports verdicts and plans to Prometheus: one series a backend for {@code outrider_backend_up},

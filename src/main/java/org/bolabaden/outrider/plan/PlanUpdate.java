@@ -1,7 +1,7 @@
 package org.bolabaden.outrider.plan;
 
 import java.time.Instant;
-import org.bolabaden.outrider.registry.Configuration;
+import org.bolabaden.outrider.config.registry.Configuration;
 
 /**
  * A plan on its way to the appliers.

@@ -14,14 +14,14 @@ import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.drain.Drains;
-import org.bolabaden.outrider.health.HealthTracker;
-import org.bolabaden.outrider.health.Verdict;
-import org.bolabaden.outrider.registry.BackendId;
-import org.bolabaden.outrider.registry.Configuration;
-import org.bolabaden.outrider.registry.Service;
-import org.bolabaden.outrider.registry.ServiceName;
-import org.bolabaden.outrider.sentinel.Primary;
+import org.bolabaden.outrider.config.registry.BackendId;
+import org.bolabaden.outrider.config.registry.Configuration;
+import org.bolabaden.outrider.config.registry.Service;
+import org.bolabaden.outrider.config.registry.ServiceName;
+import org.bolabaden.outrider.health.drain.Drains;
+import org.bolabaden.outrider.health.sentinel.Primary;
+import org.bolabaden.outrider.health.verdicts.HealthTracker;
+import org.bolabaden.outrider.health.verdicts.Verdict;
 
 /**
  * Decides every server's desired state from the registry and the backends' health. {@link #plan} is pure: the same

@@ -7,10 +7,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
-import org.bolabaden.outrider.observe.Event;
-import org.bolabaden.outrider.observe.EventSink;
-import org.bolabaden.outrider.observe.Heartbeat;
-import org.bolabaden.outrider.observe.Worker;
+import org.bolabaden.outrider.support.observe.Event;
+import org.bolabaden.outrider.support.observe.EventSink;
+import org.bolabaden.outrider.support.observe.Heartbeat;
+import org.bolabaden.outrider.support.observe.Worker;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -4,18 +4,18 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.bolabaden.outrider.health.DecidingRule;
-import org.bolabaden.outrider.health.Verdict;
-import org.bolabaden.outrider.health.Verdict.Status;
+import org.bolabaden.outrider.config.registry.Backend;
+import org.bolabaden.outrider.config.registry.BackendId;
+import org.bolabaden.outrider.config.registry.HostName;
+import org.bolabaden.outrider.config.registry.Section;
+import org.bolabaden.outrider.config.registry.Service;
+import org.bolabaden.outrider.config.registry.Weight;
+import org.bolabaden.outrider.health.verdicts.DecidingRule;
+import org.bolabaden.outrider.health.verdicts.Verdict;
+import org.bolabaden.outrider.health.verdicts.Verdict.Status;
 import org.bolabaden.outrider.plan.ServerPlan.Admin;
 import org.bolabaden.outrider.plan.ServerPlan.Caveat;
 import org.bolabaden.outrider.plan.ServerPlan.Role;
-import org.bolabaden.outrider.registry.Backend;
-import org.bolabaden.outrider.registry.BackendId;
-import org.bolabaden.outrider.registry.HostName;
-import org.bolabaden.outrider.registry.Section;
-import org.bolabaden.outrider.registry.Service;
-import org.bolabaden.outrider.registry.Weight;
 
 /**
  * Decides which backends of one service may get sessions. Pure.

@@ -3,15 +3,15 @@ package org.bolabaden.outrider.plan;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.bolabaden.outrider.health.Verdict;
-import org.bolabaden.outrider.health.Verdict.Status;
+import org.bolabaden.outrider.config.registry.Backend;
+import org.bolabaden.outrider.config.registry.Service;
+import org.bolabaden.outrider.config.registry.Weight;
+import org.bolabaden.outrider.health.sentinel.Primary;
+import org.bolabaden.outrider.health.verdicts.Verdict;
+import org.bolabaden.outrider.health.verdicts.Verdict.Status;
 import org.bolabaden.outrider.plan.ServerPlan.Admin;
 import org.bolabaden.outrider.plan.ServerPlan.Caveat;
 import org.bolabaden.outrider.plan.ServerPlan.Role;
-import org.bolabaden.outrider.registry.Backend;
-import org.bolabaden.outrider.registry.Service;
-import org.bolabaden.outrider.registry.Weight;
-import org.bolabaden.outrider.sentinel.Primary;
 
 /**
  * Decides which backend may get sessions in a service that has at most one primary. Pure.

@@ -4,11 +4,11 @@ import java.net.InetAddress;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
-import org.bolabaden.outrider.observe.LabelSet;
-import org.bolabaden.outrider.observe.Worded;
-import org.bolabaden.outrider.registry.Backend;
-import org.bolabaden.outrider.registry.Percent;
-import org.bolabaden.outrider.registry.Weight;
+import org.bolabaden.outrider.config.registry.Backend;
+import org.bolabaden.outrider.config.registry.Percent;
+import org.bolabaden.outrider.config.registry.Weight;
+import org.bolabaden.outrider.support.observe.LabelSet;
+import org.bolabaden.outrider.support.observe.Worded;
 
 /**
  * The desired state of one server.

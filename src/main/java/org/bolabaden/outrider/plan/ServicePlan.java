@@ -3,9 +3,9 @@ package org.bolabaden.outrider.plan;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.bolabaden.outrider.observe.LabelSet;
-import org.bolabaden.outrider.registry.BackendId;
-import org.bolabaden.outrider.registry.Service;
+import org.bolabaden.outrider.config.registry.BackendId;
+import org.bolabaden.outrider.config.registry.Service;
+import org.bolabaden.outrider.support.observe.LabelSet;
 
 /**
  * The desired state of one service's servers.

@@ -4,20 +4,20 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Consumer;
-import org.bolabaden.outrider.health.HealthTracker;
-import org.bolabaden.outrider.health.HealthTracker.Judgement;
-import org.bolabaden.outrider.health.VerdictChange;
-import org.bolabaden.outrider.health.WitnessChecker;
-import org.bolabaden.outrider.peers.CheckSharingStage;
-import org.bolabaden.outrider.probe.ProbeEngine;
-import org.bolabaden.outrider.probe.ProbeListener;
-import org.bolabaden.outrider.probe.ProbeMetrics;
-import org.bolabaden.outrider.probe.ProbeResult;
-import org.bolabaden.outrider.probe.RecentChecks;
-import org.bolabaden.outrider.registry.AddressRule;
-import org.bolabaden.outrider.registry.Backend;
-import org.bolabaden.outrider.registry.NodeSettings;
-import org.bolabaden.outrider.watch.ContainerWatch;
+import org.bolabaden.outrider.config.registry.AddressRule;
+import org.bolabaden.outrider.config.registry.Backend;
+import org.bolabaden.outrider.config.registry.NodeSettings;
+import org.bolabaden.outrider.fleet.peers.CheckSharingStage;
+import org.bolabaden.outrider.fleet.watch.ContainerWatch;
+import org.bolabaden.outrider.health.probe.ProbeEngine;
+import org.bolabaden.outrider.health.probe.ProbeListener;
+import org.bolabaden.outrider.health.probe.ProbeMetrics;
+import org.bolabaden.outrider.health.probe.ProbeResult;
+import org.bolabaden.outrider.health.probe.RecentChecks;
+import org.bolabaden.outrider.health.verdicts.HealthTracker;
+import org.bolabaden.outrider.health.verdicts.HealthTracker.Judgement;
+import org.bolabaden.outrider.health.verdicts.VerdictChange;
+import org.bolabaden.outrider.health.verdicts.WitnessChecker;
 
 /** The stages that check backends and judge their health. */
 record CheckStages(

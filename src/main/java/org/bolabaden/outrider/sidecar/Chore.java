@@ -5,9 +5,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executors;
-import org.bolabaden.outrider.observe.Cadence;
-import org.bolabaden.outrider.process.ExecutablePages;
-import org.bolabaden.outrider.registry.Stage;
+import org.bolabaden.outrider.config.registry.Stage;
+import org.bolabaden.outrider.support.observe.Cadence;
+import org.bolabaden.outrider.support.process.ExecutablePages;
 
 /** A periodic background task, run on a worker thread that may wait for a disk. */
 final class Chore implements Stage {

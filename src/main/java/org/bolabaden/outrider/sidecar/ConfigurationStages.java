@@ -3,18 +3,18 @@ package org.bolabaden.outrider.sidecar;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.Optional;
-import org.bolabaden.outrider.discovery.DiscoveryStage;
-import org.bolabaden.outrider.distribution.DistributionStage;
-import org.bolabaden.outrider.docker.ContainerStage;
-import org.bolabaden.outrider.observe.EventLog;
-import org.bolabaden.outrider.registry.Configuration;
-import org.bolabaden.outrider.registry.NodeSettings;
-import org.bolabaden.outrider.registry.Registry;
-import org.bolabaden.outrider.registry.load.LoadedRegistry;
-import org.bolabaden.outrider.registry.running.RegistryHistory;
-import org.bolabaden.outrider.registry.running.RegistryStage;
-import org.bolabaden.outrider.registry.yaml.ConfigurationException;
-import org.bolabaden.outrider.traefik.TraefikPoller;
+import org.bolabaden.outrider.config.distribution.DistributionStage;
+import org.bolabaden.outrider.config.registry.Configuration;
+import org.bolabaden.outrider.config.registry.NodeSettings;
+import org.bolabaden.outrider.config.registry.Registry;
+import org.bolabaden.outrider.config.registry.load.LoadedRegistry;
+import org.bolabaden.outrider.config.registry.running.RegistryHistory;
+import org.bolabaden.outrider.config.registry.running.RegistryStage;
+import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
+import org.bolabaden.outrider.fleet.discovery.DiscoveryStage;
+import org.bolabaden.outrider.fleet.docker.ContainerStage;
+import org.bolabaden.outrider.fleet.traefik.TraefikPoller;
+import org.bolabaden.outrider.support.observe.EventLog;
 
 /** The stages that make the running configuration: the user's files, then Outrider's labels, then Traefik's labels. */
 record ConfigurationStages(

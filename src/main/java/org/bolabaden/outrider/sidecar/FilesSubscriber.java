@@ -1,11 +1,11 @@
 package org.bolabaden.outrider.sidecar;
 
 import jakarta.enterprise.context.ApplicationScoped;
-import org.bolabaden.outrider.haproxy.RuntimeAddresses;
+import org.bolabaden.outrider.apply.haproxy.RuntimeAddresses;
+import org.bolabaden.outrider.apply.render.OutputStage;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.plan.PlanUpdate;
-import org.bolabaden.outrider.render.OutputStage;
-import org.bolabaden.outrider.stages.Stages;
+import org.bolabaden.outrider.report.stages.Stages;
 import org.eclipse.microprofile.reactive.messaging.Incoming;
 
 /**

@@ -2,14 +2,14 @@ package org.bolabaden.outrider.sidecar;
 
 import java.nio.file.Path;
 import java.time.Clock;
-import org.bolabaden.outrider.dns.update.PublicRecords;
-import org.bolabaden.outrider.drain.ClockSteps;
-import org.bolabaden.outrider.drain.DrainStage;
-import org.bolabaden.outrider.observe.EventLog;
-import org.bolabaden.outrider.peers.PeerStage;
-import org.bolabaden.outrider.registry.NodeName;
-import org.bolabaden.outrider.sentinel.PrimaryStage;
-import org.bolabaden.outrider.sentinel.SentinelConnector;
+import org.bolabaden.outrider.apply.dns.update.PublicRecords;
+import org.bolabaden.outrider.config.registry.NodeName;
+import org.bolabaden.outrider.fleet.peers.PeerStage;
+import org.bolabaden.outrider.health.drain.ClockSteps;
+import org.bolabaden.outrider.health.drain.DrainStage;
+import org.bolabaden.outrider.health.sentinel.PrimaryStage;
+import org.bolabaden.outrider.health.sentinel.SentinelConnector;
+import org.bolabaden.outrider.support.observe.EventLog;
 
 /** The stages that act together with other nodes: Redis primaries, peers, drains and public DNS records. */
 record FleetStages(PrimaryStage primaries, PeerStage peers, DrainStage drains, PublicRecords records) {

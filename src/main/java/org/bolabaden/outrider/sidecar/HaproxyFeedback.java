@@ -6,17 +6,17 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import org.bolabaden.outrider.haproxy.ActualState;
-import org.bolabaden.outrider.haproxy.HaproxyMetrics;
-import org.bolabaden.outrider.haproxy.PassiveCheckSignal;
-import org.bolabaden.outrider.haproxy.RuntimeSocket;
-import org.bolabaden.outrider.haproxy.ServersInUse;
-import org.bolabaden.outrider.probe.ProbeEngine;
-import org.bolabaden.outrider.registry.BackendId;
-import org.bolabaden.outrider.registry.Configuration;
-import org.bolabaden.outrider.registry.NodeSettings;
-import org.bolabaden.outrider.registry.Stage;
-import org.bolabaden.outrider.stages.Stages;
+import org.bolabaden.outrider.apply.haproxy.ActualState;
+import org.bolabaden.outrider.apply.haproxy.HaproxyMetrics;
+import org.bolabaden.outrider.apply.haproxy.PassiveCheckSignal;
+import org.bolabaden.outrider.apply.haproxy.RuntimeSocket;
+import org.bolabaden.outrider.apply.haproxy.ServersInUse;
+import org.bolabaden.outrider.config.registry.BackendId;
+import org.bolabaden.outrider.config.registry.Configuration;
+import org.bolabaden.outrider.config.registry.NodeSettings;
+import org.bolabaden.outrider.config.registry.Stage;
+import org.bolabaden.outrider.health.probe.ProbeEngine;
+import org.bolabaden.outrider.report.stages.Stages;
 import org.jboss.logging.Logger;
 
 /**

@@ -2,7 +2,7 @@ package org.bolabaden.outrider.sidecar;
 
 import jakarta.enterprise.context.ApplicationScoped;
 import org.bolabaden.outrider.plan.PlanUpdate;
-import org.bolabaden.outrider.stages.Stages;
+import org.bolabaden.outrider.report.stages.Stages;
 import org.eclipse.microprofile.reactive.messaging.Incoming;
 
 /**

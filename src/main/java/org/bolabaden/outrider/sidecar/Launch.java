@@ -2,11 +2,11 @@ package org.bolabaden.outrider.sidecar;
 
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import org.bolabaden.outrider.registry.DistributionSettings;
-import org.bolabaden.outrider.registry.NodeSettings;
-import org.bolabaden.outrider.registry.load.ConfigurationDirectory;
-import org.bolabaden.outrider.registry.load.LoadedRegistry;
-import org.bolabaden.outrider.registry.yaml.ConfigurationException;
+import org.bolabaden.outrider.config.registry.DistributionSettings;
+import org.bolabaden.outrider.config.registry.NodeSettings;
+import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
+import org.bolabaden.outrider.config.registry.load.LoadedRegistry;
+import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -9,7 +9,7 @@ import org.bolabaden.outrider.plan.PlanUpdate;
 import org.bolabaden.outrider.plan.Planner;
 import org.bolabaden.outrider.plan.PlannerThread;
 import org.bolabaden.outrider.plan.ReplanRequest;
-import org.bolabaden.outrider.stages.Stages;
+import org.bolabaden.outrider.report.stages.Stages;
 import org.eclipse.microprofile.reactive.messaging.Channel;
 import org.eclipse.microprofile.reactive.messaging.Emitter;
 import org.eclipse.microprofile.reactive.messaging.Message;

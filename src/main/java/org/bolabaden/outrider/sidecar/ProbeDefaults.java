@@ -3,12 +3,12 @@ package org.bolabaden.outrider.sidecar;
 import java.security.NoSuchAlgorithmException;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
-import org.bolabaden.outrider.observe.Version;
-import org.bolabaden.outrider.probe.ProbeSettings;
-import org.bolabaden.outrider.registry.AddressRule;
-import org.bolabaden.outrider.registry.NodeName;
-import org.bolabaden.outrider.registry.Registry;
-import org.bolabaden.outrider.registry.Section;
+import org.bolabaden.outrider.config.registry.AddressRule;
+import org.bolabaden.outrider.config.registry.NodeName;
+import org.bolabaden.outrider.config.registry.Registry;
+import org.bolabaden.outrider.config.registry.Section;
+import org.bolabaden.outrider.health.probe.ProbeSettings;
+import org.bolabaden.outrider.support.observe.Version;
 
 /** The settings of every probe engine, both in the sidecar and in commands that check once. */
 public final class ProbeDefaults {

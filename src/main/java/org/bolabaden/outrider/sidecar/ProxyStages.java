@@ -2,17 +2,17 @@ package org.bolabaden.outrider.sidecar;
 
 import java.util.Optional;
 import java.util.function.Supplier;
-import org.bolabaden.outrider.haproxy.HaproxyMetrics;
-import org.bolabaden.outrider.haproxy.HaproxyStage;
-import org.bolabaden.outrider.observe.EventLog;
-import org.bolabaden.outrider.otlp.OtlpExport;
-import org.bolabaden.outrider.probe.ProbeEngine;
-import org.bolabaden.outrider.render.OutputStage;
-import org.bolabaden.outrider.render.RenderMetrics;
-import org.bolabaden.outrider.sentinel.PrimaryStage;
-import org.bolabaden.outrider.stages.Stages;
-import org.bolabaden.outrider.traefik.RunningTraefik;
-import org.bolabaden.outrider.traefik.TraefikMetrics;
+import org.bolabaden.outrider.apply.haproxy.HaproxyMetrics;
+import org.bolabaden.outrider.apply.haproxy.HaproxyStage;
+import org.bolabaden.outrider.apply.render.OutputStage;
+import org.bolabaden.outrider.apply.render.RenderMetrics;
+import org.bolabaden.outrider.fleet.traefik.RunningTraefik;
+import org.bolabaden.outrider.fleet.traefik.TraefikMetrics;
+import org.bolabaden.outrider.health.probe.ProbeEngine;
+import org.bolabaden.outrider.health.sentinel.PrimaryStage;
+import org.bolabaden.outrider.report.otlp.OtlpExport;
+import org.bolabaden.outrider.report.stages.Stages;
+import org.bolabaden.outrider.support.observe.EventLog;
 
 /**
  * The stages that drive and observe HAProxy and Traefik.

@@ -2,8 +2,8 @@ package org.bolabaden.outrider.sidecar;
 
 import io.smallrye.common.annotation.NonBlocking;
 import jakarta.enterprise.context.ApplicationScoped;
-import org.bolabaden.outrider.sentinel.ServiceUpdate;
-import org.bolabaden.outrider.stages.Stages;
+import org.bolabaden.outrider.health.sentinel.ServiceUpdate;
+import org.bolabaden.outrider.report.stages.Stages;
 import org.eclipse.microprofile.reactive.messaging.Incoming;
 
 /**

@@ -11,10 +11,10 @@ import jakarta.enterprise.event.Observes;
 import java.io.IOException;
 import java.util.Map;
 import java.util.Optional;
-import org.bolabaden.outrider.api.AgentCheck;
-import org.bolabaden.outrider.api.Listener;
-import org.bolabaden.outrider.stages.Stages;
-import org.bolabaden.outrider.systemd.SystemdNotify;
+import org.bolabaden.outrider.report.api.AgentCheck;
+import org.bolabaden.outrider.report.api.Listener;
+import org.bolabaden.outrider.report.stages.Stages;
+import org.bolabaden.outrider.support.systemd.SystemdNotify;
 
 /** Starts the stages with Quarkus, and stops them with it. */
 @ApplicationScoped

@@ -4,8 +4,8 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.vertx.core.Vertx;
 import java.nio.file.Path;
 import java.time.Clock;
-import org.bolabaden.outrider.observe.EventLog;
-import org.bolabaden.outrider.registry.NodeSettings;
+import org.bolabaden.outrider.config.registry.NodeSettings;
+import org.bolabaden.outrider.support.observe.EventLog;
 
 /**
  * What most stages are made with.

@@ -6,17 +6,17 @@ import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Clock;
 import java.util.List;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.certificates.order.OrderStage;
-import org.bolabaden.outrider.discovery.DiscoveryMetrics;
-import org.bolabaden.outrider.distribution.DistributionMetrics;
-import org.bolabaden.outrider.observe.MetricsWriter;
-import org.bolabaden.outrider.observe.ProcessMetrics;
-import org.bolabaden.outrider.observe.SampledMeters;
+import org.bolabaden.outrider.apply.certificates.order.OrderStage;
+import org.bolabaden.outrider.config.distribution.DistributionMetrics;
+import org.bolabaden.outrider.config.registry.running.RegistryMetrics;
+import org.bolabaden.outrider.fleet.discovery.DiscoveryMetrics;
+import org.bolabaden.outrider.fleet.traefik.TraefikMetrics;
+import org.bolabaden.outrider.health.probe.ProbeEngine;
 import org.bolabaden.outrider.plan.PlanMetrics;
-import org.bolabaden.outrider.probe.ProbeEngine;
-import org.bolabaden.outrider.registry.running.RegistryMetrics;
-import org.bolabaden.outrider.stages.Stages;
-import org.bolabaden.outrider.traefik.TraefikMetrics;
+import org.bolabaden.outrider.report.stages.Stages;
+import org.bolabaden.outrider.support.observe.MetricsWriter;
+import org.bolabaden.outrider.support.observe.ProcessMetrics;
+import org.bolabaden.outrider.support.observe.SampledMeters;
 
 /** Registers the metrics of the stages. */
 final class StageMetrics {

@@ -3,10 +3,10 @@ package org.bolabaden.outrider.sidecar;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
-import org.bolabaden.outrider.health.BackendHealth;
-import org.bolabaden.outrider.observe.Event;
-import org.bolabaden.outrider.stages.Stages;
-import org.bolabaden.outrider.systemd.SystemdNotify;
+import org.bolabaden.outrider.health.verdicts.BackendHealth;
+import org.bolabaden.outrider.report.stages.Stages;
+import org.bolabaden.outrider.support.observe.Event;
+import org.bolabaden.outrider.support.systemd.SystemdNotify;
 
 /** Reports this sidecar's readiness, health and status to systemd, if it runs as a systemd service. */
 final class SystemdNotifier implements SystemdNotify.Service {

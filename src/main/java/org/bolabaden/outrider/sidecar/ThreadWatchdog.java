@@ -6,10 +6,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicBoolean;
-import org.bolabaden.outrider.observe.Cadence;
-import org.bolabaden.outrider.observe.Event;
-import org.bolabaden.outrider.observe.Worker;
-import org.bolabaden.outrider.stages.Stages;
+import org.bolabaden.outrider.report.stages.Stages;
+import org.bolabaden.outrider.support.observe.Cadence;
+import org.bolabaden.outrider.support.observe.Event;
+import org.bolabaden.outrider.support.observe.Worker;
 
 /**
  * Checks once a second that Outrider's own threads work, on a thread that does nothing else. It reports each thread

@@ -1,8 +1,8 @@
 package org.bolabaden.outrider.sidecar;
 
-import org.bolabaden.outrider.process.Build;
-import org.bolabaden.outrider.registry.Configuration;
-import org.bolabaden.outrider.registry.Stage;
+import org.bolabaden.outrider.config.registry.Configuration;
+import org.bolabaden.outrider.config.registry.Stage;
+import org.bolabaden.outrider.support.process.Build;
 import org.graalvm.nativeimage.RuntimeOptions;
 
 /**

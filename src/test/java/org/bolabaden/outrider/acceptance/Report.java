@@ -9,7 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import org.bolabaden.outrider.files.TableInPage;
+import org.bolabaden.outrider.support.files.TableInPage;
 
 /**
  * A table of the scenarios' outcomes. It is written to the build directory after each run, and with {@code

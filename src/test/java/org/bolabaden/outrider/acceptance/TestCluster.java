@@ -20,7 +20,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.blackbox.Namespaces;
 import org.bolabaden.outrider.blackbox.Pki;
-import org.bolabaden.outrider.distribution.GitRepository;
+import org.bolabaden.outrider.config.distribution.GitRepository;
 import org.bolabaden.outrider.fleet.Fleet;
 import org.bolabaden.outrider.fleet.FleetNode;
 import org.bolabaden.outrider.fleet.InstalledNode;

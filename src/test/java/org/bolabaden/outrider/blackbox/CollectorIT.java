@@ -5,8 +5,8 @@ import static org.awaitility.Awaitility.await;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
-import org.bolabaden.outrider.process.FreePorts;
-import org.bolabaden.outrider.process.RunningServer;
+import org.bolabaden.outrider.support.process.FreePorts;
+import org.bolabaden.outrider.support.process.RunningServer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;

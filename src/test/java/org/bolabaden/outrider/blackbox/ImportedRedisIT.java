@@ -7,9 +7,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.haproxy.HaproxyVersion;
-import org.bolabaden.outrider.process.FreePorts;
-import org.bolabaden.outrider.process.RunningServer;
+import org.bolabaden.outrider.apply.haproxy.HaproxyVersion;
+import org.bolabaden.outrider.support.process.FreePorts;
+import org.bolabaden.outrider.support.process.RunningServer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 

@@ -16,11 +16,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.drain.Drain;
-import org.bolabaden.outrider.drain.DrainFile;
-import org.bolabaden.outrider.haproxy.HaproxyVersion;
-import org.bolabaden.outrider.registry.NodeName;
-import org.bolabaden.outrider.sentinel.PrimaryStateFile;
+import org.bolabaden.outrider.apply.haproxy.HaproxyVersion;
+import org.bolabaden.outrider.config.registry.NodeName;
+import org.bolabaden.outrider.health.drain.Drain;
+import org.bolabaden.outrider.health.drain.DrainFile;
+import org.bolabaden.outrider.health.sentinel.PrimaryStateFile;
 
 /** All that a sidecar writes, in one directory, and what it said to have written. */
 final class KeptFiles {

@@ -7,12 +7,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Collectors;
-import org.bolabaden.outrider.haproxy.HaproxyVersion;
-import org.bolabaden.outrider.sentinel.RedisFleet;
-import org.bolabaden.outrider.sentinel.RedisProcess;
-import org.bolabaden.outrider.sentinel.RedisSecurity;
-import org.bolabaden.outrider.sentinel.RespClient;
-import org.bolabaden.outrider.sentinel.ServerProcess;
+import org.bolabaden.outrider.apply.haproxy.HaproxyVersion;
+import org.bolabaden.outrider.health.sentinel.RedisFleet;
+import org.bolabaden.outrider.health.sentinel.RedisProcess;
+import org.bolabaden.outrider.health.sentinel.RedisSecurity;
+import org.bolabaden.outrider.health.sentinel.RespClient;
+import org.bolabaden.outrider.health.sentinel.ServerProcess;
 
 /** Three Redis servers with a password and three Sentinels without, as in the bundle, behind one Outrider and its HAProxy. */
 final class RedisSite implements AutoCloseable {

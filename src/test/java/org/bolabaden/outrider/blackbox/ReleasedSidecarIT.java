@@ -20,7 +20,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.awaitility.core.ConditionTimeoutException;
-import org.bolabaden.outrider.haproxy.HaproxyVersion;
+import org.bolabaden.outrider.apply.haproxy.HaproxyVersion;
 import org.bolabaden.outrider.released.Released;
 import org.bolabaden.outrider.released.SchemaLines;
 import org.junit.jupiter.api.Test;

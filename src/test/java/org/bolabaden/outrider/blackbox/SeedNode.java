@@ -9,8 +9,8 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.haproxy.HaproxyVersion;
-import org.bolabaden.outrider.traefik.TraefikProcess;
+import org.bolabaden.outrider.apply.haproxy.HaproxyVersion;
+import org.bolabaden.outrider.fleet.traefik.TraefikProcess;
 
 /**
  * One of the first user's nodes. Its programs see a host name and an /etc of their own, so that his files need no edit. The two

@@ -25,7 +25,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.awaitility.core.ConditionTimeoutException;
-import org.bolabaden.outrider.process.FreePorts;
+import org.bolabaden.outrider.support.process.FreePorts;
 
 /** A running sidecar with a configuration directory of its own, on a free port. */
 public final class Sidecar implements AutoCloseable {

@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
-import org.bolabaden.outrider.api.DiscoveredJson.Discovered;
+import org.bolabaden.outrider.report.api.DiscoveredJson.Discovered;
 import org.junit.jupiter.api.Test;
 
 /** {@code outrider discovered --diff}. */

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.PrintWriter;
 import java.io.StringWriter;
-import org.bolabaden.outrider.api.ServiceJson.Service;
+import org.bolabaden.outrider.report.api.ServiceJson.Service;
 import org.junit.jupiter.api.Test;
 
 /** What people read about a primary. */

@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.util.List;
-import org.bolabaden.outrider.api.DiscoveredJson.Application;
-import org.bolabaden.outrider.api.ServiceJson.Service;
+import org.bolabaden.outrider.report.api.DiscoveredJson.Application;
+import org.bolabaden.outrider.report.api.ServiceJson.Service;
 import org.junit.jupiter.api.Test;
 
 /** Which backends are taken out while a container is replaced. */

@@ -8,8 +8,8 @@ import java.io.StringWriter;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.bolabaden.outrider.api.ServiceJson;
-import org.bolabaden.outrider.api.StatusJson;
+import org.bolabaden.outrider.report.api.ServiceJson;
+import org.bolabaden.outrider.report.api.StatusJson;
 import org.junit.jupiter.api.Test;
 
 class ShortStatusTest {

@@ -10,8 +10,8 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.bolabaden.outrider.api.ServiceJson;
-import org.bolabaden.outrider.api.StatusJson;
+import org.bolabaden.outrider.report.api.ServiceJson;
+import org.bolabaden.outrider.report.api.StatusJson;
 import org.junit.jupiter.api.Test;
 
 class WatchedStatusTest {

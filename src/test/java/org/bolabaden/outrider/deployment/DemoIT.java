@@ -11,7 +11,7 @@ import java.util.List;
 import org.bolabaden.outrider.blackbox.Artefact;
 import org.bolabaden.outrider.blackbox.Debian;
 import org.bolabaden.outrider.deployment.ManualPage.Example;
-import org.bolabaden.outrider.traefik.TraefikProcess;
+import org.bolabaden.outrider.fleet.traefik.TraefikProcess;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;

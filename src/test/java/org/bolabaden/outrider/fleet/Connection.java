@@ -16,7 +16,7 @@ import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.SSLSocketFactory;
 import javax.net.ssl.X509TrustManager;
-import org.bolabaden.outrider.files.Sha256;
+import org.bolabaden.outrider.support.files.Sha256;
 
 /** A visitor's connection to a node. It takes any certificate, as a stranger would who wants to get in. */
 final class Connection implements AutoCloseable {

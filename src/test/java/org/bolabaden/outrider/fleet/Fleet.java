@@ -19,7 +19,7 @@ import javax.net.ssl.SSLSocketFactory;
 import javax.net.ssl.X509TrustManager;
 import org.bolabaden.outrider.blackbox.Namespaces;
 import org.bolabaden.outrider.blackbox.Pki;
-import org.bolabaden.outrider.tls.PemFiles;
+import org.bolabaden.outrider.support.tls.PemFiles;
 
 /**
  * Up to seven nodes and their visitors, in a network of their own: alder, birch and cedar have the private addresses 10.99.0.11 to 13

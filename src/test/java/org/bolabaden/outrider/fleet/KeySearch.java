@@ -15,8 +15,8 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
-import org.bolabaden.outrider.certificates.TestAuthority;
-import org.bolabaden.outrider.files.DirectoryListing;
+import org.bolabaden.outrider.apply.certificates.TestAuthority;
+import org.bolabaden.outrider.support.files.DirectoryListing;
 
 /** Looks for private keys in texts and files: as PEM in any of the forms that hold them, and in base64 or hex. */
 final class KeySearch {

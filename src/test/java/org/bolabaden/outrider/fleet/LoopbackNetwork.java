@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import org.bolabaden.outrider.process.FreePorts;
+import org.bolabaden.outrider.support.process.FreePorts;
 
 /** Visitors and applications on the test's own loopback, for tests that need no network namespace and no root. */
 public final class LoopbackNetwork implements AutoCloseable {

@@ -7,13 +7,13 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
+import org.bolabaden.outrider.apply.render.Renderer;
+import org.bolabaden.outrider.apply.render.TemplateModelBuilder;
+import org.bolabaden.outrider.config.registry.NodeSettings;
+import org.bolabaden.outrider.config.registry.Registry;
+import org.bolabaden.outrider.config.registry.load.GeneratedRegistries;
 import org.bolabaden.outrider.plan.Plan;
-import org.bolabaden.outrider.process.Commands;
-import org.bolabaden.outrider.registry.NodeSettings;
-import org.bolabaden.outrider.registry.Registry;
-import org.bolabaden.outrider.registry.load.GeneratedRegistries;
-import org.bolabaden.outrider.render.Renderer;
-import org.bolabaden.outrider.render.TemplateModelBuilder;
+import org.bolabaden.outrider.support.process.Commands;
 
 /** Renders what was accepted by the built-in templates, and has a real HAProxy read a part of it. */
 public final class Checks {

@@ -3,9 +3,9 @@ package org.bolabaden.outrider.fuzz;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
-import org.bolabaden.outrider.observe.ProgramOutput;
-import org.bolabaden.outrider.registry.yaml.Problems;
-import org.bolabaden.outrider.registry.yaml.SourcePosition;
+import org.bolabaden.outrider.config.registry.yaml.Problems;
+import org.bolabaden.outrider.config.registry.yaml.SourcePosition;
+import org.bolabaden.outrider.support.observe.ProgramOutput;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 

@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import org.bolabaden.outrider.files.TableInPage;
+import org.bolabaden.outrider.support.files.TableInPage;
 
 /** What came of a run, as a table: printed, and with {@code outrider.update-docs} in bench/RESULTS.md. */
 final class Report {

@@ -3,22 +3,22 @@ package org.bolabaden.outrider.fuzz;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import org.bolabaden.outrider.api.HostileRequests;
-import org.bolabaden.outrider.certificates.HostileCertificates;
-import org.bolabaden.outrider.distribution.HostileRepositories;
-import org.bolabaden.outrider.dns.update.HostileProviders;
-import org.bolabaden.outrider.drain.HostileDrains;
-import org.bolabaden.outrider.haproxy.HostileReplies;
-import org.bolabaden.outrider.importing.HostileImports;
-import org.bolabaden.outrider.notify.send.HostileReceivers;
-import org.bolabaden.outrider.otlp.HostileHeaders;
-import org.bolabaden.outrider.peers.HostilePeers;
-import org.bolabaden.outrider.peers.HostileStores;
-import org.bolabaden.outrider.probe.HostileAnswers;
-import org.bolabaden.outrider.registry.running.HostileFiles;
-import org.bolabaden.outrider.render.HostileTemplates;
-import org.bolabaden.outrider.sentinel.HostileSentinels;
-import org.bolabaden.outrider.traefik.HostileTraefik;
+import org.bolabaden.outrider.apply.certificates.HostileCertificates;
+import org.bolabaden.outrider.apply.dns.update.HostileProviders;
+import org.bolabaden.outrider.apply.haproxy.HostileReplies;
+import org.bolabaden.outrider.apply.render.HostileTemplates;
+import org.bolabaden.outrider.cli.importing.HostileImports;
+import org.bolabaden.outrider.config.distribution.HostileRepositories;
+import org.bolabaden.outrider.config.registry.running.HostileFiles;
+import org.bolabaden.outrider.fleet.peers.HostilePeers;
+import org.bolabaden.outrider.fleet.peers.HostileStores;
+import org.bolabaden.outrider.fleet.traefik.HostileTraefik;
+import org.bolabaden.outrider.health.drain.HostileDrains;
+import org.bolabaden.outrider.health.probe.HostileAnswers;
+import org.bolabaden.outrider.health.sentinel.HostileSentinels;
+import org.bolabaden.outrider.report.api.HostileRequests;
+import org.bolabaden.outrider.report.notify.send.HostileReceivers;
+import org.bolabaden.outrider.report.otlp.HostileHeaders;
 
 /** Every parser that meets bytes from outside; a new one is to be added to the list of its package. */
 final class Targets {

@@ -3,9 +3,9 @@ package org.bolabaden.outrider.plan;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.bolabaden.outrider.plan.Situation.peer;
 
-import org.bolabaden.outrider.health.Verdict.Status;
+import org.bolabaden.outrider.config.registry.Backend;
+import org.bolabaden.outrider.health.verdicts.Verdict.Status;
 import org.bolabaden.outrider.plan.ServerPlan.Caveat;
-import org.bolabaden.outrider.registry.Backend;
 import org.junit.jupiter.api.Test;
 
 /** Nodes that have no container of a service any more. */

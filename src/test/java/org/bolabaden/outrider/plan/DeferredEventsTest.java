@@ -12,8 +12,8 @@ import java.util.Set;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.constraints.Size;
-import org.bolabaden.outrider.registry.Backend;
-import org.bolabaden.outrider.registry.TestBackends;
+import org.bolabaden.outrider.config.registry.Backend;
+import org.bolabaden.outrider.config.registry.TestBackends;
 import org.junit.jupiter.api.Test;
 
 class DeferredEventsTest {

@@ -12,15 +12,15 @@ import java.util.Optional;
 import java.util.Random;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
-import org.bolabaden.outrider.drain.DrainTarget;
-import org.bolabaden.outrider.health.Verdict.Status;
+import org.bolabaden.outrider.config.registry.Backend;
+import org.bolabaden.outrider.config.registry.MaintenanceWindow.Mode;
+import org.bolabaden.outrider.config.registry.ServiceName;
+import org.bolabaden.outrider.config.registry.TestBackends;
+import org.bolabaden.outrider.health.drain.DrainTarget;
+import org.bolabaden.outrider.health.sentinel.Primary;
+import org.bolabaden.outrider.health.verdicts.Verdict.Status;
 import org.bolabaden.outrider.plan.ServerPlan.Admin;
 import org.bolabaden.outrider.plan.ServerPlan.Role;
-import org.bolabaden.outrider.registry.Backend;
-import org.bolabaden.outrider.registry.MaintenanceWindow.Mode;
-import org.bolabaden.outrider.registry.ServiceName;
-import org.bolabaden.outrider.registry.TestBackends;
-import org.bolabaden.outrider.sentinel.Primary;
 import org.junit.jupiter.api.Test;
 
 class DrainTest {

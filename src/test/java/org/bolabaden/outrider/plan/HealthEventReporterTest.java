@@ -1,7 +1,7 @@
 package org.bolabaden.outrider.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.bolabaden.outrider.registry.TestBackends.peer;
+import static org.bolabaden.outrider.config.registry.TestBackends.peer;
 
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -12,23 +12,23 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.bolabaden.outrider.drain.Drains;
-import org.bolabaden.outrider.health.CheckInterval;
-import org.bolabaden.outrider.health.HealthTracker;
-import org.bolabaden.outrider.health.HealthTracker.Judgement;
-import org.bolabaden.outrider.health.NobodyElsewhere;
-import org.bolabaden.outrider.health.Thresholds;
-import org.bolabaden.outrider.observe.Event;
-import org.bolabaden.outrider.observe.Event.Level;
-import org.bolabaden.outrider.probe.FailureReason;
-import org.bolabaden.outrider.probe.ProbeResult;
-import org.bolabaden.outrider.registry.Backend;
-import org.bolabaden.outrider.registry.BackendId;
-import org.bolabaden.outrider.registry.Registry;
-import org.bolabaden.outrider.registry.Service;
-import org.bolabaden.outrider.registry.ServiceName;
-import org.bolabaden.outrider.registry.TestBackends;
-import org.bolabaden.outrider.registry.Weight;
+import org.bolabaden.outrider.config.registry.Backend;
+import org.bolabaden.outrider.config.registry.BackendId;
+import org.bolabaden.outrider.config.registry.Registry;
+import org.bolabaden.outrider.config.registry.Service;
+import org.bolabaden.outrider.config.registry.ServiceName;
+import org.bolabaden.outrider.config.registry.TestBackends;
+import org.bolabaden.outrider.config.registry.Weight;
+import org.bolabaden.outrider.health.drain.Drains;
+import org.bolabaden.outrider.health.probe.FailureReason;
+import org.bolabaden.outrider.health.probe.ProbeResult;
+import org.bolabaden.outrider.health.verdicts.CheckInterval;
+import org.bolabaden.outrider.health.verdicts.HealthTracker;
+import org.bolabaden.outrider.health.verdicts.HealthTracker.Judgement;
+import org.bolabaden.outrider.health.verdicts.NobodyElsewhere;
+import org.bolabaden.outrider.health.verdicts.Thresholds;
+import org.bolabaden.outrider.support.observe.Event;
+import org.bolabaden.outrider.support.observe.Event.Level;
 import org.junit.jupiter.api.Test;
 
 class HealthEventReporterTest {

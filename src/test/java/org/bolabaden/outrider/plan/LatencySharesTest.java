@@ -15,11 +15,11 @@ import net.jqwik.api.Property;
 import net.jqwik.api.constraints.DoubleRange;
 import net.jqwik.api.constraints.IntRange;
 import net.jqwik.api.constraints.Size;
-import org.bolabaden.outrider.health.Latency;
-import org.bolabaden.outrider.health.Verdict.Status;
+import org.bolabaden.outrider.config.registry.Backend;
+import org.bolabaden.outrider.config.registry.Percent;
+import org.bolabaden.outrider.health.verdicts.Latency;
+import org.bolabaden.outrider.health.verdicts.Verdict.Status;
 import org.bolabaden.outrider.plan.PlanCarryOver.Applied;
-import org.bolabaden.outrider.registry.Backend;
-import org.bolabaden.outrider.registry.Percent;
 import org.junit.jupiter.api.Test;
 
 class LatencySharesTest {

@@ -7,7 +7,7 @@ import java.time.Instant;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import org.bolabaden.outrider.registry.Configuration;
+import org.bolabaden.outrider.config.registry.Configuration;
 import org.junit.jupiter.api.Test;
 
 class LatestPlanTest {

@@ -7,13 +7,13 @@ import static org.bolabaden.outrider.plan.Situation.peer;
 
 import java.time.Duration;
 import java.time.Instant;
-import org.bolabaden.outrider.drain.DrainTarget;
-import org.bolabaden.outrider.drain.Drains;
+import org.bolabaden.outrider.config.registry.Backend;
+import org.bolabaden.outrider.config.registry.MaintenanceWindow.Mode;
+import org.bolabaden.outrider.config.registry.TestBackends;
+import org.bolabaden.outrider.health.drain.DrainTarget;
+import org.bolabaden.outrider.health.drain.Drains;
 import org.bolabaden.outrider.plan.ServerPlan.Admin;
 import org.bolabaden.outrider.plan.ServerPlan.Role;
-import org.bolabaden.outrider.registry.Backend;
-import org.bolabaden.outrider.registry.MaintenanceWindow.Mode;
-import org.bolabaden.outrider.registry.TestBackends;
 import org.junit.jupiter.api.Test;
 
 class MaintenanceTest {

@@ -10,14 +10,14 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.constraints.IntRange;
 import net.jqwik.api.constraints.Size;
-import org.bolabaden.outrider.health.Verdict;
-import org.bolabaden.outrider.health.Verdict.Status;
+import org.bolabaden.outrider.config.registry.Backend;
+import org.bolabaden.outrider.config.registry.MaintenanceWindow.Mode;
+import org.bolabaden.outrider.config.registry.Percent;
+import org.bolabaden.outrider.config.registry.ServiceName;
+import org.bolabaden.outrider.health.verdicts.Verdict;
+import org.bolabaden.outrider.health.verdicts.Verdict.Status;
 import org.bolabaden.outrider.plan.ServerPlan.Admin;
 import org.bolabaden.outrider.plan.ServerPlan.Role;
-import org.bolabaden.outrider.registry.Backend;
-import org.bolabaden.outrider.registry.MaintenanceWindow.Mode;
-import org.bolabaden.outrider.registry.Percent;
-import org.bolabaden.outrider.registry.ServiceName;
 import org.junit.jupiter.api.Test;
 
 class PanicThresholdTest {

@@ -1,10 +1,10 @@
 package org.bolabaden.outrider.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.bolabaden.outrider.registry.TestBackends.local;
-import static org.bolabaden.outrider.registry.TestBackends.peer;
-import static org.bolabaden.outrider.registry.TestBackends.registry;
-import static org.bolabaden.outrider.registry.TestBackends.service;
+import static org.bolabaden.outrider.config.registry.TestBackends.local;
+import static org.bolabaden.outrider.config.registry.TestBackends.peer;
+import static org.bolabaden.outrider.config.registry.TestBackends.registry;
+import static org.bolabaden.outrider.config.registry.TestBackends.service;
 
 import java.time.Duration;
 import java.time.Instant;
@@ -20,20 +20,20 @@ import net.jqwik.api.Combinators;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
-import org.bolabaden.outrider.health.DecidingRule;
-import org.bolabaden.outrider.health.Evidence;
-import org.bolabaden.outrider.health.Latency;
-import org.bolabaden.outrider.health.Verdict;
-import org.bolabaden.outrider.health.Verdict.Status;
+import org.bolabaden.outrider.config.registry.Backend;
+import org.bolabaden.outrider.config.registry.BackendId;
+import org.bolabaden.outrider.config.registry.DiscoveredServices;
+import org.bolabaden.outrider.config.registry.MaintenanceWindow.Mode;
+import org.bolabaden.outrider.config.registry.PoolRules;
+import org.bolabaden.outrider.config.registry.TestBackends;
+import org.bolabaden.outrider.config.registry.Weight;
+import org.bolabaden.outrider.health.verdicts.DecidingRule;
+import org.bolabaden.outrider.health.verdicts.Evidence;
+import org.bolabaden.outrider.health.verdicts.Latency;
+import org.bolabaden.outrider.health.verdicts.Verdict;
+import org.bolabaden.outrider.health.verdicts.Verdict.Status;
 import org.bolabaden.outrider.plan.ServerPlan.Admin;
 import org.bolabaden.outrider.plan.ServerPlan.Role;
-import org.bolabaden.outrider.registry.Backend;
-import org.bolabaden.outrider.registry.BackendId;
-import org.bolabaden.outrider.registry.DiscoveredServices;
-import org.bolabaden.outrider.registry.MaintenanceWindow.Mode;
-import org.bolabaden.outrider.registry.PoolRules;
-import org.bolabaden.outrider.registry.TestBackends;
-import org.bolabaden.outrider.registry.Weight;
 import org.junit.jupiter.api.Test;
 
 class PlannerTest {

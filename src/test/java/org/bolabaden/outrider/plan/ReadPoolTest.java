@@ -7,15 +7,15 @@ import static org.bolabaden.outrider.plan.Situation.verdict;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.bolabaden.outrider.drain.DrainTarget;
-import org.bolabaden.outrider.health.Verdict.Status;
+import org.bolabaden.outrider.config.registry.Backend;
+import org.bolabaden.outrider.config.registry.BackendId;
+import org.bolabaden.outrider.config.registry.MaintenanceWindow.Mode;
+import org.bolabaden.outrider.config.registry.TestBackends;
+import org.bolabaden.outrider.config.registry.Weight;
+import org.bolabaden.outrider.health.drain.DrainTarget;
+import org.bolabaden.outrider.health.sentinel.Primary;
+import org.bolabaden.outrider.health.verdicts.Verdict.Status;
 import org.bolabaden.outrider.plan.ServerPlan.Admin;
-import org.bolabaden.outrider.registry.Backend;
-import org.bolabaden.outrider.registry.BackendId;
-import org.bolabaden.outrider.registry.MaintenanceWindow.Mode;
-import org.bolabaden.outrider.registry.TestBackends;
-import org.bolabaden.outrider.registry.Weight;
-import org.bolabaden.outrider.sentinel.Primary;
 import org.junit.jupiter.api.Test;
 
 class ReadPoolTest {

@@ -14,11 +14,11 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.constraints.IntRange;
 import net.jqwik.api.constraints.LongRange;
+import org.bolabaden.outrider.config.registry.Backend;
+import org.bolabaden.outrider.config.registry.Percent;
+import org.bolabaden.outrider.config.registry.TestBackends;
+import org.bolabaden.outrider.config.registry.Weight;
 import org.bolabaden.outrider.plan.ServerPlan.Role;
-import org.bolabaden.outrider.registry.Backend;
-import org.bolabaden.outrider.registry.Percent;
-import org.bolabaden.outrider.registry.TestBackends;
-import org.bolabaden.outrider.registry.Weight;
 import org.junit.jupiter.api.Test;
 
 class SlowStartTest {

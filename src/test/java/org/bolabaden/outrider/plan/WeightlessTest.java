@@ -2,12 +2,12 @@ package org.bolabaden.outrider.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.bolabaden.outrider.drain.DrainTarget;
-import org.bolabaden.outrider.health.Verdict.Status;
-import org.bolabaden.outrider.registry.Backend;
-import org.bolabaden.outrider.registry.MaintenanceWindow.Mode;
-import org.bolabaden.outrider.registry.TestBackends;
-import org.bolabaden.outrider.registry.Weight;
+import org.bolabaden.outrider.config.registry.Backend;
+import org.bolabaden.outrider.config.registry.MaintenanceWindow.Mode;
+import org.bolabaden.outrider.config.registry.TestBackends;
+import org.bolabaden.outrider.config.registry.Weight;
+import org.bolabaden.outrider.health.drain.DrainTarget;
+import org.bolabaden.outrider.health.verdicts.Verdict.Status;
 import org.junit.jupiter.api.Test;
 
 /**

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
-import org.bolabaden.outrider.files.TableInPage;
+import org.bolabaden.outrider.support.files.TableInPage;
 
 /** Schedule after schedule until there were so many steps, on as many threads as there are processors, and what they came to. */
 final class LongRun {

@@ -10,17 +10,17 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
-import org.bolabaden.outrider.haproxy.SimulatedDriver;
-import org.bolabaden.outrider.observe.Event;
-import org.bolabaden.outrider.probe.FailureReason;
-import org.bolabaden.outrider.probe.ProbeResult;
-import org.bolabaden.outrider.registry.Backend;
-import org.bolabaden.outrider.registry.BackendId;
-import org.bolabaden.outrider.registry.ServiceName;
-import org.bolabaden.outrider.render.Candidate;
-import org.bolabaden.outrider.sentinel.Primary;
+import org.bolabaden.outrider.apply.haproxy.SimulatedDriver;
+import org.bolabaden.outrider.apply.render.Candidate;
+import org.bolabaden.outrider.config.registry.Backend;
+import org.bolabaden.outrider.config.registry.BackendId;
+import org.bolabaden.outrider.config.registry.ServiceName;
+import org.bolabaden.outrider.health.probe.FailureReason;
+import org.bolabaden.outrider.health.probe.ProbeResult;
+import org.bolabaden.outrider.health.sentinel.Primary;
 import org.bolabaden.outrider.simulation.disk.DiskSystem;
 import org.bolabaden.outrider.simulation.disk.ProcessEnded;
+import org.bolabaden.outrider.support.observe.Event;
 
 /** One life of a node's sidecar: all that reaches the world from it passes here, and nothing does once it has ended. */
 final class Process implements SimulatedMachine {

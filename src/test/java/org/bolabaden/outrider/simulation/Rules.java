@@ -7,16 +7,16 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import org.bolabaden.outrider.dns.Change;
-import org.bolabaden.outrider.dns.ZoneRecord;
-import org.bolabaden.outrider.haproxy.AppliedPlan;
-import org.bolabaden.outrider.haproxy.SimulatedDriver;
-import org.bolabaden.outrider.observe.Event;
-import org.bolabaden.outrider.observe.EventJson;
-import org.bolabaden.outrider.observe.RecordedEvent;
-import org.bolabaden.outrider.registry.BackendId;
-import org.bolabaden.outrider.registry.yaml.ConfigurationException;
-import org.bolabaden.outrider.sentinel.SimulatedSentinels;
+import org.bolabaden.outrider.apply.dns.Change;
+import org.bolabaden.outrider.apply.dns.ZoneRecord;
+import org.bolabaden.outrider.apply.haproxy.AppliedPlan;
+import org.bolabaden.outrider.apply.haproxy.SimulatedDriver;
+import org.bolabaden.outrider.config.registry.BackendId;
+import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
+import org.bolabaden.outrider.health.sentinel.SimulatedSentinels;
+import org.bolabaden.outrider.support.observe.Event;
+import org.bolabaden.outrider.support.observe.EventJson;
+import org.bolabaden.outrider.support.observe.RecordedEvent;
 
 /** The seven rules that are never broken, looked at after every step. What is the same as after the last step is passed over. */
 final class Rules {

@@ -6,14 +6,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
-import org.bolabaden.outrider.haproxy.SimulatedDriver;
-import org.bolabaden.outrider.observe.EventSink;
-import org.bolabaden.outrider.probe.ProbeResult;
-import org.bolabaden.outrider.registry.Backend;
-import org.bolabaden.outrider.registry.BackendId;
-import org.bolabaden.outrider.registry.ServiceName;
-import org.bolabaden.outrider.render.Candidate;
-import org.bolabaden.outrider.sentinel.Primary;
+import org.bolabaden.outrider.apply.haproxy.SimulatedDriver;
+import org.bolabaden.outrider.apply.render.Candidate;
+import org.bolabaden.outrider.config.registry.Backend;
+import org.bolabaden.outrider.config.registry.BackendId;
+import org.bolabaden.outrider.config.registry.ServiceName;
+import org.bolabaden.outrider.health.probe.ProbeResult;
+import org.bolabaden.outrider.health.sentinel.Primary;
+import org.bolabaden.outrider.support.observe.EventSink;
 
 /** What a sidecar's process has of the world around it. After its end nothing of this works any more. */
 public interface SimulatedMachine extends EventSink {

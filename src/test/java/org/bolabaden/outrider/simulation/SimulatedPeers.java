@@ -6,18 +6,18 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
-import org.bolabaden.outrider.drain.DrainId;
-import org.bolabaden.outrider.drain.DrainSource;
-import org.bolabaden.outrider.drain.Drains;
-import org.bolabaden.outrider.peers.NodeReport;
-import org.bolabaden.outrider.peers.NodeReportJson;
-import org.bolabaden.outrider.peers.PeerEvents;
-import org.bolabaden.outrider.peers.PeerFile;
-import org.bolabaden.outrider.peers.PeerStage;
-import org.bolabaden.outrider.peers.Peers;
-import org.bolabaden.outrider.registry.Configuration;
-import org.bolabaden.outrider.registry.NodeName;
-import org.bolabaden.outrider.registry.PeerList;
+import org.bolabaden.outrider.config.registry.Configuration;
+import org.bolabaden.outrider.config.registry.NodeName;
+import org.bolabaden.outrider.config.registry.PeerList;
+import org.bolabaden.outrider.fleet.peers.NodeReport;
+import org.bolabaden.outrider.fleet.peers.NodeReportJson;
+import org.bolabaden.outrider.fleet.peers.PeerEvents;
+import org.bolabaden.outrider.fleet.peers.PeerFile;
+import org.bolabaden.outrider.fleet.peers.PeerStage;
+import org.bolabaden.outrider.fleet.peers.Peers;
+import org.bolabaden.outrider.health.drain.DrainId;
+import org.bolabaden.outrider.health.drain.DrainSource;
+import org.bolabaden.outrider.health.drain.Drains;
 
 /** What a simulated sidecar knows of the others, as {@link PeerStage} keeps it. */
 public final class SimulatedPeers implements DrainSource {

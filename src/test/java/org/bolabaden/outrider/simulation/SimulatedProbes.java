@@ -9,17 +9,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
-import org.bolabaden.outrider.health.HealthTracker;
-import org.bolabaden.outrider.health.Isolation;
-import org.bolabaden.outrider.health.ReachabilityCheck;
-import org.bolabaden.outrider.health.ReachabilityEvidence;
-import org.bolabaden.outrider.health.Witnesses;
-import org.bolabaden.outrider.observe.Event;
-import org.bolabaden.outrider.probe.ProbeResult;
-import org.bolabaden.outrider.registry.Backend;
-import org.bolabaden.outrider.registry.BackendId;
-import org.bolabaden.outrider.registry.Configuration;
-import org.bolabaden.outrider.registry.Endpoint;
+import org.bolabaden.outrider.config.registry.Backend;
+import org.bolabaden.outrider.config.registry.BackendId;
+import org.bolabaden.outrider.config.registry.Configuration;
+import org.bolabaden.outrider.config.registry.Endpoint;
+import org.bolabaden.outrider.health.probe.ProbeResult;
+import org.bolabaden.outrider.health.verdicts.HealthTracker;
+import org.bolabaden.outrider.health.verdicts.Isolation;
+import org.bolabaden.outrider.health.verdicts.ReachabilityCheck;
+import org.bolabaden.outrider.health.verdicts.ReachabilityEvidence;
+import org.bolabaden.outrider.health.verdicts.Witnesses;
+import org.bolabaden.outrider.support.observe.Event;
 
 /** The checks of a simulated sidecar, by the pace that the health board gives, and the eyes of its isolation guard. */
 final class SimulatedProbes implements ReachabilityCheck {

@@ -5,12 +5,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.function.BooleanSupplier;
-import org.bolabaden.outrider.dns.Change;
-import org.bolabaden.outrider.dns.OwnerTag;
-import org.bolabaden.outrider.dns.ZoneRecord;
-import org.bolabaden.outrider.dns.update.Zone;
-import org.bolabaden.outrider.dns.update.ZoneException;
-import org.bolabaden.outrider.dns.update.ZoneFaults;
+import org.bolabaden.outrider.apply.dns.Change;
+import org.bolabaden.outrider.apply.dns.OwnerTag;
+import org.bolabaden.outrider.apply.dns.ZoneRecord;
+import org.bolabaden.outrider.apply.dns.update.Zone;
+import org.bolabaden.outrider.apply.dns.update.ZoneException;
+import org.bolabaden.outrider.apply.dns.update.ZoneFaults;
 import org.bolabaden.outrider.simulation.disk.ProcessEnded;
 
 /** A zone that all nodes share and that cannot be locked. What a call does it does at one moment of the call's time. */

@@ -7,12 +7,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
-import org.bolabaden.outrider.observe.Event;
-import org.bolabaden.outrider.probe.FailureReason;
-import org.bolabaden.outrider.registry.NodeName;
-import org.bolabaden.outrider.sentinel.SimulatedSentinels;
+import org.bolabaden.outrider.config.registry.NodeName;
+import org.bolabaden.outrider.health.probe.FailureReason;
+import org.bolabaden.outrider.health.sentinel.SimulatedSentinels;
 import org.bolabaden.outrider.simulation.SimulatedMachine.Mistake;
 import org.bolabaden.outrider.simulation.disk.Disk;
+import org.bolabaden.outrider.support.observe.Event;
 
 /** Everything that one schedule is about. Hosts are numbered: the nodes, two hosts without a sidecar, the world outside. */
 final class World {

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.process.Commands;
+import org.bolabaden.outrider.support.process.Commands;
 
 /** The proxy that the demo's nodes run. The constants are what {@code --proxy} takes. */
 public enum DemoProxy {

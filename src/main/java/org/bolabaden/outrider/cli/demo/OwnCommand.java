@@ -2,7 +2,7 @@ package org.bolabaden.outrider.cli.demo;
 
 import java.util.ArrayList;
 import java.util.List;
-import org.bolabaden.outrider.process.Build;
+import org.bolabaden.outrider.support.process.Build;
 
 /** How this very program is started again with other arguments: the executable, or java with the same options. */
 final class OwnCommand {

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.files.TableInPage;
+import org.bolabaden.outrider.support.files.TableInPage;
 
 /** The table of docs/security.md. */
 final class SecurityTable {

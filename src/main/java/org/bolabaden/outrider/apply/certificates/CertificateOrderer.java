@@ -1,0 +1,50 @@
+package org.bolabaden.outrider.apply.certificates;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/** The part that orders certificates, as {@link CertificateStage} uses it. No method may block. */
+public interface CertificateOrderer {
+    /** The orderer of a node that orders no certificates. */
+    CertificateOrderer NONE = new CertificateOrderer() {
+        @Override
+        public void changed() {}
+
+        @Override
+        public List<Order> orders() {
+            return List.of();
+        }
+
+        @Override
+        public List<NameSet> renew(Optional<String> name) {
+            return List.of();
+        }
+    };
+
+    /**
+     * A set of names that the fleet orders, as it is shown to an operator.
+     *
+     * @param state what happens now or next, such as "birch is ordering it"; "" if nothing does
+     * @param due when the next order is due
+     * @param failure the last failure in the fleet, until an order succeeds
+     */
+    record Order(NameSet names, String state, Optional<Instant> due, Optional<Failure> failure) {}
+
+    /** An order that failed, and what the operator can do. */
+    record Failure(String node, Instant at, String reason, String remedy) {}
+
+    /** Called when this node's certificates, a peer's report, or a peer's reachability has changed. */
+    void changed();
+
+    /** Returns the state of every set of names that needs a certificate. */
+    List<Order> orders();
+
+    /**
+     * Makes this node order certificates now, whether or not they are due.
+     *
+     * @param name a host name; empty: every set
+     * @return the sets that will be ordered
+     */
+    List<NameSet> renew(Optional<String> name);
+}

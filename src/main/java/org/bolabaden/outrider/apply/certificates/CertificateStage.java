@@ -1,0 +1,184 @@
+package org.bolabaden.outrider.apply.certificates;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.CertificatePlaces;
+import org.bolabaden.outrider.config.registry.Configuration;
+import org.bolabaden.outrider.config.registry.NodeSettings;
+import org.bolabaden.outrider.config.registry.Registry;
+import org.bolabaden.outrider.config.registry.Stage;
+import org.bolabaden.outrider.report.overview.Cause;
+import org.bolabaden.outrider.report.overview.CauseSource;
+import org.bolabaden.outrider.support.observe.EventSink;
+import org.bolabaden.outrider.support.observe.Heartbeat;
+
+/**
+ * Keeps the certificates of the fleet on this node while {@code certificates:} is set. Without it, the stage has no
+ * thread.
+ */
+public final class CertificateStage implements Stage, FleetCertificates, CauseSource {
+    private final CertificateKeeper.Surroundings context;
+    private volatile Optional<Running> running = Optional.empty();
+    private volatile Optional<Registry> registry = Optional.empty();
+    private volatile CertificateOrderer orderer = CertificateOrderer.NONE;
+    private volatile String orders = CertificateReport.NO_ORDERS;
+    private volatile Runnable reportListener = () -> {};
+    private Optional<NodeSettings> settings = Optional.empty();
+
+    private record Running(HeldCertificates held, CertificateKeeper keeper) {}
+
+    /**
+     * Creates the stage, which does nothing until it is configured.
+     *
+     * @param haproxyWorker the process id of HAProxy's worker; empty while it does not answer
+     */
+    public CertificateStage(
+            CertificatePeers peers, Supplier<Optional<Long>> haproxyWorker, EventSink events, InstantSource clock) {
+        this.context = new CertificateKeeper.Surroundings(
+                peers,
+                () -> registry.map(EdgeNames::of).orElse(Set.of()),
+                haproxyWorker,
+                this::changed,
+                new ProblemLog(events),
+                events,
+                clock);
+    }
+
+    /** Sets the part that orders certificates. Call it before the start. */
+    public void orderBy(CertificateOrderer wanted) {
+        orderer = wanted;
+    }
+
+    public CertificateOrderer orderer() {
+        return orderer;
+    }
+
+    /** Sets the listener that is called when {@link #report} has changed. Call it before the start. */
+    public void onNews(Runnable listener) {
+        reportListener = listener;
+    }
+
+    @Override
+    public void configure(Configuration configuration) {
+        registry = Optional.of(configuration.registry());
+        NodeSettings now = configuration.settings();
+        if (settings.filter(now::equals).isPresent()) {
+            return;
+        }
+        settings = Optional.of(now);
+        close();
+        if (now.certificates().isEmpty()) {
+            running = Optional.empty();
+            context.problems().set(removeTraefikFile(now));
+            return;
+        }
+        HeldCertificates held = running.map(Running::held).orElseGet(() -> load(now));
+        running = Optional.of(new Running(held, new CertificateKeeper(now, held, context)));
+    }
+
+    private HeldCertificates load(NodeSettings now) {
+        List<Path> delivered = Stream.of(CertificatePlaces.traefikFile(now), CertificatePlaces.haproxyDirectory(now))
+                .flatMap(Optional::stream)
+                .toList();
+        return new HeldCertificates(
+                now.stateDir(), delivered, context.events(), context.clock().instant());
+    }
+
+    /**
+     * Deletes Traefik's certificate file, because a certificate in it keeps Traefik's own resolver from ordering, even
+     * after it has expired.
+     */
+    private static List<CertificateProblem> removeTraefikFile(NodeSettings now) {
+        Optional<Path> file = CertificatePlaces.traefikFile(now).filter(Files::exists);
+        try {
+            if (file.isPresent()) {
+                Files.delete(file.get());
+            }
+            return List.of();
+        } catch (IOException failed) {
+            return List.of(new CertificateProblem(
+                    CertificatePlaces.TRAEFIK_FILE,
+                    "Traefik keeps certificates that are no longer renewed",
+                    CertificateProblem.words(failed),
+                    "Remove the file."));
+        }
+    }
+
+    /** Returns this node's report for its peers, or empty if {@code certificates:} is not set. */
+    public Optional<CertificateReport> report() {
+        return running.map(now -> new CertificateReport(now.held().facts(), orders));
+    }
+
+    /** Returns the certificate with this fingerprint, including its private key. The caller must seal it. */
+    public Optional<String> textForPeer(String fingerprint) {
+        return held().stream()
+                .filter(one -> one.facts().fingerprint().equals(fingerprint))
+                .findFirst()
+                .map(CertificateText::write);
+    }
+
+    /** Called when a peer's report or reachability has changed. It never blocks. */
+    public void heard() {
+        running.ifPresent(now -> now.keeper().wake());
+        orderer.changed();
+    }
+
+    private void changed() {
+        reportListener.run();
+        orderer.changed();
+    }
+
+    @Override
+    public List<KeyedCertificate> held() {
+        return running.map(now -> now.held().all()).orElse(List.of());
+    }
+
+    @Override
+    public List<PeerCertificates> peers() {
+        return context.peers().all();
+    }
+
+    @Override
+    public boolean add(KeyedCertificate certificate) {
+        running.ifPresent(now -> {
+            now.held().take(certificate, context.clock().instant());
+            now.keeper().wake();
+        });
+        return held().contains(certificate);
+    }
+
+    @Override
+    public void publish(String state) {
+        if (!state.equals(orders)) {
+            orders = state;
+            reportListener.run();
+        }
+    }
+
+    public List<CertificateProblem> problems() {
+        return context.problems().present();
+    }
+
+    @Override
+    public List<Cause> causes(Instant now) {
+        return context.problems().causes(now);
+    }
+
+    @Override
+    public Stream<Heartbeat> heartbeats() {
+        return running.stream().map(now -> now.keeper().heartbeat());
+    }
+
+    @Override
+    public void close() {
+        running.ifPresent(now -> now.keeper().close());
+    }
+}

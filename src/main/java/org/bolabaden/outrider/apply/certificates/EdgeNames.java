@@ -1,0 +1,36 @@
+package org.bolabaden.outrider.apply.certificates;
+
+import java.util.Locale;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.HostPattern;
+import org.bolabaden.outrider.config.registry.Registry;
+import org.bolabaden.outrider.config.registry.Section;
+import org.bolabaden.outrider.config.registry.Service;
+
+/** Lists the host names for which this node's proxy terminates TLS. */
+public final class EdgeNames {
+    private EdgeNames() {}
+
+    /**
+     * Returns the host names of all http services, including discovered ones. A wildcard counts if a certificate can
+     * have it.
+     */
+    public static Set<String> of(Registry registry) {
+        return registry.services().values().stream()
+                .filter(service -> service.section() == Section.HTTP)
+                .flatMap(EdgeNames::of)
+                .map(name -> name.toLowerCase(Locale.ROOT))
+                .filter(name -> name.contains(".") && NameSet.isName(name))
+                .collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    private static Stream<String> of(Service service) {
+        return service.route()
+                .map(route ->
+                        Stream.of(route.host()).filter(host -> route.link().startsWith("https:")))
+                .orElseGet(() -> service.hosts().stream().map(HostPattern::text));
+    }
+}

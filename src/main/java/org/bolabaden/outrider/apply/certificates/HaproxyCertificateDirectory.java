@@ -1,0 +1,86 @@
+package org.bolabaden.outrider.apply.certificates;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import org.bolabaden.outrider.apply.render.Candidate;
+import org.bolabaden.outrider.apply.render.OutputCheck;
+import org.bolabaden.outrider.apply.render.Quoting;
+import org.bolabaden.outrider.config.registry.CertificatePlaces;
+import org.bolabaden.outrider.support.files.AtomicFile;
+import org.bolabaden.outrider.support.files.DirectoryListing;
+
+/**
+ * The certificate directory that HAProxy's bind line names. It gives a reloaded or restarted HAProxy the same
+ * certificates that it got over the socket.
+ */
+public final class HaproxyCertificateDirectory {
+    // The placeholder's name sorts first, because HAProxy loads in alphabetical order and presents the first
+    // certificate for unknown names.
+    private static final String PLACEHOLDER = "0-placeholder.pem";
+    static final String PREFIX = "for-";
+
+    private HaproxyCertificateDirectory() {}
+
+    /** Returns a check that creates the directory before HAProxy validates a file that names it. */
+    public static OutputCheck check() {
+        return candidates ->
+                candidates.stream().flatMap(one -> prepare(one).stream()).toList();
+    }
+
+    private static Optional<String> prepare(Candidate candidate) {
+        Path output = candidate.template().output().toAbsolutePath().normalize();
+        Path directory = output.resolveSibling(CertificatePlaces.HAPROXY_DIRECTORY);
+        String named = " crt " + Quoting.haproxy(directory.toString()) + " ";
+        if (!candidate.text().contains(named)) {
+            return Optional.empty();
+        }
+        try {
+            if (AtomicFile.isPending(candidate.file())
+                    || candidate.file().equals(candidate.template().output())) {
+                make(directory);
+            } else {
+                // lint and render --dry-run validate a copy. They create nothing outside its directory, and need no
+                // access to the keys.
+                Path standIn = candidate.file().resolveSibling(CertificatePlaces.HAPROXY_DIRECTORY);
+                make(standIn);
+                Files.writeString(
+                        candidate.file(),
+                        candidate.text().replace(named, " crt " + Quoting.haproxy(standIn.toString()) + " "));
+            }
+            return Optional.empty();
+        } catch (IOException failed) {
+            return Optional.of(
+                    directory + ": cannot be made, and certificates: needs it: " + CertificateProblem.words(failed));
+        }
+    }
+
+    private static synchronized KeyReaders make(Path directory) throws IOException {
+        KeyReaders readers = KeyReaders.of(Objects.requireNonNull(directory.getParent()));
+        readers.makeDirectory(directory);
+        Path placeholder = directory.resolve(PLACEHOLDER);
+        readers.write(placeholder, Files.exists(placeholder) ? Files.readString(placeholder) : Placeholder.make());
+        return readers;
+    }
+
+    static void write(Path directory, List<KeyedCertificate> certificates) throws IOException {
+        KeyReaders readers = make(directory);
+        Set<Path> wanted = new HashSet<>();
+        for (KeyedCertificate certificate : certificates) {
+            Path file = directory.resolve(
+                    CertificateText.fileName(certificate.facts().names()));
+            readers.write(file, CertificateText.write(certificate));
+            wanted.add(file);
+        }
+        for (Path file : DirectoryListing.of(directory)) {
+            if (String.valueOf(file.getFileName()).startsWith(PREFIX) && !wanted.contains(file)) {
+                Files.deleteIfExists(file);
+            }
+        }
+    }
+}

@@ -1,0 +1,74 @@
+package org.bolabaden.outrider.apply.certificates;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import org.bolabaden.outrider.support.files.DirectoryListing;
+
+/**
+ * The PEM files below a directory, with their metadata but not their content. Links are followed, because certbot and
+ * Kubernetes use them.
+ *
+ * @param unreadable why each of these paths cannot be listed or read
+ */
+record ImportFiles(SortedMap<Path, Stamp> stamps, Map<Path, String> unreadable) {
+    private static final int DEEPEST = 4;
+    private static final int MOST_ENTRIES = 10_000;
+    private static final Pattern PEM = Pattern.compile("(?i)[^.].*\\.(pem|crt|cer|cert|key)");
+    // These directories are skipped: lego and certbot keep account keys and earlier certificates in them.
+    private static final Set<String> SKIPPED = Set.of("accounts", "archive", "archives", "csr");
+
+    /** A file's metadata, which changes when the file is written, replaced or given other permissions. */
+    record Stamp(Map<String, Object> attributes) {}
+
+    static ImportFiles in(Path directory) {
+        ImportFiles all = new ImportFiles(new TreeMap<>(), new TreeMap<>());
+        Deque<Path> open = new ArrayDeque<>(List.of(directory));
+        for (int entries = 0; !open.isEmpty(); ) {
+            Path next = open.remove();
+            List<Path> children = all.list(next);
+            entries += children.size();
+            if (entries > MOST_ENTRIES) {
+                all.unreadable.put(directory, "it holds more than " + MOST_ENTRIES + " files");
+                break;
+            }
+            boolean deeper = next.getNameCount() - directory.getNameCount() < DEEPEST;
+            for (Path child : children) {
+                String name = String.valueOf(child.getFileName());
+                if (!Files.isDirectory(child)) {
+                    all.stamp(child, name);
+                } else if (deeper && !SKIPPED.contains(name) && !name.startsWith("..")) {
+                    open.add(child);
+                }
+            }
+        }
+        return all;
+    }
+
+    private List<Path> list(Path directory) {
+        try {
+            return DirectoryListing.of(directory);
+        } catch (IOException failed) {
+            unreadable.put(directory, CertificateProblem.words(failed));
+            return List.of();
+        }
+    }
+
+    private void stamp(Path file, String name) {
+        try {
+            if (PEM.matcher(name).matches()) {
+                stamps.put(file, new Stamp(Files.readAttributes(file, "unix:ino,size,ctime,mode")));
+            }
+        } catch (IOException failed) {
+            unreadable.put(file, CertificateProblem.words(failed) + ", or for the file that it links to");
+        }
+    }
+}

@@ -1,0 +1,114 @@
+package org.bolabaden.outrider.apply.certificates;
+
+import java.nio.file.Path;
+import java.security.PrivateKey;
+import java.security.cert.X509Certificate;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * Finds the certificates and their keys among the files of a directory, by content and not by name, so that every
+ * layout works.
+ *
+ * <p>A chain is put together from the issuers in the same file, then from those in the same directory. So certbot's
+ * {@code cert.pem} gives the same chain as its {@code fullchain.pem}, and the order in a file does not matter.
+ */
+final class ImportedPairs {
+    private static final int LONGEST_CHAIN = 6;
+
+    private final Map<Path, PemText> files;
+    private final CertificateOrigin origin;
+    private final List<KeyedCertificate> found = new ArrayList<>();
+    private final Map<Path, String> refused = new TreeMap<>();
+
+    /**
+     * Pairs the certificates with their keys. An unusable certificate that has already expired is ignored as a
+     * leftover.
+     */
+    ImportedPairs(Map<Path, PemText> files, CertificateOrigin origin, Instant now) {
+        this.files = files;
+        this.origin = origin;
+        Set<X509Certificate> seen = new HashSet<>();
+        files.forEach((file, pem) -> pem.certificates().stream()
+                .filter(one -> isLeaf(one) && seen.add(one))
+                .forEach(leaf -> pair(file, leaf, now)));
+    }
+
+    List<KeyedCertificate> found() {
+        return found;
+    }
+
+    /** Why a certificate in each of these files cannot be used. */
+    Map<Path, String> refused() {
+        return refused;
+    }
+
+    /**
+     * Returns whether the certificate is a server's. {@code openssl req -x509} marks a server's certificate as a CA, so
+     * having host names counts too.
+     */
+    private static boolean isLeaf(X509Certificate one) {
+        return one.getBasicConstraints() < 0 || NameSet.in(one).isPresent();
+    }
+
+    private void pair(Path file, X509Certificate leaf, Instant now) {
+        try {
+            PrivateKey key = nearestFirst(file)
+                    .flatMap(other -> other.getValue().keys().stream())
+                    .filter(one -> CertificateChecks.isPair(leaf.getPublicKey(), one))
+                    .findFirst()
+                    .orElseThrow(() -> new UnusableCertificateException(
+                            "no RSA or EC key in the directory belongs to this certificate"));
+            found.add(KeyedCertificate.of(chain(file, leaf), key, origin));
+        } catch (UnusableCertificateException unusable) {
+            if (leaf.getNotAfter().toInstant().isAfter(now)) {
+                refused.put(file, String.valueOf(unusable.getMessage()));
+            }
+        }
+    }
+
+    /** Builds the chain without the root, which clients must have themselves. */
+    private List<X509Certificate> chain(Path file, X509Certificate leaf) {
+        List<X509Certificate> chain = new ArrayList<>(List.of(leaf));
+        while (chain.size() < LONGEST_CHAIN && !CertificateChecks.isRoot(chain.getLast())) {
+            X509Certificate last = chain.getLast();
+            Optional<X509Certificate> issuer = nearestFirst(file)
+                    .filter(other -> Objects.equals(other.getKey().getParent(), file.getParent()))
+                    .flatMap(other -> other.getValue().certificates().stream())
+                    .filter(one -> one.getSubjectX500Principal().equals(last.getIssuerX500Principal()))
+                    .filter(one -> one.getNotAfter()
+                            .toInstant()
+                            .isAfter(leaf.getNotBefore().toInstant()))
+                    .filter(one -> !chain.contains(one) && CertificateChecks.isSignedBy(last, one))
+                    .findFirst()
+                    .filter(one -> !CertificateChecks.isRoot(one));
+            if (issuer.isEmpty()) {
+                break;
+            }
+            chain.add(issuer.get());
+        }
+        return chain;
+    }
+
+    /**
+     * Sorts the files by the similarity of their paths. Trying a key costs a signature, and the right key usually has
+     * the most similar path.
+     */
+    private Stream<Map.Entry<Path, PemText>> nearestFirst(Path file) {
+        char[] path = file.toString().toCharArray();
+        return files.entrySet().stream().sorted(Comparator.comparingInt(other -> {
+            int differs = Arrays.mismatch(path, other.getKey().toString().toCharArray());
+            return differs < 0 ? Integer.MIN_VALUE : -differs;
+        }));
+    }
+}

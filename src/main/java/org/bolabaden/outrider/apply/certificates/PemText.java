@@ -1,0 +1,81 @@
+package org.bolabaden.outrider.apply.certificates;
+
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.security.PrivateKey;
+import java.security.cert.CertificateException;
+import java.security.cert.CertificateFactory;
+import java.security.cert.X509Certificate;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.List;
+import org.bolabaden.outrider.support.tls.PrivateKeys;
+
+/**
+ * The certificates and private keys in a PEM text, in their order. Text between the blocks, indentation and CRLF do not matter. It is
+ * no record, so that {@code toString} cannot show a key.
+ */
+final class PemText {
+    private static final String BEGIN = "-----BEGIN ";
+
+    private final List<X509Certificate> certificates = new ArrayList<>();
+    private final List<PrivateKey> keys = new ArrayList<>();
+
+    private PemText() {}
+
+    static PemText read(String text) throws UnusableCertificateException {
+        if (!text.contains(BEGIN)) {
+            throw new UnusableCertificateException("it holds no PEM text; expected a line that begins with -----BEGIN");
+        }
+        PemText found = new PemText();
+        for (String part : text.split("(?=" + BEGIN + ")", -1)) {
+            if (part.startsWith(BEGIN)) {
+                found.add(part);
+            }
+        }
+        return found;
+    }
+
+    private void add(String block) throws UnusableCertificateException {
+        String kind =
+                block.substring(BEGIN.length()).lines().findFirst().orElse("").strip();
+        int end = block.indexOf("-----END " + kind);
+        if (end < 0 || !kind.endsWith("-----")) {
+            throw new UnusableCertificateException("it ends in the middle of a PEM block; write it again");
+        }
+        if (kind.equals("CERTIFICATE-----")) {
+            certificates.add(certificate(block.substring(block.indexOf(kind) + kind.length(), end)));
+        } else if (kind.startsWith("ENCRYPTED ") || block.contains("Proc-Type: 4,ENCRYPTED")) {
+            throw new UnusableCertificateException("its private key has a passphrase; remove that with openssl pkey");
+        } else if (kind.endsWith("PRIVATE KEY-----")) {
+            keys.add(key(block));
+        }
+    }
+
+    private static X509Certificate certificate(String base64) throws UnusableCertificateException {
+        try {
+            return (X509Certificate) CertificateFactory.getInstance("X.509")
+                    .generateCertificate(
+                            new ByteArrayInputStream(Base64.getMimeDecoder().decode(base64)));
+        } catch (CertificateException | IllegalArgumentException broken) {
+            throw new UnusableCertificateException("a certificate in it is damaged; write it again");
+        }
+    }
+
+    private static PrivateKey key(String block) throws UnusableCertificateException {
+        try {
+            return PrivateKeys.read(block);
+        } catch (IOException broken) {
+            throw new UnusableCertificateException(
+                    "its private key is damaged, or neither RSA nor EC with P-256, P-384 or P-521");
+        }
+    }
+
+    List<X509Certificate> certificates() {
+        return certificates;
+    }
+
+    List<PrivateKey> keys() {
+        return keys;
+    }
+}

@@ -1,0 +1,103 @@
+package org.bolabaden.outrider.apply.certificates;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.bolabaden.outrider.apply.haproxy.RuntimeSocket;
+import org.bolabaden.outrider.config.registry.CertificatePlaces;
+import org.bolabaden.outrider.config.registry.DiscoverySettings;
+import org.bolabaden.outrider.config.registry.Endpoint;
+import org.bolabaden.outrider.config.registry.NodeSettings;
+import org.bolabaden.outrider.support.files.StateFile;
+
+/**
+ * Gives the proxies their certificates: when these change, when HAProxy has a new worker, and twice a minute in case a
+ * file was removed. Not thread-safe.
+ */
+final class ProxyDelivery {
+    private static final Duration COMPARE_AGAIN = Duration.ofSeconds(30);
+    private static final int HTTPS = 443;
+
+    private final Optional<Path> traefikOutput;
+    private final int traefikPort;
+    private final Optional<Path> haproxy;
+    private final Optional<RuntimeSocket> socket;
+    private final Supplier<Optional<Long>> worker;
+    private List<KeyedCertificate> written = List.of();
+    private long writtenUntil = System.nanoTime();
+    private Optional<Told> told = Optional.empty();
+
+    private record Told(List<KeyedCertificate> certificates, long worker) {}
+
+    /**
+     * Creates the delivery without writing anything.
+     *
+     * @param worker the process id of HAProxy's worker; empty while it does not answer
+     */
+    ProxyDelivery(NodeSettings settings, Supplier<Optional<Long>> worker) {
+        this.traefikOutput = CertificatePlaces.traefikOutput(settings);
+        this.traefikPort = settings.discovery()
+                .flatMap(DiscoverySettings::edge)
+                .map(edge -> Endpoint.of(edge).port())
+                .orElse(HTTPS);
+        this.haproxy = CertificatePlaces.haproxyDirectory(settings);
+        this.socket = settings.haproxy().socket().map(RuntimeSocket::new);
+        this.worker = worker;
+    }
+
+    /** Gives the certificates to the proxies, and returns the problems. What failed is retried in the next call. */
+    List<CertificateProblem> deliver(List<KeyedCertificate> certificates) {
+        List<CertificateProblem> problems = new ArrayList<>();
+        if (!certificates.equals(written) || System.nanoTime() - writtenUntil >= 0) {
+            traefikOutput
+                    .flatMap(rendered -> write(
+                            "Traefik",
+                            CertificatePlaces.traefikFileBeside(rendered),
+                            () -> TraefikCertificateFile.write(rendered, certificates, traefikPort)))
+                    .ifPresent(problems::add);
+            haproxy.flatMap(place ->
+                            write("HAProxy", place, () -> HaproxyCertificateDirectory.write(place, certificates)))
+                    .ifPresent(problems::add);
+            written = certificates;
+            writtenUntil = System.nanoTime() + (problems.isEmpty() ? COMPARE_AGAIN.toNanos() : 0);
+        }
+        updateHaproxy(certificates).ifPresent(problems::add);
+        return problems;
+    }
+
+    private static Optional<CertificateProblem> write(String proxy, Path place, StateFile.Writing writing) {
+        try {
+            writing.write();
+            return Optional.empty();
+        } catch (IOException failed) {
+            return Optional.of(new CertificateProblem(
+                    place.toString(),
+                    "The certificates for " + proxy + " cannot be written",
+                    CertificateProblem.words(failed),
+                    "Outrider's user must be able to write " + place + ", and the proxy's user to read it."));
+        }
+    }
+
+    private Optional<CertificateProblem> updateHaproxy(List<KeyedCertificate> certificates) {
+        Optional<Told> now = worker.get().map(pid -> new Told(certificates, pid));
+        if (haproxy.isEmpty() || socket.isEmpty() || now.isEmpty() || now.equals(told)) {
+            return Optional.empty();
+        }
+        try {
+            told = Optional.empty();
+            new HaproxyCertificateSocket(socket.get(), haproxy.get()).follow(certificates);
+            told = now;
+            return Optional.empty();
+        } catch (IOException failed) {
+            return Optional.of(new CertificateProblem(
+                    "haproxy.socket",
+                    "HAProxy does not take a certificate",
+                    String.valueOf(failed.getMessage()),
+                    "Give its socket 'level admin', or reload HAProxy, which then reads " + haproxy.get() + "."));
+        }
+    }
+}

@@ -1,0 +1,74 @@
+package org.bolabaden.outrider.apply.certificates;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.bolabaden.outrider.config.registry.CertificatePlaces;
+import org.bolabaden.outrider.support.files.DraftDirectory;
+import org.bolabaden.outrider.support.process.SocketOwners;
+
+/**
+ * Traefik's file of certificates. It holds PEM text and no paths, because Traefik may see no other directory, and does
+ * not notice a file that is replaced behind an unchanged path.
+ */
+final class TraefikCertificateFile {
+    private static final int INDENT = 8;
+
+    private TraefikCertificateFile() {}
+
+    /**
+     * Writes the file, unless Traefik could not read it. An unreadable file would make Traefik ignore the whole
+     * directory.
+     *
+     * @param rendered the file with Traefik's routers, beside which the certificates go
+     * @param port Traefik's HTTPS port, whose listener shows which user Traefik runs as
+     */
+    static void write(Path rendered, List<KeyedCertificate> certificates, int port) throws IOException {
+        Path file = CertificatePlaces.traefikFileBeside(rendered);
+        if (certificates.isEmpty()) {
+            // Delete the file: Traefik would refuse an empty list of certificates, and with it the whole directory.
+            Files.deleteIfExists(file);
+            return;
+        }
+        KeyReaders readers = KeyReaders.beside(rendered);
+        Optional<Integer> stranger = readers.group().isPresent() ? Optional.empty() : otherUser(file, port);
+        if (stranger.isPresent()) {
+            Files.deleteIfExists(file);
+            throw new IOException("the proxy at port " + port + " runs as user " + stranger.get()
+                    + ", who may not read the keys; give " + file.getParent() + " to its group, with mode 2750");
+        }
+        DraftDirectory.makeBeside(file);
+        readers.write(file, text(certificates));
+    }
+
+    /**
+     * Returns the user that listens on the port. It is empty if that is root or the file's owner, or if no listener is
+     * visible in this network.
+     */
+    private static Optional<Integer> otherUser(Path file, int port) {
+        try {
+            Object owner = Files.getAttribute(Files.exists(file) ? file : Path.of("/proc/self"), "unix:uid");
+            Set<Integer> users = SocketOwners.read(port).listeners();
+            return users.stream().anyMatch(user -> user == 0 || user.equals(owner))
+                    ? Optional.empty()
+                    : users.stream().findFirst();
+        } catch (IOException untold) {
+            return Optional.empty();
+        }
+    }
+
+    private static String text(List<KeyedCertificate> certificates) {
+        StringBuilder text = new StringBuilder(
+                "# Written by Outrider: the certificates of the fleet, with their private keys.\ntls:\n  certificates:\n");
+        certificates.forEach(one -> text.append("    ")
+                .append(CertificateText.comment(one))
+                .append("    - certFile: |\n")
+                .append(one.chainPem().indent(INDENT))
+                .append("      keyFile: |\n")
+                .append(one.keyPem().indent(INDENT)));
+        return text.toString();
+    }
+}

@@ -1,0 +1,43 @@
+package org.bolabaden.outrider.apply.certificates.edge;
+
+import java.time.Instant;
+import java.util.Optional;
+import org.bolabaden.outrider.apply.certificates.NameSet;
+import org.bolabaden.outrider.report.frontdoor.ShownChain;
+
+/** The result of a TLS handshake with this node's proxy for one name. */
+sealed interface EdgeAnswer {
+    /** The proxy presented a certificate for the name, whatever its dates. */
+    record Shows(ShownCertificate certificate) implements EdgeAnswer {}
+
+    /** The proxy presented a certificate for other names, or refused the name. */
+    record HasNone() implements EdgeAnswer {}
+
+    /** The proxy does not listen, or the handshake failed before a certificate was sent. */
+    record Silent() implements EdgeAnswer {}
+
+    /** Interprets the chain that the proxy presented for a name. */
+    static EdgeAnswer of(ShownChain shown, String name) {
+        return shown.chain().stream()
+                .limit(1)
+                .flatMap(leaf -> NameSet.in(leaf).filter(names -> names.covers(name)).stream()
+                        .<EdgeAnswer>map(names -> new Shows(new ShownCertificate(
+                                names,
+                                leaf.getNotBefore().toInstant(),
+                                leaf.getNotAfter().toInstant()))))
+                .findFirst()
+                .orElseGet(HasNone::new);
+    }
+
+    default Optional<ShownCertificate> shown() {
+        return this instanceof Shows(ShownCertificate certificate) ? Optional.of(certificate) : Optional.empty();
+    }
+
+    default boolean isGood(Instant now) {
+        return shown().filter(certificate -> !certificate.isExpired(now)).isPresent();
+    }
+
+    default boolean isExpired(Instant now) {
+        return shown().filter(certificate -> certificate.isExpired(now)).isPresent();
+    }
+}

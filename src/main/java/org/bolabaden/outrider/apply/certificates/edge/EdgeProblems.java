@@ -1,0 +1,56 @@
+package org.bolabaden.outrider.apply.certificates.edge;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.apply.certificates.CertificateProblem;
+
+/** Turns the state of the proxy's certificates into problems for the operator. */
+final class EdgeProblems {
+    private EdgeProblems() {}
+
+    /**
+     * Returns all problems with the proxy's certificates.
+     *
+     * @param missing the names that have lacked the fleet's certificate for long enough
+     */
+    static List<CertificateProblem> of(EdgeView view, Set<String> missing) {
+        Stream<CertificateProblem> ending = view.shown().keySet().stream()
+                .filter(certificate -> certificate.endsSoon(view.now()))
+                .map(certificate -> ending(certificate, view.now()));
+        Stream<CertificateProblem> ignored =
+                missing.stream().filter(view::holds).limit(1).map(EdgeProblems::ignored);
+        return Stream.concat(ending, ignored).toList();
+    }
+
+    /**
+     * Returns the text that identifies a certificate in a reported problem. It does not change at expiry, so that
+     * "expires soon" and "has expired" are one problem.
+     */
+    static String subject(ShownCertificate certificate) {
+        return "certificate for " + certificate.names().names().getFirst() + " until " + certificate.notAfter();
+    }
+
+    private static CertificateProblem ending(ShownCertificate certificate, Instant now) {
+        boolean over = certificate.isExpired(now);
+        long hours = Duration.between(now, certificate.notAfter()).toHours();
+        String left =
+                hours >= 48 ? "in " + hours / 24 + " days" : hours >= 2 ? "in " + hours + " hours" : "within two hours";
+        return new CertificateProblem(
+                subject(certificate),
+                "The certificate for " + certificate.names().names().getFirst()
+                        + (over ? " has expired" : " ends " + left),
+                "this node's edge shows it, and it " + (over ? "has expired" : "should have been renewed by now"),
+                "Find out why it was not renewed: 'outrider certificates' for the fleet's, Traefik's log for its own.");
+    }
+
+    private static CertificateProblem ignored(String name) {
+        return new CertificateProblem(
+                "edge",
+                "The proxy does not show the certificate for " + name,
+                "Outrider has given it a valid one, and it shows another",
+                "See that the proxy's user can read the keys (docs/certificates.md), and that no certificate of your own has that name.");
+    }
+}

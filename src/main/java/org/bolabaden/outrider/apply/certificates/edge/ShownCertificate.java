@@ -1,0 +1,29 @@
+package org.bolabaden.outrider.apply.certificates.edge;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
+import org.bolabaden.outrider.apply.certificates.NameSet;
+
+/** A certificate that this node's proxy presented in a handshake. */
+public record ShownCertificate(NameSet names, Instant notBefore, Instant notAfter) {
+    private static final Duration LONGEST_WARNING = Duration.ofDays(14);
+    // Warn at a sixth of the lifetime: ACME clients renew with a third left, so by then renewal has been failing for a
+    // while.
+    private static final int WARNING_PART = 6;
+
+    public Duration lifetime() {
+        return Duration.between(notBefore, notAfter);
+    }
+
+    public boolean isExpired(Instant now) {
+        return now.isAfter(notAfter);
+    }
+
+    /** Returns whether the certificate should have been renewed by now. */
+    boolean endsSoon(Instant now) {
+        return isExpired(
+                now.plus(Collections.min(List.of(LONGEST_WARNING, lifetime().dividedBy(WARNING_PART)))));
+    }
+}

@@ -1,0 +1,89 @@
+package org.bolabaden.outrider.apply.certificates.edge;
+
+import java.net.URI;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.apply.certificates.EdgeNames;
+import org.bolabaden.outrider.apply.certificates.NameSet;
+import org.bolabaden.outrider.config.registry.CertificatePlaces;
+import org.bolabaden.outrider.config.registry.DiscoverySettings;
+import org.bolabaden.outrider.config.registry.DnsSettings;
+import org.bolabaden.outrider.config.registry.Endpoint;
+import org.bolabaden.outrider.config.registry.FrontDoorRules;
+import org.bolabaden.outrider.config.registry.HostName;
+import org.bolabaden.outrider.config.registry.HostPattern;
+import org.bolabaden.outrider.config.registry.MachineAddresses;
+import org.bolabaden.outrider.config.registry.Node;
+import org.bolabaden.outrider.config.registry.NodeSettings;
+import org.bolabaden.outrider.config.registry.Registry;
+import org.bolabaden.outrider.report.frontdoor.DoorAddresses;
+
+/**
+ * The address at which this node's proxy terminates TLS, and the names to test there.
+ *
+ * @param names host names; a wildcard is represented by a name that it matches
+ */
+record WatchedEdge(Endpoint address, Set<String> names) {
+    private static final String LOOPBACK = "127.0.0.1";
+    private static final int HTTPS = 443;
+    // The number of names is limited, because each costs a handshake at the start.
+    private static final int MOST_NAMES = 250;
+
+    /**
+     * Returns the proxy to watch. It is empty if the settings do not give its address, it has no names, or the
+     * certificate check is off.
+     */
+    static Optional<WatchedEdge> of(NodeSettings settings, Registry registry) {
+        if (settings.healthChecks()
+                .frontDoor()
+                .filter(FrontDoorRules::certificates)
+                .isEmpty()) {
+            return Optional.empty();
+        }
+        Optional<DnsSettings.EdgeCheck> check = settings.dns()
+                .flatMap(dns -> dns.withdrawal().edge())
+                .filter(one -> "https".equals(one.url().getScheme()));
+        Optional<Endpoint> address = DoorAddresses.ofHaproxy(settings)
+                .or(() -> check.map(one -> Endpoint.of(one.url())))
+                .or(() -> traefik(settings, registry));
+        return address.map(known -> new WatchedEdge(known, names(registry, check)))
+                .filter(edge -> !edge.names().isEmpty());
+    }
+
+    private static Set<String> names(Registry registry, Optional<DnsSettings.EdgeCheck> check) {
+        Stream<String> checked = check.stream()
+                .map(one -> one.host().orElseGet(() -> Endpoint.of(one.url()).host()))
+                .filter(NameSet::isName);
+        return Stream.concat(checked, EdgeNames.of(registry).stream().map(HostPattern::sample))
+                .limit(MOST_NAMES)
+                .collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    /**
+     * Returns Traefik's address: the one that other nodes use if that is on this machine, and else the same port on
+     * loopback.
+     */
+    private static Optional<Endpoint> traefik(NodeSettings settings, Registry registry) {
+        boolean known =
+                settings.discovery().isPresent() || settings.certificates().isPresent();
+        Optional<URI> written = settings.discovery().flatMap(DiscoverySettings::edge);
+        if (!known
+                || CertificatePlaces.traefikFile(settings).isEmpty()
+                || written.filter(url -> !"https".equals(url.getScheme())).isPresent()) {
+            return Optional.empty();
+        }
+        Optional<Endpoint> edge = written.map(Endpoint::of);
+        String host = edge.map(Endpoint::host)
+                .or(() -> registry.nodes().values().stream()
+                        .filter(node -> registry.isSelf(node.name(), settings.node()))
+                        .findFirst()
+                        .flatMap(Node::address))
+                .filter(address ->
+                        HostName.isAddress(address) && MachineAddresses.read().has(address))
+                .orElse(LOOPBACK);
+        return Optional.of(new Endpoint(host, edge.map(Endpoint::port).orElse(HTTPS)));
+    }
+}

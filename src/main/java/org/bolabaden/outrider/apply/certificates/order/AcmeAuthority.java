@@ -1,0 +1,101 @@
+package org.bolabaden.outrider.apply.certificates.order;
+
+import java.io.IOException;
+import java.net.URI;
+import java.net.URL;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.KeyPair;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+import org.bolabaden.outrider.apply.certificates.NameSet;
+import org.bolabaden.outrider.apply.certificates.order.OrderException.Kind;
+import org.bolabaden.outrider.config.registry.NodeName;
+import org.shredzone.acme4j.RenewalInfo;
+import org.shredzone.acme4j.connector.Resource;
+import org.shredzone.acme4j.exception.AcmeException;
+
+/**
+ * The client of this node's account for the ACME authority (RFC 8555). Every call blocks.
+ *
+ * @param caFile the CAs that signed the authority's own server certificate
+ */
+record AcmeAuthority(URI directory, Optional<Path> caFile, String email, KeyPair account) {
+    /** The time limit of an order. It is shorter than the time that other nodes wait for an ordering node. */
+    static final Duration LONGEST_ORDER = Duration.ofMinutes(7);
+
+    private static final Duration LONGEST_QUESTION = Duration.ofSeconds(45);
+
+    /**
+     * The authority's advice on renewing a certificate.
+     *
+     * @param window when to renew; empty if the authority suggests nothing
+     * @param askAgain when the authority wants to be asked next
+     */
+    record Suggestion(Optional<RenewalWindow> window, Optional<Duration> askAgain) {}
+
+    /**
+     * Orders one certificate with a new key.
+     *
+     * @param replaces the {@link RenewalId} of the certificate that this one renews, if this account ordered it
+     */
+    AcmeOrder.Issued order(NameSet names, ChallengeAnswers answers, Optional<String> replaces, NodeName node)
+            throws OrderException, InterruptedException {
+        try (AcmeSession open = new AcmeSession(directory, caFile, LONGEST_ORDER)) {
+            AcmeOrder order = new AcmeOrder(open, names);
+            try {
+                return order.complete(email, account, replaces, answers, node);
+            } catch (AcmeException | GeneralSecurityException | RuntimeException failed) {
+                throw failure(failed, open, order.reached());
+            }
+        }
+    }
+
+    /** Returns the authority's current time, if its response has a Date header. */
+    Optional<Instant> time() throws OrderException {
+        try (AcmeSession open = new AcmeSession(directory, caFile, LONGEST_QUESTION)) {
+            try {
+                open.session().resourceUrl(Resource.NEW_ORDER);
+                return open.date();
+            } catch (AcmeException | RuntimeException failed) {
+                throw failure(failed, open, Kind.LOCAL);
+            }
+        }
+    }
+
+    /** Asks when to renew the certificate with that {@link RenewalId} (RFC 9773). */
+    Suggestion suggestion(String renewalId) throws OrderException {
+        try (AcmeSession open = new AcmeSession(directory, caFile, LONGEST_QUESTION)) {
+            try {
+                Optional<URL> base = open.session().resourceUrlOptional(Resource.RENEWAL_INFO);
+                return base.isPresent()
+                        ? suggestion(open, base.get(), renewalId)
+                        : new Suggestion(Optional.empty(), Optional.empty());
+            } catch (AcmeException | IOException | RuntimeException failed) {
+                throw failure(failed, open, Kind.LOCAL);
+            }
+        }
+    }
+
+    private Suggestion suggestion(AcmeSession open, URL base, String renewalId) throws AcmeException, IOException {
+        URL url =
+                URI.create(base.toString().replaceFirst("/?$", "/") + renewalId).toURL();
+        // This request is not signed, so the account's URL is never used and any URL will do.
+        RenewalInfo info = open.session().login(url, account).bindRenewalInfo(url);
+        info.fetch();
+        return new Suggestion(
+                Optional.of(new RenewalWindow(info.getSuggestedWindowStart(), info.getSuggestedWindowEnd()))
+                        .filter(window -> window.end().isAfter(window.start())),
+                open.retryAfter());
+    }
+
+    private OrderException failure(Exception thrown, AcmeSession open, Kind reached) {
+        return AcmeFailures.of(thrown, directory, reached, open.retryAfter().orElse(Duration.ZERO));
+    }
+
+    @Override
+    public String toString() {
+        return directory.toString();
+    }
+}

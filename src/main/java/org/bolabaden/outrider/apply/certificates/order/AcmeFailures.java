@@ -1,0 +1,82 @@
+package org.bolabaden.outrider.apply.certificates.order;
+
+import java.net.ConnectException;
+import java.net.URI;
+import java.net.http.HttpTimeoutException;
+import java.time.Duration;
+import javax.net.ssl.SSLHandshakeException;
+import org.bolabaden.outrider.apply.certificates.order.OrderException.Kind;
+import org.bolabaden.outrider.support.http.HttpCaller;
+import org.bolabaden.outrider.support.observe.PrintableText;
+import org.shredzone.acme4j.Problem;
+import org.shredzone.acme4j.exception.AcmeServerException;
+
+/** Explains a failure of the ACME authority, with the remedy. */
+final class AcmeFailures {
+    static final String TRIED_AGAIN = "the order is tried again later";
+
+    private static final int LONGEST_DETAIL = 300;
+    private static final String CHECK_THE_WAY = "check certificates.directory, and this node's way to it";
+
+    private AcmeFailures() {}
+
+    /**
+     * Converts an exception of acme4j into a message for the operator.
+     *
+     * @param reached the kind of failure that applies at the step that the order has reached
+     */
+    static OrderException of(Throwable thrown, URI directory, Kind reached, Duration retryAfter) {
+        String authority = "the authority at " + directory.getAuthority();
+        return switch (thrown) {
+            case AcmeServerException refusal -> refused(refusal.getProblem(), reached, retryAfter);
+            case SSLHandshakeException untrusted ->
+                new OrderException(
+                        reached,
+                        authority + " shows a certificate that this node does not trust",
+                        "name its signer in certificates.ca_file, and check this node's clock",
+                        retryAfter);
+            case HttpTimeoutException late ->
+                new OrderException(reached, authority + " did not answer in time", CHECK_THE_WAY, retryAfter);
+            case ConnectException closed ->
+                new OrderException(reached, authority + " cannot be reached", CHECK_THE_WAY, retryAfter);
+            default ->
+                thrown.getCause() == null
+                        ? new OrderException(
+                                reached,
+                                authority + " failed: " + line(HttpCaller.words(thrown)),
+                                CHECK_THE_WAY,
+                                retryAfter)
+                        : of(thrown.getCause(), directory, reached, retryAfter);
+        };
+    }
+
+    /**
+     * Converts an ACME problem document. An internal error of the authority does not count as a refusal of the order.
+     */
+    static OrderException refused(Problem problem, Kind reached, Duration retryAfter) {
+        String type = line(problem.getType().toString().replaceFirst(".*:", ""));
+        return new OrderException(
+                type.equals("serverInternal") ? reached : Kind.REFUSED,
+                "the authority refused (" + type + "): " + line(problem.toString()),
+                remedy(type),
+                retryAfter);
+    }
+
+    private static String line(String foreign) {
+        return PrintableText.line(foreign, LONGEST_DETAIL);
+    }
+
+    private static String remedy(String type) {
+        return switch (type) {
+            case "rateLimited" -> "the fleet waits as long as the authority asks";
+            case "connection" -> "open port 80 on every node that the name leads to, and take dead nodes out of DNS";
+            case "dns" -> "check the name in public DNS";
+            case "unauthorized", "incorrectResponse" -> "check that public DNS leads the name to this fleet alone";
+            case "caa" -> "allow the authority in the domain's CAA record";
+            case "rejectedIdentifier" -> "put a certificate for this name into certificates.import_dir instead";
+            case "invalidContact", "unsupportedContact" -> "correct certificates.email";
+            case "externalAccountRequired" -> "choose an authority that needs no external account";
+            default -> TRIED_AGAIN;
+        };
+    }
+}

@@ -1,0 +1,108 @@
+package org.bolabaden.outrider.apply.certificates.order;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+import org.bolabaden.outrider.apply.certificates.KeyedCertificate;
+
+/**
+ * Asks the ACME authority for its time, and for when each certificate should be renewed. One thread asks, and any
+ * thread may read the results.
+ */
+final class AuthorityWatch {
+    // The pauses between requests for renewal information follow RFC 9773, 4.3.2.
+    private static final Duration USUAL_PAUSE = Duration.ofHours(6);
+    private static final Duration LEAST_PAUSE = Duration.ofMinutes(1);
+    private static final Duration LONGEST_PAUSE = Duration.ofDays(1);
+    private static final Duration AFTER_FAILURE = Duration.ofMinutes(30);
+
+    private final AcmeAuthority authority;
+    private final AuthorityClock clock;
+    private final Map<String, RenewalWindow> windows = new ConcurrentHashMap<>();
+    // When each certificate is next asked about, by System.nanoTime(), which a wrong clock does not affect.
+    private final Map<String, Long> nextQuestion = new HashMap<>();
+    private long nextTime = System.nanoTime();
+    private long askedAt = nextTime;
+    private Instant askedWhen = Instant.EPOCH;
+
+    AuthorityWatch(AcmeAuthority authority, AuthorityClock clock) {
+        this.authority = authority;
+        this.clock = clock;
+    }
+
+    /** Returns the authority's time in whole seconds, the precision that reports use. */
+    Instant now() {
+        return clock.instant().truncatedTo(ChronoUnit.SECONDS);
+    }
+
+    Map<String, RenewalWindow> windows() {
+        return Map.copyOf(windows);
+    }
+
+    /**
+     * Returns whether the authority's time should be fetched again: after six hours, or as soon as this node's clock
+     * has jumped.
+     */
+    boolean isTimeOld() {
+        long nanos = System.nanoTime();
+        return nanos - nextTime >= 0 || AuthorityClock.differ(askedWhen.plusNanos(nanos - askedAt), clock.instant());
+    }
+
+    void askTime() throws OrderException {
+        nextTime = in(AFTER_FAILURE);
+        try {
+            clock.set(authority.time());
+            nextTime = in(USUAL_PAUSE);
+        } finally {
+            askedAt = System.nanoTime();
+            askedWhen = clock.instant();
+        }
+    }
+
+    /**
+     * Asks for the renewal window of one of the certificates, if one is due.
+     *
+     * @return whether it asked
+     */
+    boolean askOneWindow(List<KeyedCertificate> held) {
+        Set<String> present =
+                held.stream().map(one -> one.facts().fingerprint()).collect(Collectors.toSet());
+        windows.keySet().retainAll(present);
+        nextQuestion.keySet().retainAll(present);
+        long now = System.nanoTime();
+        Optional<KeyedCertificate> due = held.stream()
+                .filter(one -> now - nextQuestion.getOrDefault(one.facts().fingerprint(), now) >= 0)
+                .findFirst();
+        due.ifPresent(one -> nextQuestion.put(one.facts().fingerprint(), in(ask(one))));
+        return due.isPresent();
+    }
+
+    /**
+     * Asks for a certificate's renewal window, and returns the pause before the next request. Without an answer, the
+     * last window or the certificate's dates decide.
+     */
+    private Duration ask(KeyedCertificate certificate) {
+        Optional<String> id = RenewalId.of(certificate.chain().getFirst());
+        if (id.isEmpty() || certificate.facts().isExpired(now())) {
+            return LONGEST_PAUSE;
+        }
+        try {
+            AcmeAuthority.Suggestion said = authority.suggestion(id.get());
+            said.window().ifPresent(window -> windows.put(certificate.facts().fingerprint(), window));
+            return Times.greatest(LEAST_PAUSE, Times.least(said.askAgain().orElse(USUAL_PAUSE), LONGEST_PAUSE));
+        } catch (OrderException unanswered) {
+            return Times.greatest(AFTER_FAILURE, Times.least(unanswered.retryAfter(), LONGEST_PAUSE));
+        }
+    }
+
+    private static long in(Duration pause) {
+        return System.nanoTime() + pause.toNanos();
+    }
+}

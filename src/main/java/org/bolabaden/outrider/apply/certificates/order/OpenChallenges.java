@@ -1,0 +1,40 @@
+package org.bolabaden.outrider.apply.certificates.order;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.BinaryOperator;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.apply.certificates.NameSet;
+
+/** Lists the names whose HTTP-01 challenges this node answers now. */
+final class OpenChallenges {
+    private OpenChallenges() {}
+
+    /**
+     * Maps each host name with an announced HTTP-01 order to the thumbprint of the ordering node's ACME account. If two
+     * nodes announced one, the node that goes first counts. This node's clock is not used, so a wrong clock cannot
+     * block a challenge.
+     */
+    static SortedMap<String, String> of(OrderReport own, List<OrderReport> peers) {
+        SortedMap<String, OrderReport> claimants = new TreeMap<>();
+        Stream.concat(Stream.of(own), peers.stream())
+                .forEach(node -> node.claim().stream()
+                        .flatMap(claim -> claim.sets().stream())
+                        .filter(set -> !set.byDns() && set.canBeProven())
+                        .forEach(set -> set.names()
+                                .names()
+                                .forEach(name ->
+                                        claimants.merge(name, node, BinaryOperator.minBy(first(set.names()))))));
+        SortedMap<String, String> thumbprints = new TreeMap<>();
+        claimants.forEach((name, node) -> thumbprints.put(name, node.thumbprint()));
+        return thumbprints;
+    }
+
+    private static Comparator<OrderReport> first(NameSet names) {
+        return Comparator.comparing((OrderReport node) ->
+                        node.claim().filter(OrderClaim::begun).isEmpty())
+                .thenComparing(node -> node.place(names));
+    }
+}

@@ -1,0 +1,43 @@
+package org.bolabaden.outrider.apply.certificates.order;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import org.bolabaden.outrider.apply.certificates.NameSet;
+
+/**
+ * A node's announcement to its peers that it is ordering some certificates now. It is not a lock: it expires by itself,
+ * and counts only while its node answers.
+ *
+ * @param begun whether the node has finished waiting for competing announcements
+ * @param sets the certificates that are left; the first is being ordered
+ */
+record OrderClaim(Instant since, boolean begun, List<WantedSet> sets) {
+    /** How long the other nodes wait for a node that orders. */
+    static final Duration PATIENCE = Duration.ofMinutes(10);
+
+    OrderClaim {
+        sets = List.copyOf(sets);
+    }
+
+    Instant end() {
+        return since.plus(PATIENCE);
+    }
+
+    OrderClaim begin() {
+        return new OrderClaim(since, true, sets);
+    }
+
+    /** Returns this announcement of orders with only the matching certificates, or empty if none is left. */
+    Optional<OrderClaim> keeping(Predicate<NameSet> kept) {
+        List<WantedSet> left =
+                sets.stream().filter(set -> kept.test(set.names())).toList();
+        return left.isEmpty() ? Optional.empty() : Optional.of(new OrderClaim(since, begun, left));
+    }
+
+    boolean has(NameSet names) {
+        return sets.stream().anyMatch(set -> set.names().equals(names));
+    }
+}

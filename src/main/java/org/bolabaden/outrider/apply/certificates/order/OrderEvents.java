@@ -1,0 +1,58 @@
+package org.bolabaden.outrider.apply.certificates.order;
+
+import io.micrometer.core.instrument.Tags;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.apply.certificates.CertificateFacts;
+import org.bolabaden.outrider.apply.certificates.NameSet;
+import org.bolabaden.outrider.support.observe.Event;
+import org.bolabaden.outrider.support.observe.EventSink;
+
+/** Emits events and keeps counts for the results of this node's orders. */
+final class OrderEvents {
+    private final EventSink events;
+    private final Map<String, Long> counts = new ConcurrentHashMap<>();
+    private final Map<NameSet, String> told = new ConcurrentHashMap<>();
+
+    OrderEvents(EventSink events) {
+        this.events = events;
+    }
+
+    void issued(CertificateFacts certificate, ChallengeAnswers by, Duration took) {
+        counts.merge("issued", 1L, Long::sum);
+        events.emit(Event.info("certificate_ordered")
+                .reason(certificate.names() + ": proven by " + by.type() + ", valid until " + certificate.notAfter())
+                .took(took));
+    }
+
+    /** Reports a failed order. A local failure is retried often, so it is reported again only if its reason changes. */
+    void failed(NameSet names, OrderException failure) {
+        boolean local = failure.kind() == OrderException.Kind.LOCAL;
+        counts.merge(local ? "failed" : "refused", 1L, Long::sum);
+        if (!failure.reason().equals(told.put(names, failure.reason())) || !local) {
+            events.emit(Event.warn("certificate_order_failed")
+                    .reason(names + ": " + failure.reason() + "; " + failure.remedy()));
+        }
+    }
+
+    /**
+     * Emits {@code certificate_order_recovered} once none of the orders that were reported as failed is among the given
+     * ones, which still fail.
+     */
+    void failing(Set<NameSet> sets) {
+        if (told.keySet().retainAll(sets) && told.isEmpty()) {
+            events.emit(Event.info("certificate_order_recovered").reason("no order that failed here is open any more"));
+        }
+    }
+
+    /** Returns the number of orders since the start, by result. */
+    Map<Tags, Long> counts() {
+        return Stream.of("issued", "refused", "failed")
+                .collect(Collectors.toMap(
+                        result -> Tags.of("result", result), result -> counts.getOrDefault(result, 0L)));
+    }
+}

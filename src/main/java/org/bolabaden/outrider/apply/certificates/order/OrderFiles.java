@@ -1,0 +1,90 @@
+package org.bolabaden.outrider.apply.certificates.order;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.KeyPair;
+import java.util.Optional;
+import org.bolabaden.outrider.support.files.AtomicFile;
+import org.bolabaden.outrider.support.files.DurableDirectory;
+import org.bolabaden.outrider.support.files.StateFile;
+import org.bolabaden.outrider.support.observe.Event;
+import org.bolabaden.outrider.support.observe.EventSink;
+
+/** The files for ordering in the state directory: the key of this node's ACME account, and its {@link OrderReport}. */
+final class OrderFiles {
+    private final Path directory;
+    private final Path account;
+    private final Path orders;
+    private final EventSink events;
+    private final StateFile disk;
+    private String saved = "";
+
+    OrderFiles(Path stateDirectory, EventSink events) {
+        this.directory = stateDirectory.resolve("certificates").resolve("orders");
+        this.account = directory.resolve("account.pem");
+        this.orders = directory.resolve("orders.json");
+        this.events = events;
+        this.disk =
+                new StateFile(events, "after a restart, this node would not know its account and its failed orders");
+    }
+
+    /**
+     * Returns the saved account key, or else a new one. A new account only loses the next renewal's exemption from rate
+     * limits.
+     */
+    KeyPair account() {
+        try {
+            return OrderKeys.read(Files.readString(account, StandardCharsets.ISO_8859_1));
+        } catch (NoSuchFileException first) {
+            return newAccount();
+        } catch (IOException | GeneralSecurityException unusable) {
+            // The exception's message is left out, because it may quote part of the key.
+            events.emit(Event.warn("state_unreadable").reason(account + " is no key; this node makes a new account"));
+            return newAccount();
+        }
+    }
+
+    private KeyPair newAccount() {
+        KeyPair key = OrderKeys.fresh();
+        write(account, OrderKeys.text(key));
+        return key;
+    }
+
+    /** Reads the order state that an earlier process saved for the same authority. */
+    OrderReport read(OrderReport empty) {
+        Optional<OrderReport> kept = Optional.empty();
+        try {
+            kept = OrderReportJson.read(Files.readString(orders));
+        } catch (NoSuchFileException first) {
+            return empty;
+        } catch (IOException unreadable) {
+            // An unreadable file is reported below, like a damaged one.
+        }
+        if (kept.isEmpty()) {
+            events.emit(Event.warn("state_unreadable")
+                    .reason(orders + " is damaged; earlier orders are known once the peers answer"));
+        }
+        return kept.filter(report -> report.authority().equals(empty.authority()))
+                .map(report -> empty.remembering(report.claim(), report.history()))
+                .orElse(empty);
+    }
+
+    /** Saves the report if it has changed. */
+    void save(OrderReport report) {
+        String text = OrderReportJson.write(report);
+        if (!text.equals(saved) && write(orders, text)) {
+            saved = text;
+        }
+    }
+
+    private boolean write(Path file, String text) {
+        return disk.write(() -> {
+            DurableDirectory.makePrivate(directory);
+            AtomicFile.keep(file, text.getBytes(StandardCharsets.UTF_8));
+        });
+    }
+}

@@ -1,0 +1,72 @@
+package org.bolabaden.outrider.apply.certificates.order;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.apply.certificates.CertificateFacts;
+import org.bolabaden.outrider.apply.certificates.NameSet;
+import org.bolabaden.outrider.apply.certificates.NewestValid;
+
+/**
+ * What a node knows when it decides which certificates to order, besides its own {@link OrderReport}.
+ *
+ * @param wanted the certificates that this node's registry and discovery need
+ * @param held the certificates that this node holds
+ * @param heldByPeers the certificates of the peers that answer
+ * @param peers the reports of those peers that also order
+ * @param windows the renewal windows, by the certificate's fingerprint
+ */
+record OrderInput(
+        List<WantedSet> wanted,
+        Map<NameSet, CertificateFacts> held,
+        List<CertificateFacts> heldByPeers,
+        List<OrderReport> peers,
+        Map<String, RenewalWindow> windows) {
+
+    Optional<CertificateFacts> heldFor(NameSet names) {
+        return Optional.ofNullable(held.get(names));
+    }
+
+    /**
+     * Returns the wanted certificates, except those whose names are covered by another valid certificate or by a
+     * wildcard that a peer will order.
+     */
+    List<WantedSet> needed(Instant now) {
+        List<NameSet> others = Stream.concat(held.values().stream(), heldByPeers.stream())
+                .filter(one -> NewestValid.isValid(one, now) && now.isBefore(RenewalTime.lastCall(one)))
+                .map(CertificateFacts::names)
+                .distinct()
+                .toList();
+        return wanted.stream()
+                .filter(set -> !set.names().names().stream()
+                        .allMatch(name ->
+                                others.stream().anyMatch(other -> !other.equals(set.names()) && other.covers(name))))
+                .filter(set -> set.byDns() || !isLeftToAPeer(set.names()))
+                .toList();
+    }
+
+    /**
+     * Returns whether this node can skip the certificate for a single host name, because a peer with {@code dns:}
+     * orders a wildcard that covers it.
+     */
+    private boolean isLeftToAPeer(NameSet single) {
+        String name = single.names().getFirst();
+        return peers.stream()
+                .anyMatch(peer -> peer.able().stream()
+                        .anyMatch(set -> !set.equals(single)
+                                && set.covers(name)
+                                && !peer.stuck().containsKey(set)
+                                && peer.historyOf(set).refusal().isEmpty()));
+    }
+
+    /** Returns true if a peer has a certificate that this node is about to fetch. */
+    boolean peerHasBetter(NameSet names, Instant now) {
+        return heldByPeers.stream()
+                .filter(one -> one.names().equals(names) && !one.isExpired(now))
+                .anyMatch(one -> heldFor(names)
+                        .filter(own -> NewestValid.at(now).compare(own, one) >= 0)
+                        .isEmpty());
+    }
+}

@@ -1,0 +1,96 @@
+package org.bolabaden.outrider.apply.certificates.order;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.bolabaden.outrider.apply.certificates.NameSet;
+import org.bolabaden.outrider.config.registry.NodeName;
+
+/** A node's memory of orders: the fleet's history, and its own failures. It does no I/O and is not thread-safe. */
+final class OrderMemory {
+    private static final Duration CLOCK_SLACK = Duration.ofHours(1);
+    // This limits how much history a peer can make this node keep and pass on.
+    private static final int MOST_SETS = 1_000;
+
+    private final NodeName node;
+    private final Map<NameSet, SetHistory> history;
+    private final Map<NameSet, FailedOrder> stuck = new HashMap<>();
+
+    OrderMemory(NodeName node, Map<NameSet, SetHistory> history) {
+        this.node = node;
+        this.history = new HashMap<>(history);
+    }
+
+    Map<NameSet, SetHistory> history() {
+        return history;
+    }
+
+    Map<NameSet, FailedOrder> stuck() {
+        return stuck;
+    }
+
+    void hear(Map<NameSet, SetHistory> told, Instant now) {
+        told.forEach((names, more) -> {
+            SetHistory recent = more.equals(history.get(names)) ? SetHistory.EMPTY : recent(more, now);
+            if (!recent.equals(SetHistory.EMPTY) && (history.size() < MOST_SETS || history.containsKey(names))) {
+                history.merge(names, recent, SetHistory::merge);
+            }
+        });
+    }
+
+    /**
+     * Drops old history. Call it only with a time that the authority has just confirmed, because a wrong clock would
+     * drop everything.
+     */
+    void forgetOld(Instant now) {
+        history.replaceAll((names, known) -> recent(known, now));
+        history.values().removeIf(SetHistory.EMPTY::equals);
+    }
+
+    private static SetHistory recent(SetHistory all, Instant now) {
+        return all.between(now.minus(SetHistory.KEPT), now.plus(CLOCK_SLACK));
+    }
+
+    /**
+     * Records a successful order.
+     *
+     * @param first whether the fleet had no certificate for these names
+     * @param exempt whether the authority counts it against no limit
+     */
+    void issued(NameSet names, boolean first, boolean exempt, Instant now) {
+        // A success cancels a refusal only if it is later, so it is dated at least one second after it.
+        Instant at = refusal(names)
+                .map(failure -> Times.greatest(now, failure.at().plusSeconds(1)))
+                .orElse(now);
+        stuck.remove(names);
+        add(
+                names,
+                new SetHistory(
+                        Optional.of(at),
+                        exempt ? List.of() : List.of(at),
+                        Optional.of(at).filter(any -> first),
+                        Optional.empty()));
+    }
+
+    void failed(NameSet names, boolean first, OrderException failure, Instant now) {
+        if (failure.kind() == OrderException.Kind.LOCAL) {
+            stuck.put(names, FailedOrder.after(Optional.ofNullable(stuck.get(names)), node, failure, now));
+            return;
+        }
+        Optional<Instant> lost = Optional.of(now).filter(any -> failure.kind() == OrderException.Kind.LOST);
+        FailedOrder refusal = FailedOrder.after(refusal(names), node, failure, now);
+        stuck.remove(names);
+        add(names, new SetHistory(lost, lost.stream().toList(), lost.filter(any -> first), Optional.of(refusal)));
+    }
+
+    private Optional<FailedOrder> refusal(NameSet names) {
+        return history.getOrDefault(names, SetHistory.EMPTY).refusal();
+    }
+
+    private void add(NameSet names, SetHistory more) {
+        history.merge(names, more, SetHistory::merge);
+    }
+}

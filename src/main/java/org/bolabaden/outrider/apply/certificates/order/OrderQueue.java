@@ -1,0 +1,127 @@
+package org.bolabaden.outrider.apply.certificates.order;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import org.bolabaden.outrider.apply.certificates.CertificateOrigin;
+import org.bolabaden.outrider.apply.certificates.NameSet;
+
+/**
+ * Decides when it is this node's turn to order a certificate that is due.
+ *
+ * <p>The node that ordered the present certificate goes first, since only its account renews free of the authority's
+ * limits. The others follow by a hash of names and node, each a step later. A node that is down, cannot meet the
+ * challenge or has just failed has no place in the queue. So the first node that can order does it at once, and a node
+ * that misses its turn delays the fleet by one step.
+ */
+final class OrderQueue {
+    private static final Duration STEP_IF_MISSING = Duration.ofMinutes(2);
+    private static final Duration STEP_IF_DUE = Duration.ofHours(1);
+    private static final Duration FIRST_RETRY = Duration.ofSeconds(10);
+    private static final Duration LAST_RETRY = Duration.ofMinutes(10);
+    // The delay from one node in the queue to the next is short enough that twenty nodes can try before the certificate
+    // expires.
+    private static final int STEPS = 20;
+
+    private final NameSet names;
+    private final OrderReport own;
+    private final OrderInput input;
+    private final Instant now;
+
+    OrderQueue(NameSet names, OrderReport own, OrderInput input, Instant now) {
+        this.names = names;
+        this.own = own;
+        this.input = input;
+        this.now = now;
+    }
+
+    /**
+     * Returns when this node may order the certificate that it has seen as due since {@code noticed}, allowing for rate
+     * limits and for the nodes that go first.
+     */
+    OrderTurn turn(Instant noticed) {
+        OrderTurn from = new OrderTurn(noticed, "it is due")
+                .orLater(new OrderTurn(own.historyOf(names).lastIssued().orElse(noticed), "it is due"))
+                .orLater(OrderLimits.earliest(names, own, input.heldFor(names), false));
+        if (input.peerHasBetter(names, now)) {
+            from = new OrderTurn(from.at().plus(OrderClaim.PATIENCE), "a peer has it, and this node fetches it");
+        }
+        List<OrderReport> ahead = ahead();
+        OrderTurn mine = new OrderTurn(
+                from.at().plus(step(from.at()).multipliedBy(ahead.size())),
+                ahead.isEmpty() || from.at().isAfter(now)
+                        ? from.state()
+                        : "it is the turn of " + ahead.getFirst().node());
+        return afterRivals(ownRetry().map(mine::orLater).orElse(mine));
+    }
+
+    /** Returns when this node may order a certificate whose renewal an operator has forced here. */
+    OrderTurn forcedTurn() {
+        return afterRivals(new OrderTurn(now, "its renewal was asked for")
+                .orLater(OrderLimits.earliest(names, own, input.heldFor(names), true)));
+    }
+
+    /**
+     * Returns true if a peer has announced an order for the same certificate and goes first: it has already begun, or
+     * is ahead in the queue.
+     */
+    boolean mustYield() {
+        return input.peers().stream()
+                .anyMatch(peer -> peer.claimOf(names, now)
+                        .filter(claim -> claim.begun() || peer.place(names).compareTo(own.place(names)) < 0)
+                        .isPresent());
+    }
+
+    private OrderTurn afterRivals(OrderTurn mine) {
+        return input.peers().stream()
+                .flatMap(peer -> peer.claimOf(names, now).stream()
+                        .map(claim ->
+                                new OrderTurn(Times.greatest(claim.end(), mine.at()), peer.node() + " is ordering it")))
+                .findFirst()
+                .orElse(mine);
+    }
+
+    private List<OrderReport> ahead() {
+        Comparator<OrderReport> order = Comparator.comparing(this::hasFailed)
+                .thenComparing(node -> !hasOrdered(node))
+                .thenComparing(node -> node.place(names));
+        return input.peers().stream()
+                .filter(peer -> peer.able().contains(names) && !peer.stuck().containsKey(names))
+                .filter(peer -> order.compare(peer, own) < 0)
+                .sorted(order)
+                .toList();
+    }
+
+    private boolean hasFailed(OrderReport node) {
+        return node.stuck().containsKey(names)
+                || own.historyOf(names)
+                        .refusal()
+                        .filter(failure -> failure.node().equals(node.node()))
+                        .isPresent();
+    }
+
+    private boolean hasOrdered(OrderReport node) {
+        return input.heldFor(names)
+                .filter(held -> held.origin().equals(CertificateOrigin.orderedBy(node.node())))
+                .isPresent();
+    }
+
+    private Duration step(Instant from) {
+        return input.heldFor(names)
+                .filter(held -> !held.isExpired(from))
+                .map(held -> Times.least(
+                        STEP_IF_DUE, Duration.between(from, held.notAfter()).dividedBy(STEPS)))
+                .orElse(STEP_IF_MISSING);
+    }
+
+    private Optional<OrderTurn> ownRetry() {
+        return Optional.ofNullable(own.stuck().get(names)).map(failure -> {
+            Duration wait = FIRST_RETRY.multipliedBy(1L << Math.clamp(failure.count() - 1, 0, 10));
+            return new OrderTurn(
+                    Times.greatest(failure.at().plus(Times.least(wait, LAST_RETRY)), failure.retryAfter()),
+                    "this node waits after a failure");
+        });
+    }
+}

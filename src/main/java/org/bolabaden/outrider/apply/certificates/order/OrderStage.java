@@ -1,0 +1,216 @@
+package org.bolabaden.outrider.apply.certificates.order;
+
+import io.vertx.core.Vertx;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.apply.certificates.CertificateOrderer;
+import org.bolabaden.outrider.apply.certificates.CertificateReport;
+import org.bolabaden.outrider.apply.certificates.FleetCertificates;
+import org.bolabaden.outrider.apply.certificates.NameSet;
+import org.bolabaden.outrider.config.registry.CertificateSettings;
+import org.bolabaden.outrider.config.registry.Configuration;
+import org.bolabaden.outrider.config.registry.Stage;
+import org.bolabaden.outrider.fleet.discovery.NodeOffers;
+import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
+import org.bolabaden.outrider.support.observe.Event;
+import org.bolabaden.outrider.support.observe.EventSink;
+import org.bolabaden.outrider.support.observe.Heartbeat;
+import org.bolabaden.outrider.support.observe.SampledMeters;
+import org.bolabaden.outrider.support.observe.Worker;
+
+/**
+ * Orders the fleet's certificates while watcher.yaml has {@code certificates.email}; without it the stage is idle.
+ *
+ * <p>It has two threads. One orders, which may take minutes. The other follows the peers meanwhile, so that this node
+ * answers their challenges and tells them what it wants.
+ */
+public final class OrderStage implements Stage, CertificateOrderer {
+    private static final Duration AT_REST = Duration.ofMinutes(1);
+    private static final Duration LONGEST_ROUND = Duration.ofMinutes(20);
+
+    private final FleetCertificates fleet;
+    private final AccountProofs proofs;
+    private final Supplier<Optional<NodeOffers>> offers;
+    private final AuthorityClock clock;
+    private final OrderFiles files;
+    private final OrderEvents outcomes;
+    private final ChallengeDoor door;
+    private final Supplier<ChallengeWays> ways;
+    private final Worker orderer;
+    private final Worker follower;
+    private volatile Optional<Configuration> running = Optional.empty();
+    private volatile Optional<OrderDesk> desk = Optional.empty();
+    private volatile boolean working;
+    // Only the ordering thread uses this field.
+    private Optional<OrderRounds> rounds = Optional.empty();
+
+    /**
+     * Creates the stage without ordering anything.
+     *
+     * @param offers the routes of this node's Traefik
+     * @param traefik that Traefik's configuration, if its API has shown it
+     * @param publicVertx the Vert.x instance that answers requests from the public
+     */
+    public OrderStage(
+            FleetCertificates fleet,
+            AccountProofs proofs,
+            Supplier<Optional<NodeOffers>> offers,
+            Supplier<Optional<TraefikConfig>> traefik,
+            Path stateDirectory,
+            Vertx publicVertx,
+            EventSink events,
+            AuthorityClock clock) {
+        this(
+                fleet,
+                proofs,
+                offers,
+                traefik,
+                stateDirectory,
+                publicVertx,
+                events,
+                clock,
+                () -> ChallengeWays.ofTheMachine(publicVertx));
+    }
+
+    OrderStage(
+            FleetCertificates fleet,
+            AccountProofs proofs,
+            Supplier<Optional<NodeOffers>> offers,
+            Supplier<Optional<TraefikConfig>> traefik,
+            Path stateDirectory,
+            Vertx publicVertx,
+            EventSink events,
+            AuthorityClock clock,
+            Supplier<ChallengeWays> ways) {
+        this.fleet = fleet;
+        this.proofs = proofs;
+        this.offers = offers;
+        this.clock = clock;
+        this.ways = ways;
+        this.files = new OrderFiles(stateDirectory, events);
+        this.outcomes = new OrderEvents(events);
+        this.door = new ChallengeDoor(publicVertx, traefik, events);
+        Consumer<Throwable> fault =
+                bug -> events.emit(Event.error("certificate_order_fault").reason(bug.toString()));
+        this.orderer = new Worker("certificate-orders", LONGEST_ROUND, AT_REST, Duration.ZERO, this::order, fault);
+        this.follower = new Worker(
+                "certificate-challenges", AT_REST.multipliedBy(2), AT_REST, Duration.ZERO, this::follow, fault);
+    }
+
+    @Override
+    public void configure(Configuration now) {
+        running = Optional.of(now);
+        if (!working && settings(now).isPresent()) {
+            working = true;
+            follower.start();
+            orderer.start();
+        }
+        changed();
+    }
+
+    private static Optional<CertificateSettings> settings(Configuration of) {
+        return of.settings().certificates().filter(settings -> settings.email().isPresent());
+    }
+
+    @Override
+    public void changed() {
+        if (working) {
+            follower.wake();
+            orderer.wake();
+        }
+    }
+
+    /**
+     * Orders the certificates that are due, and returns the pause until the next round. Only this thread replaces the
+     * {@link OrderDesk} when the settings change, so that this never happens during an order.
+     */
+    private Duration order() throws InterruptedException {
+        Configuration now = running.orElseThrow();
+        Optional<CertificateSettings> settings = settings(now);
+        if (settings.isEmpty()
+                ? desk.isPresent()
+                : desk.filter(open -> open.isFor(settings.get())).isEmpty()) {
+            desk = settings.map(other ->
+                    new OrderDesk(now.settings().node(), other, files, fleet, proofs, () -> wanted(other), clock));
+            clock.set(Optional.empty());
+            follower.wake();
+        }
+        if (rounds.isEmpty()) {
+            rounds = Optional.of(new OrderRounds(fleet, ways.get(), outcomes, follower::wake));
+        }
+        Duration pause = desk.isPresent() ? rounds.get().round(desk.get(), now.settings()) : AT_REST;
+        outcomes.failing(failing().collect(Collectors.toSet()));
+        return pause;
+    }
+
+    private List<WantedSet> wanted(CertificateSettings settings) {
+        Configuration now = running.orElseThrow();
+        return WantedSets.of(
+                ServedNames.of(now, offers.get()),
+                now.registry().nameOf(now.settings().node()),
+                now.settings().dns(),
+                OrderLimits.isLetsEncrypt(settings.directory().toString()));
+    }
+
+    private Duration follow() throws InterruptedException {
+        Optional<OrderDesk> open = desk;
+        open.ifPresentOrElse(OrderDesk::refresh, () -> fleet.publish(CertificateReport.NO_ORDERS));
+        door.keep(
+                running.orElseThrow(),
+                open.map(OrderDesk::book)
+                        .map(book ->
+                                OpenChallenges.of(book.report(), book.input().peers()))
+                        .orElseGet(TreeMap::new));
+        return AT_REST;
+    }
+
+    @Override
+    public List<Order> orders() {
+        return desk.map(open -> OrderList.of(open.book(), open.watch().now())).orElse(List.of());
+    }
+
+    private Stream<NameSet> failing() {
+        return orders().stream().filter(order -> order.failure().isPresent()).map(Order::names);
+    }
+
+    @Override
+    public List<NameSet> renew(Optional<String> name) {
+        List<NameSet> sets = desk.map(
+                        open -> open.book().force(set -> name.map(set::covers).orElse(true)))
+                .orElse(List.of());
+        changed();
+        return sets;
+    }
+
+    /** Adds the metrics of orders, which have no series on a node that orders nothing. */
+    public void register(SampledMeters meters) {
+        meters.counters(
+                "outrider.certificate.orders",
+                "This node's orders of certificates, by result.",
+                () -> desk.isPresent() ? outcomes.counts() : Map.of());
+        meters.gauge(
+                "outrider.certificate.orders.failing",
+                "Wanted certificates whose last order failed, at any node.",
+                () -> desk.map(open -> failing().count()));
+    }
+
+    @Override
+    public Stream<Heartbeat> heartbeats() {
+        return Stream.of(orderer.heartbeat(), follower.heartbeat());
+    }
+
+    @Override
+    public void close() {
+        orderer.close();
+        follower.close();
+        door.close();
+    }
+}

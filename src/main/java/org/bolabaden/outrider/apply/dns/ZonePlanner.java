@@ -1,0 +1,251 @@
+package org.bolabaden.outrider.apply.dns;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import org.bolabaden.outrider.apply.dns.Change.Purpose;
+import org.bolabaden.outrider.apply.dns.SetPlan.Standing;
+
+/**
+ * Plans a node's changes to a zone that it shares with other nodes, without a leader. The changes follow only from the
+ * desired records and the zone's content. Nothing is remembered, so a crash between any two changes loses nothing.
+ *
+ * <p><b>The last record is never deleted.</b> A zone cannot be locked, and two nodes that withdraw at the same instant
+ * would each see the other's record. So a record is first marked as <em>leaving</em>, and the zone is read again. The
+ * record is deleted only if that reading shows the mark and another record that is not leaving. Of two nodes, one reads
+ * after both have marked, sees no record that stays, and does not delete. The same holds for any number of nodes: if
+ * each had deleted its record because it saw another that stayed, each would have marked later than the one before it,
+ * in a circle.
+ *
+ * <p>When all remaining records are leaving, the node with the smallest name takes its mark back and stays. The others
+ * wait for that, and then delete theirs. A node that finds no record at all restores its own, even if it is withdrawn.
+ */
+public final class ZonePlanner {
+    private static final Comparator<ZoneRecord> ORDER = Comparator.comparing(ZoneRecord::id);
+
+    private final DesiredRecords wanted;
+    private final OwnRecords records;
+
+    private ZonePlanner(DesiredRecords wanted, List<ZoneRecord> all) {
+        this.wanted = wanted;
+        this.records = new OwnRecords(wanted, all.stream().sorted(ORDER).toList());
+    }
+
+    /**
+     * Returns the plan for each record set, in the order of their keys.
+     *
+     * @param observed all address records of these names, as they were read after this node's last change
+     */
+    public static List<SetPlan> plan(DesiredRecords wanted, List<ZoneRecord> observed) {
+        return plan(wanted, observed, observed);
+    }
+
+    /**
+     * Plans as if the zone had only some of its records.
+     *
+     * @param all includes the records that must not be changed now, whose settings still count
+     */
+    static List<SetPlan> plan(DesiredRecords wanted, List<ZoneRecord> observed, List<ZoneRecord> all) {
+        ZonePlanner planner = new ZonePlanner(wanted, all);
+        List<SetPlan> plans = new ArrayList<>();
+        new TreeMap<>(wanted.wishes())
+                .forEach((key, wish) -> plans.add(planner.plan(
+                        key,
+                        wish,
+                        observed.stream()
+                                .filter(record -> record.key().equals(key))
+                                .sorted(ORDER)
+                                .toList())));
+        return plans.stream().map(plan -> NameRules.applied(plan, wanted, all)).toList();
+    }
+
+    private SetPlan plan(RecordKey key, DesiredRecord wish, List<ZoneRecord> set) {
+        return switch (wish) {
+            case DesiredRecord.Present present -> present(records.created(key, present.address()), set);
+            case DesiredRecord.Withdrawn withdrawn -> withdrawn(key, withdrawn, set);
+            case DesiredRecord.Unknown unknown -> SetPlan.settled(key, Standing.UNKNOWN, unknown.reason());
+        };
+    }
+
+    private SetPlan present(ZoneRecord wish, List<ZoneRecord> set) {
+        List<ZoneRecord> own = set.stream().filter(this::isOwn).toList();
+        Optional<ZoneRecord> right = own.stream()
+                .filter(record -> record.address().equals(wish.address()))
+                .findFirst();
+        if (right.isPresent()) {
+            return kept(wish, right.get(), own, set);
+        }
+        Optional<ZoneRecord> taken = set.stream()
+                .filter(record -> record.address().equals(wish.address()))
+                .findFirst();
+        if (taken.isPresent()) {
+            return taken(wish, taken.get());
+        }
+        return SetPlan.changing(
+                wish.key(),
+                List.of(
+                        own.isEmpty()
+                                ? new Change.Create(wish, Purpose.PUBLISH, "this node has no record here")
+                                : become(own.getFirst(), wish, Purpose.CORRECT, "this node's address is another")));
+    }
+
+    /**
+     * Plans for a record that has this node's address but is not this node's. A record set can have each address only
+     * once.
+     */
+    private SetPlan taken(ZoneRecord wish, ZoneRecord other) {
+        if (other.mark().node().isPresent()) {
+            return SetPlan.settled(
+                    wish.key(),
+                    Standing.REFUSED,
+                    "the record with this node's address " + wish.address().getHostAddress() + " belongs to node "
+                            + other.mark().node().get() + "; remove it if that node is gone");
+        }
+        if (!wanted.adopt()) {
+            return SetPlan.settled(
+                    wish.key(),
+                    Standing.REFUSED,
+                    "there is a record with this node's address "
+                            + wish.address().getHostAddress()
+                            + " that no node has marked as its own; dns.adopt: true takes it over");
+        }
+        Change adoption = become(other, wish, Purpose.ADOPT, "the record has this node's address");
+        int excess = adoption.record().mark().leaving(true).text().length() - OwnerTag.LONGEST;
+        return excess > 0 && !other.mark().note().isEmpty()
+                ? SetPlan.settled(
+                        wish.key(),
+                        Standing.REFUSED,
+                        "the comment of the record with this node's address has no room for this node's mark; shorten it by "
+                                + excess + " characters")
+                : SetPlan.changing(wish.key(), List.of(adoption));
+    }
+
+    private SetPlan kept(ZoneRecord wish, ZoneRecord right, List<ZoneRecord> own, List<ZoneRecord> set) {
+        if (!right.saysTheSame(records.corrected(right, wish.address()))) {
+            return SetPlan.changing(
+                    wish.key(), List.of(become(right, wish, Purpose.CORRECT, "TTL or proxying is another")));
+        }
+        if (right.mark().leaving()) {
+            return SetPlan.changing(
+                    wish.key(), List.of(become(right, wish, Purpose.STAY, "this node is to be reached again")));
+        }
+        List<Change> rest = new ArrayList<>();
+        own.stream()
+                .filter(record -> !record.equals(right))
+                .forEach(
+                        extra -> rest.add(new Change.Delete(extra, Purpose.TIDY, "this node has another record here")));
+        set.stream().filter(this::isDead).forEach(record -> rest.add(withoutPeer(record)));
+        return rest.isEmpty()
+                ? SetPlan.settled(wish.key(), Standing.PUBLISHED, "this node's record is there")
+                : SetPlan.changing(wish.key(), rest);
+    }
+
+    /**
+     * Removes a dead peer's record in two steps. This node's own record exists and stays, so the peer's is never the
+     * last.
+     */
+    private static Change withoutPeer(ZoneRecord record) {
+        String why =
+                "a majority of the peers has seen node " + record.mark().node().orElse("") + " dead";
+        return record.mark().leaving()
+                ? new Change.Delete(record, Purpose.WITHDRAW_PEER, why)
+                : new Change.Update(record, record.marked(record.mark().leaving(true)), Purpose.ANNOUNCE_PEER, why);
+    }
+
+    private SetPlan withdrawn(RecordKey key, DesiredRecord.Withdrawn wish, List<ZoneRecord> set) {
+        List<ZoneRecord> own = set.stream().filter(this::isOwn).toList();
+        if (own.isEmpty()) {
+            return set.isEmpty() && wish.address().isPresent()
+                    ? SetPlan.changing(
+                            key,
+                            List.of(new Change.Create(
+                                    records.created(key, wish.address().get()),
+                                    Purpose.RESCUE,
+                                    "there is no record here at all; this node's is there although " + wish.reason())))
+                    : SetPlan.settled(key, Standing.WITHDRAWN, wish.reason());
+        }
+        List<ZoneRecord> others = set.stream().filter(record -> !isOwn(record)).toList();
+        // The name would lose its proxy with its last proxied record.
+        boolean guards = own.stream()
+                .anyMatch(record -> record.proxied() && record.mark().preserve());
+        return others.stream().anyMatch(other -> stays(other) && (other.proxied() || !guards))
+                ? SetPlan.changing(
+                        key, own.stream().map(record -> leave(record, wish)).toList())
+                : remaining(key, wish, own, others);
+    }
+
+    private Change leave(ZoneRecord record, DesiredRecord.Withdrawn wish) {
+        return record.mark().leaving()
+                ? new Change.Delete(record, Purpose.WITHDRAW, wish.reason())
+                : new Change.Update(
+                        record, record.marked(record.mark().leaving(true)), Purpose.ANNOUNCE, wish.reason());
+    }
+
+    /** Plans a withdrawal when no other node's record stays. */
+    private SetPlan remaining(
+            RecordKey key, DesiredRecord.Withdrawn wish, List<ZoneRecord> own, List<ZoneRecord> others) {
+        Optional<ZoneRecord> staying =
+                own.stream().filter(record -> !record.mark().leaving()).findFirst();
+        if (staying.isPresent()) {
+            List<Change> extras = own.stream()
+                    .filter(record -> !record.equals(staying.get()))
+                    .<Change>map(extra -> new Change.Delete(extra, Purpose.TIDY, "this node has another record here"))
+                    .toList();
+            return extras.isEmpty()
+                    ? SetPlan.settled(key, Standing.LAST, last(others) + ", and stays although " + wish.reason())
+                    : SetPlan.changing(key, extras);
+        }
+        Optional<String> first = others.stream()
+                .filter(Predicate.not(this::isDead))
+                .flatMap(record -> record.mark().node().stream())
+                .filter(node -> node.compareTo(wanted.node()) < 0)
+                .min(Comparator.naturalOrder());
+        if (first.isPresent()) {
+            return SetPlan.settled(
+                    key,
+                    Standing.WAITING,
+                    "all records here are about to go, and node " + first.get() + " is to stay; " + wish.reason());
+        }
+        ZoneRecord last = own.getFirst();
+        return SetPlan.changing(
+                key,
+                List.of(new Change.Update(
+                        last,
+                        last.marked(last.mark().leaving(false)),
+                        Purpose.STAY,
+                        "nobody else stays, so that this record does although " + wish.reason())));
+    }
+
+    private String last(List<ZoneRecord> others) {
+        if (others.stream().anyMatch(this::stays)) {
+            return "it is the last proxied record";
+        }
+        return others.stream().anyMatch(record -> record.mark().node().isEmpty())
+                ? "it is the last record with a node's mark"
+                : "it is the last record";
+    }
+
+    private Change become(ZoneRecord before, ZoneRecord wish, Purpose purpose, String reason) {
+        return new Change.Update(before, records.corrected(before, wish.address()), purpose, reason);
+    }
+
+    private boolean isOwn(ZoneRecord record) {
+        return record.mark().isOf(wanted.node());
+    }
+
+    private boolean isDead(ZoneRecord record) {
+        return !isOwn(record)
+                && record.mark().node().filter(wanted.dead()::contains).isPresent();
+    }
+
+    /**
+     * Returns whether other nodes may rely on the record: it is a living node's, and not leaving. A record without a mark may lead out
+     * of the fleet, and no node would return to a name that has only such records.
+     */
+    private boolean stays(ZoneRecord record) {
+        return record.mark().node().isPresent() && !record.mark().leaving() && !isDead(record);
+    }
+}

@@ -1,0 +1,228 @@
+package org.bolabaden.outrider.apply.dns.update;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.vertx.core.http.HttpMethod;
+import io.vertx.core.http.RequestOptions;
+import java.io.IOException;
+import java.net.URI;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.bolabaden.outrider.apply.dns.Change;
+import org.bolabaden.outrider.apply.dns.OwnerTag;
+import org.bolabaden.outrider.apply.dns.ZoneRecord;
+import org.bolabaden.outrider.config.registry.DnsSettings.Cloudflare;
+import org.bolabaden.outrider.config.registry.HostName;
+import org.bolabaden.outrider.support.http.HttpCaller;
+
+/**
+ * A zone at Cloudflare, accessed through version 4 of its API. A record's owner mark is its comment, which is set in
+ * the call that creates it. The API has no conditional updates, so the two steps of
+ * {@link org.bolabaden.outrider.apply.dns.ZonePlanner} are the only protection against races.
+ */
+final class CloudflareZone implements Zone {
+    private static final int PER_PAGE = 100;
+    // A name with more pages of records cannot be one of Outrider's. The limit also ends the paging of a server that
+    // never stops.
+    private static final int MOST_PAGES = 100;
+    private static final int AUTOMATIC_TTL = 1;
+
+    private static final ObjectMapper JSON = new ObjectMapper();
+
+    private final Cloudflare settings;
+    private final Map<String, String> environment;
+    private final HttpCaller web;
+    private final RequestBudget budget;
+    private final Set<String> aliases = new HashSet<>();
+    private Optional<String> found = Optional.empty();
+
+    CloudflareZone(Cloudflare settings, Map<String, String> environment, HttpCaller web, RequestBudget budget) {
+        this.settings = settings;
+        this.environment = environment;
+        this.web = web;
+        this.budget = budget;
+    }
+
+    @Override
+    public List<ZoneRecord> records(List<String> names) throws ZoneException, InterruptedException {
+        ProviderCredentials secrets = secrets();
+        String zone = zone(secrets, names);
+        List<ZoneRecord> records = new ArrayList<>();
+        aliases.clear();
+        for (String name : names) {
+            for (JsonNode record : pages(secrets, "/zones/" + zone + "/dns_records?name=" + encoded(name))) {
+                if (record.path("type").asText().equals("CNAME")
+                        && record.path("name").asText().equalsIgnoreCase(name)) {
+                    aliases.add(name);
+                }
+                CloudflareAnswers.record(record)
+                        .filter(one -> one.key().name().equals(name))
+                        .ifPresent(records::add);
+            }
+        }
+        return List.copyOf(records);
+    }
+
+    @Override
+    public Set<String> aliases() {
+        return aliases;
+    }
+
+    @Override
+    public Duration leastPause(int names, int nodes) {
+        return RequestBudget.shared((long) nodes * names * Math.ceilDiv(nodes, PER_PAGE));
+    }
+
+    private List<JsonNode> pages(ProviderCredentials secrets, String path) throws ZoneException, InterruptedException {
+        List<JsonNode> all = new ArrayList<>();
+        for (int page = 1; page <= MOST_PAGES; page++) {
+            JsonNode answer = call(secrets, HttpMethod.GET, path + "&per_page=" + PER_PAGE + "&page=" + page, "");
+            answer.path("result").forEach(all::add);
+            if (page >= answer.path("result_info").path("total_pages").asInt(1)) {
+                return all;
+            }
+        }
+        throw ZoneException.because(
+                "Cloudflare: there are more than " + MOST_PAGES + " pages of records, expected fewer");
+    }
+
+    @Override
+    public void apply(Change change) throws ZoneException, InterruptedException {
+        ProviderCredentials secrets = secrets();
+        String records = "/zones/" + zone(secrets, List.of(change.record().key().name())) + "/dns_records";
+        switch (change) {
+            case Change.Create create -> create(secrets, records, create.record());
+            case Change.Update update ->
+                call(
+                        secrets,
+                        HttpMethod.PATCH,
+                        records + "/" + encoded(update.before().id()),
+                        body(update.record()));
+            case Change.Delete delete ->
+                call(
+                        secrets,
+                        HttpMethod.DELETE,
+                        records + "/" + encoded(delete.record().id()),
+                        "");
+        }
+    }
+
+    /**
+     * Creates a record, and deletes it again if it got another name. The wrong zone appends its own name, and would
+     * keep that record forever.
+     */
+    private void create(ProviderCredentials secrets, String records, ZoneRecord record)
+            throws ZoneException, InterruptedException {
+        JsonNode made = call(secrets, HttpMethod.POST, records, body(record)).path("result");
+        String name = made.path("name").asText();
+        if (!name.equalsIgnoreCase(record.key().name())) {
+            call(
+                    secrets,
+                    HttpMethod.DELETE,
+                    records + "/" + encoded(made.path("id").asText()),
+                    "");
+            throw ZoneException.because("Cloudflare: the zone made " + name + " of "
+                    + record.key().name() + " (removed again), expected the zone that has this name; see "
+                    + ProviderCredentials.ZONE);
+        }
+    }
+
+    private static String body(ZoneRecord record) throws ZoneException {
+        String comment = record.mark().text();
+        if (comment.length() > OwnerTag.LONGEST && record.mark().note().isEmpty()) {
+            int longest = OwnerTag.LONGEST
+                    - (record.mark().preserve() ? "outrider node= leaving preserve" : "outrider node= leaving")
+                            .length();
+            throw ZoneException.because(
+                    "this node's name is too long for the comment of a record, expected one of at most " + longest
+                            + " characters");
+        }
+        ObjectNode body = JSON.createObjectNode();
+        body.put("type", record.key().type().name());
+        body.put("name", record.key().name());
+        body.put("content", record.address().getHostAddress());
+        body.put("ttl", record.proxied() ? AUTOMATIC_TTL : record.ttl());
+        body.put("proxied", record.proxied());
+        body.put("comment", comment);
+        return body.toString();
+    }
+
+    private ProviderCredentials secrets() throws ZoneException {
+        try {
+            return ProviderCredentials.read(settings, environment);
+        } catch (IOException missing) {
+            throw ZoneException.because(String.valueOf(missing.getMessage()));
+        }
+    }
+
+    /** Returns the zone's id: the configured one, or else the id of the zone that has the names. */
+    private String zone(ProviderCredentials secrets, List<String> names) throws ZoneException, InterruptedException {
+        Optional<String> known = secrets.zone().or(() -> found);
+        if (known.isPresent()) {
+            return known.get();
+        }
+        List<String> candidates = settings.zone().map(List::of).orElseGet(() -> above(names.getFirst()));
+        for (String name : candidates) {
+            JsonNode zones = call(secrets, HttpMethod.GET, "/zones?name=" + encoded(name), "")
+                    .path("result");
+            if (!zones.isEmpty()) {
+                String id = zones.get(0).path("id").asText();
+                found = Optional.of(id);
+                return id;
+            }
+        }
+        throw ZoneException.because(
+                "Cloudflare: the token sees no zone " + String.join(" or ", candidates) + ", expected "
+                        + ProviderCredentials.ZONE + ", or a token with the permissions Zone Read and DNS Edit of it");
+    }
+
+    /** Returns the possible names of the zone that contains this name, the longest first. */
+    static List<String> above(String name) {
+        List<String> above = new ArrayList<>();
+        String rest = name.startsWith("*.") ? name.substring(2) : name;
+        for (int dot = rest.indexOf('.'); dot > 0; dot = rest.indexOf('.')) {
+            above.add(rest);
+            rest = rest.substring(dot + 1);
+        }
+        return above;
+    }
+
+    /** Calls an API path below the zone that contains the name. */
+    JsonNode callZoneOf(String name, HttpMethod method, String path, String body)
+            throws ZoneException, InterruptedException {
+        ProviderCredentials secrets = secrets();
+        return call(secrets, method, "/zones/" + zone(secrets, List.of(name)) + path, body);
+    }
+
+    private JsonNode call(ProviderCredentials secrets, HttpMethod method, String path, String body)
+            throws ZoneException, InterruptedException {
+        budget.take();
+        URI url = URI.create(settings.api().toString().replaceFirst("/$", "") + path);
+        RequestOptions request = HttpCaller.request(method, url)
+                .putHeader("Authorization", "Bearer " + secrets.token())
+                .putHeader("Content-Type", "application/json");
+        try {
+            return CloudflareAnswers.judge(web.call(request, body), secrets);
+        } catch (IOException silent) {
+            throw ZoneException.because(secrets.without(settings.api().getHost() + ": " + silent.getMessage()));
+        }
+    }
+
+    private static String encoded(String text) {
+        return URLEncoder.encode(text, StandardCharsets.UTF_8);
+    }
+
+    @Override
+    public String toString() {
+        return "cloudflare" + settings.zone().map(name -> ", zone " + name).orElse("")
+                + (HostName.isAddress(String.valueOf(settings.api().getHost())) ? " at " + settings.api() : "");
+    }
+}

@@ -1,0 +1,90 @@
+package org.bolabaden.outrider.apply.dns.update;
+
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.bolabaden.outrider.apply.dns.Change;
+import org.bolabaden.outrider.apply.dns.DnsStatus;
+import org.bolabaden.outrider.apply.dns.RecordKey;
+import org.bolabaden.outrider.apply.dns.SetPlan;
+import org.bolabaden.outrider.apply.dns.SetPlan.Standing;
+import org.bolabaden.outrider.support.observe.Event;
+import org.bolabaden.outrider.support.observe.EventSink;
+
+/** Emits the events about DNS records: only changes of state, each once. */
+final class DnsEvents {
+    private final EventSink events;
+    private final Set<RecordKey> withdrawn = new HashSet<>();
+    private Map<RecordKey, String> reported = new HashMap<>();
+    private Optional<String> failing = Optional.empty();
+
+    DnsEvents(EventSink events) {
+        this.events = events;
+    }
+
+    void made(Change change) {
+        RecordKey key = change.record().key();
+        event(change.purpose(), key)
+                .ifPresent(event -> events.emit(event.reason(change.words() + ": " + change.reason())));
+    }
+
+    private Optional<Event> event(Change.Purpose purpose, RecordKey key) {
+        return switch (purpose) {
+            case PUBLISH -> Optional.of(Event.info(withdrawn.remove(key) ? "dns_restored" : "dns_updated"));
+            case RESCUE -> {
+                withdrawn.remove(key);
+                yield Optional.of(Event.info("dns_restored"));
+            }
+            case CORRECT, TIDY -> Optional.of(Event.info("dns_updated"));
+            case ADOPT -> Optional.of(Event.info("dns_adopted"));
+            case WITHDRAW -> {
+                withdrawn.add(key);
+                yield Optional.of(Event.info("dns_withdrawn"));
+            }
+            case WITHDRAW_PEER -> Optional.of(Event.warn("dns_peer_withdrawn"));
+            case ANNOUNCE, STAY, ANNOUNCE_PEER -> Optional.empty();
+        };
+    }
+
+    /**
+     * Reports the problems of the record sets after a pass over the zone. An unchanged problem is not reported again.
+     */
+    void stand(List<DnsStatus.OfSet> sets) {
+        Map<RecordKey, String> now = new HashMap<>();
+        for (DnsStatus.OfSet set : sets) {
+            SetPlan plan = set.plan();
+            eventName(plan.standing()).ifPresent(name -> {
+                now.put(plan.key(), name + plan.reason());
+                if (!now.get(plan.key()).equals(reported.get(plan.key()))) {
+                    events.emit(Event.warn(name).reason(plan.key() + ": " + plan.reason()));
+                }
+            });
+        }
+        reported = now;
+    }
+
+    private static Optional<String> eventName(Standing standing) {
+        return switch (standing) {
+            case REFUSED, LAST -> Optional.of("dns_refused");
+            case UNKNOWN -> Optional.of("dns_address_unknown");
+            case PUBLISHED, WITHDRAWN, WAITING, CHANGING -> Optional.empty();
+        };
+    }
+
+    void failed(String why) {
+        if (!failing.filter(why::equals).isPresent()) {
+            failing = Optional.of(why);
+            events.emit(Event.warn("dns_failed").reason(why + "; it is tried again, and what is in the zone stays"));
+        }
+    }
+
+    void recovered() {
+        if (failing.isPresent()) {
+            failing = Optional.empty();
+            events.emit(Event.info("dns_recovered").reason("the zone can be kept again"));
+        }
+    }
+}

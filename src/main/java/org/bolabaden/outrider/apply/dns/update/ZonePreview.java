@@ -1,0 +1,46 @@
+package org.bolabaden.outrider.apply.dns.update;
+
+import io.vertx.core.Vertx;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.bolabaden.outrider.apply.dns.DesiredRecord;
+import org.bolabaden.outrider.apply.dns.DnsStatus;
+import org.bolabaden.outrider.apply.dns.Namesakes;
+import org.bolabaden.outrider.config.registry.DnsSettings;
+import org.bolabaden.outrider.config.registry.DnsSettings.RecordType;
+import org.bolabaden.outrider.support.http.HttpCaller;
+
+/** Computes the changes that would be made to the DNS zone now, without making them. */
+public final class ZonePreview {
+    private ZonePreview() {}
+
+    /**
+     * Finds the address, asks the proxies once, reads the zone and plans.
+     *
+     * @param node this node's name
+     * @param drained whether this node is drained
+     * @throws ZoneException when the zone cannot be read
+     * @throws InterruptedException when the thread is asked to stop
+     */
+    public static DnsStatus of(
+            DnsSettings settings, String node, boolean drained, Map<String, String> environment, Vertx vertx)
+            throws ZoneException, InterruptedException {
+        HttpCaller web = PublicRecords.caller(vertx);
+        Zone zone = Zone.of(settings, environment, web);
+        Map<RecordType, DesiredRecord> addresses = new AddressFinder(web).find(settings.address(), settings.types());
+        Optional<String> edge = settings.withdrawal().edge().isPresent()
+                ? ProxyHealthCheck.fault(settings.withdrawal().edge().get(), ProxyHealthCheck.web(vertx))
+                : Optional.empty();
+        RecordInput situation = new RecordInput(drained, edge, Map.of(), Set.of());
+        List<DnsStatus.OfSet> sets = ZoneUpdate.look(
+                zone,
+                settings.names(),
+                situation.wanted(node, settings, addresses),
+                (wanted, observed) -> new Namesakes().plan(wanted, observed, Instant.now(), settings.interval()));
+        return new DnsStatus(
+                zone.toString(), sets, Optional.of(Instant.now()), Optional.empty(), Optional.empty(), edge);
+    }
+}

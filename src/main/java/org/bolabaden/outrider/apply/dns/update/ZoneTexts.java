@@ -1,0 +1,39 @@
+package org.bolabaden.outrider.apply.dns.update;
+
+import java.util.List;
+import java.util.Map;
+import org.bolabaden.outrider.config.registry.DnsSettings;
+import org.bolabaden.outrider.support.http.HttpCaller;
+
+/**
+ * The TXT records of a zone, each added and removed by its value, so that others of the same name stay. Each call
+ * blocks.
+ */
+public interface ZoneTexts {
+    /** One TXT record. */
+    record Text(String name, String value) {}
+
+    /** Returns the TXT records of the zone that the settings describe. */
+    static ZoneTexts of(DnsSettings settings, Map<String, String> environment, HttpCaller web) {
+        return switch (settings.provider()) {
+            case DnsSettings.Cloudflare cloudflare ->
+                new CloudflareTexts(new CloudflareZone(
+                        cloudflare,
+                        environment,
+                        web,
+                        new RequestBudget(RequestBudget.CLOUDFLARE_MOST, RequestBudget.CLOUDFLARE_WINDOW)));
+            case DnsSettings.Rfc2136 server -> new Rfc2136Texts(server);
+        };
+    }
+
+    void add(Text text) throws ZoneException, InterruptedException;
+
+    /** Removes a TXT record. Does nothing if it does not exist. */
+    void remove(Text text) throws ZoneException, InterruptedException;
+
+    /**
+     * Returns the names or addresses of the public name servers for a name. The list is empty if the provider does not
+     * say.
+     */
+    List<String> nameServers(String name) throws InterruptedException;
+}

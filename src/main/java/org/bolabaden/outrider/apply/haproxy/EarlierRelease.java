@@ -1,0 +1,33 @@
+package org.bolabaden.outrider.apply.haproxy;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/**
+ * Detects an upgrade from a release that put dead servers of a user's own haproxy.cfg into maintenance. This release
+ * treats maintenance there as the operator's, so at its first start it must know that the maintenance is Outrider's.
+ */
+public final class EarlierRelease {
+    private static final String MARK = "maintenance-is-the-operators";
+    private static final String STATE = "registry";
+
+    private EarlierRelease() {}
+
+    /** Returns true if the directory has state but not this release's marker. Call it before writing anything there. */
+    public static boolean ranHere(Path stateDirectory) {
+        return Files.isDirectory(stateDirectory.resolve(STATE)) && !Files.exists(stateDirectory.resolve(MARK));
+    }
+
+    /** Writes this release's marker file. If that fails, it is tried again at the next start. */
+    public static void mark(Path stateDirectory) {
+        try {
+            if (Files.isDirectory(stateDirectory) && !Files.exists(stateDirectory.resolve(MARK))) {
+                Files.createFile(stateDirectory.resolve(MARK));
+            }
+        } catch (IOException refused) {
+            // Go on without the release's marker file. At worst, the next start mistakes maintenance that an operator
+            // set on a server for Outrider's own.
+        }
+    }
+}

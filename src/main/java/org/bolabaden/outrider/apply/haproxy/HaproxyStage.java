@@ -1,0 +1,140 @@
+package org.bolabaden.outrider.apply.haproxy;
+
+import java.io.IOException;
+import java.time.Clock;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiConsumer;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.apply.render.Proxy;
+import org.bolabaden.outrider.config.registry.BackendId;
+import org.bolabaden.outrider.config.registry.NodeSettings;
+import org.bolabaden.outrider.config.registry.ServiceName;
+import org.bolabaden.outrider.config.registry.Stage;
+import org.bolabaden.outrider.plan.Plan;
+import org.bolabaden.outrider.plan.Proxies;
+import org.bolabaden.outrider.support.observe.EventSink;
+import org.bolabaden.outrider.support.observe.MetricsWriter;
+import org.bolabaden.outrider.support.observe.ResponseCounts;
+import org.bolabaden.outrider.support.observe.Traffic;
+import org.bolabaden.outrider.support.observe.Worker;
+
+/** The stage that drives one running HAProxy: it applies plans, cuts sessions, and watches HAProxy's counters. */
+public final class HaproxyStage implements Stage {
+    private final SessionShutdown sessionShutdown;
+    private final RuntimeApplier applier;
+    private final PassiveChecks passiveChecks;
+    private final SessionCount sessions;
+    // True if HAProxy is the only proxy for which files are rendered.
+    private final boolean onlyProxy;
+
+    /** The listeners to what happens in HAProxy. Each is called on a thread of the stage, and must be quick. */
+    public record Listeners(
+            ApplierListener applier,
+            SwitchListener switches,
+            RuntimeApplier.FirstMeeting meeting,
+            BiConsumer<BackendId, PassiveCheckSignal> suspicions) {}
+
+    private HaproxyStage(String socket, NodeSettings settings, EventSink events, Listeners listeners) {
+        List<NodeSettings.Template> ours = settings.templates().stream()
+                .filter(template -> Proxy.of(template) == Proxy.HAPROXY)
+                .toList();
+        onlyProxy = ours.size() == settings.templates().size();
+        Optional<MasterSocket> master = settings.haproxy()
+                .masterSocket()
+                .map(address -> new MasterSocket(address, RuntimeSocket.DEFAULT_DEADLINE));
+        RuntimeSocket runtime = new RuntimeSocket(socket);
+        sessionShutdown =
+                new SessionShutdown(runtime, master, events, listeners.switches(), Clock.systemUTC(), Ticker.SYSTEM);
+        applier = new RuntimeApplier(
+                runtime,
+                new ConfigurationFiles(
+                        settings.haproxy().config(),
+                        ours.stream().map(NodeSettings.Template::output).toList()),
+                events,
+                listeners.applier(),
+                listeners.meeting(),
+                sessionShutdown,
+                Ticker.SYSTEM);
+        passiveChecks = new PassiveChecks(runtime, applier, listeners.suspicions(), events);
+        sessions = new SessionCount(runtime, master, applier);
+    }
+
+    /** Creates the stage, or returns empty if no HAProxy socket is configured. {@link #start()} begins the work. */
+    public static Optional<HaproxyStage> of(NodeSettings settings, EventSink events, Listeners listeners) {
+        return settings.haproxy().socket().map(socket -> new HaproxyStage(socket, settings, events, listeners));
+    }
+
+    /**
+     * Returns the stage that has a backend checked at once when clients' requests to it fail. It starts later and stops
+     * sooner than the rest.
+     */
+    public Stage passiveChecks() {
+        return passiveChecks;
+    }
+
+    /** Returns the applier, which carries plans out and proves reloads. */
+    public RuntimeApplier applier() {
+        return applier;
+    }
+
+    /** Returns HAProxy's state as last read, or empty if it does not answer. */
+    public Optional<ActualState> actual() {
+        return applier.actual();
+    }
+
+    /** Returns true if HAProxy was asked and does not answer. */
+    public boolean isSilent() {
+        return applier.isSilent();
+    }
+
+    /** Returns the traffic that HAProxy's worker has counted for those of the services that it knows. */
+    public Map<String, Traffic> traffic(Set<ServiceName> services) {
+        Map<String, Traffic> all = new HashMap<>();
+        applier.statistics()
+                .ifPresent(read -> services.forEach(
+                        service -> read.of(service).ifPresent(totals -> all.put(service.value(), totals.traffic()))));
+        return all;
+    }
+
+    /** Returns each backend's HTTP response counts at the last reading; empty if HAProxy did not answer. */
+    public Optional<Map<BackendId, ResponseCounts>> responses() {
+        return passiveChecks.responses();
+    }
+
+    /** Returns which backends get new sessions from HAProxy. */
+    public Proxies proxies() {
+        return applier.proxies(onlyProxy);
+    }
+
+    /**
+     * Asks HAProxy for each backend's open sessions, and whether it gets new ones.
+     *
+     * @throws IOException if HAProxy does not answer
+     */
+    public Map<BackendId, SessionCount.Busy> busy(Set<BackendId> backends) throws IOException {
+        return sessions.read(backends);
+    }
+
+    /** Returns the source of HAProxy's traffic metrics for the plan's services. */
+    public MetricsWriter.Source series(Supplier<Plan> plan) {
+        return new TrafficMetrics(applier::statistics, plan, System::nanoTime);
+    }
+
+    @Override
+    public void close() {
+        applier.close();
+        sessionShutdown.close();
+    }
+
+    @Override
+    public List<Worker> workers() {
+        return Stream.of(sessionShutdown, applier)
+                .flatMap(stage -> stage.workers().stream())
+                .toList();
+    }
+}

@@ -1,0 +1,48 @@
+package org.bolabaden.outrider.apply.haproxy;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.Backend;
+import org.bolabaden.outrider.config.registry.ServiceName;
+
+/**
+ * HAProxy's counters from one reading, with the services and backends that they belong to. Pure.
+ *
+ * @param binding maps the registry's services and backends to HAProxy's names
+ * @param readAt the {@link System#nanoTime()} of the reading
+ */
+record HaproxyStats(ActualState state, ServerMapping binding, long readAt) {
+    /** Returns the totals of the service's HAProxy backend and its derived backends; empty if HAProxy has none. */
+    Optional<TrafficTotals> of(ServiceName service) {
+        String own = binding.backends().get(service);
+        return own == null
+                ? Optional.empty()
+                : TrafficTotals.sum(rows(Stream.of(own, DerivedBackends.edge(own), DerivedBackends.local(own))
+                        .map(name -> state.backendStats().get(name))));
+    }
+
+    /**
+     * Returns the totals of a backend's server, plus its server in the {@code :local} backend that peers use. Empty if
+     * HAProxy had neither at the last reading.
+     */
+    Optional<TrafficTotals> of(Backend backend) {
+        List<ServerRef> servers = new ArrayList<>(2);
+        ServerRef bound = binding.servers().get(backend.id());
+        if (bound != null) {
+            servers.add(bound);
+        }
+        String own = binding.backends().get(backend.id().service());
+        if (own != null && backend.local()) {
+            servers.add(new ServerRef(DerivedBackends.local(own), backend.id().serverName()));
+        }
+        return TrafficTotals.sum(
+                rows(servers.stream().map(server -> state.serverStats().get(server))));
+    }
+
+    private static List<ProxyStats> rows(Stream<ProxyStats> found) {
+        return found.filter(Objects::nonNull).toList();
+    }
+}

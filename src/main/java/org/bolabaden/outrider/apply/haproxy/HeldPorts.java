@@ -1,0 +1,105 @@
+package org.bolabaden.outrider.apply.haproxy;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import org.bolabaden.outrider.apply.render.HaproxyModel;
+import org.bolabaden.outrider.apply.render.PreviousOutput;
+import org.bolabaden.outrider.apply.render.ServiceModel;
+import org.bolabaden.outrider.apply.render.TemplateModel;
+import org.bolabaden.outrider.report.overview.Cause;
+import org.bolabaden.outrider.support.observe.Event;
+import org.bolabaden.outrider.support.observe.EventSink;
+
+/**
+ * Leaves out the ports of tcp services that another program on this machine holds, so that one blocked service does not
+ * keep the others from being served. Each port is tried again at every rendering. Not thread-safe.
+ */
+final class HeldPorts {
+    private static final String TEMPLATE = "builtin:haproxy-tcp";
+
+    private final HaproxyNetwork network;
+    private final EventSink events;
+    // The ports that other programs hold, by service.
+    private volatile Map<String, Integer> heldPorts = Map.of();
+
+    HeldPorts(HaproxyNetwork network, EventSink events) {
+        this.network = network;
+        this.events = events;
+    }
+
+    TemplateModel leftOut(TemplateModel model, PreviousOutput earlier) {
+        if (!earlier.input().equals(TEMPLATE) || !network.isOurs()) {
+            return model;
+        }
+        Set<BindAddress> haproxyBinds =
+                Set.copyOf(BindAddress.parse(earlier.file().orElse("")));
+        BindTrials trials = new BindTrials();
+        Map<String, String> held = new TreeMap<>();
+        for (ServiceModel service : model.tcp()) {
+            if (service.notBound().isEmpty() && isHeld(service, model.haproxy(), haproxyBinds, trials)) {
+                held.put(service.name(), "another program holds it");
+            }
+        }
+        tell(model, held);
+        TemplateModel bound = held.isEmpty() ? model : TemplateModel.notBinding(model, held);
+        return canBindHop(model, haproxyBinds, trials) ? bound : TemplateModel.withoutHop(bound);
+    }
+
+    /**
+     * Returns true if the PROXY hop's port can be bound. If not, discovery reports the missing listener and keeps using
+     * the hop by headers.
+     */
+    private static boolean canBindHop(TemplateModel model, Set<BindAddress> haproxyBinds, BindTrials trials) {
+        return model.hop().bind().isEmpty()
+                || BindAddress.parse("bind " + model.hop().bind()).stream()
+                        .allMatch(bind -> haproxyBinds.contains(bind)
+                                || trials.fault(bind).isEmpty());
+    }
+
+    private static boolean isHeld(
+            ServiceModel service, HaproxyModel haproxy, Set<BindAddress> haproxyBinds, BindTrials trials) {
+        return haproxy.tcpBinds(service.port()).stream()
+                .flatMap(bind -> BindAddress.parse("bind " + bind).stream())
+                .filter(bind -> !haproxyBinds.contains(bind))
+                .map(trials::fault)
+                .flatMap(Optional::stream)
+                .anyMatch(fault -> fault.startsWith(BindTrials.HELD));
+    }
+
+    private void tell(TemplateModel model, Map<String, String> held) {
+        Map<String, Integer> ports = new TreeMap<>();
+        model.tcp().stream()
+                .filter(service -> held.containsKey(service.name()))
+                .forEach(service -> ports.put(service.name(), service.port()));
+        ports.forEach((service, port) -> {
+            if (!heldPorts.containsKey(service)) {
+                events.emit(Event.warn("port_not_bound")
+                        .service(service)
+                        .reason(why(port)
+                                + "; stop that, or give the service another port; the other services are served"));
+            }
+        });
+        heldPorts = ports;
+    }
+
+    private static String why(int port) {
+        return "port " + port + " is held by another program on this node";
+    }
+
+    /** A cause for each service that the last rendering left out. Any thread may ask. */
+    List<Cause> causes(Instant now) {
+        return heldPorts.entrySet().stream()
+                .map(held -> Cause.ofService(
+                        "held_port",
+                        held.getKey(),
+                        held.getKey() + " is not served on this node",
+                        why(held.getValue()),
+                        "Stop that program and run 'outrider render', or give the service another port.",
+                        now))
+                .toList();
+    }
+}

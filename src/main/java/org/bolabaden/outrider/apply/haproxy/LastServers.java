@@ -1,0 +1,75 @@
+package org.bolabaden.outrider.apply.haproxy;
+
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import org.bolabaden.outrider.apply.haproxy.DesiredState.Pool;
+import org.bolabaden.outrider.apply.haproxy.DesiredState.Server;
+import org.bolabaden.outrider.config.registry.Weight;
+import org.bolabaden.outrider.plan.ServerPlan.Admin;
+import org.bolabaden.outrider.plan.ServerPlan.Caveat;
+
+/**
+ * Keeps the last serving servers of a pool in service. A plan goes by our checks, and does not see that HAProxy holds
+ * their replacements down. So a serving server stays as it is while no other would serve, unless a check that had
+ * passed before now finds it dead, or an operator forces it out. If HAProxy's own check in a user's file finds it
+ * alive, only the operator can take it out. Pure.
+ */
+final class LastServers {
+    private LastServers() {}
+
+    /** Returns the pool, with its last serving servers left as they are if no other server would serve. */
+    static Pool kept(Pool pool, ActualState actual) {
+        if (pool.exclusive() || pool.servers().stream().anyMatch(server -> serves(server, pool, actual))) {
+            return pool;
+        }
+        Set<ServerRef> ruled = new HashSet<>(pool.surplus());
+        pool.servers().forEach(server -> ruled.add(server.ref()));
+        Set<String> backends = new HashSet<>();
+        ruled.forEach(server -> backends.add(server.backend()));
+        boolean othersServe = actual.servers().values().stream()
+                .anyMatch(server ->
+                        backends.contains(server.ref().backend()) && !ruled.contains(server.ref()) && server.serving());
+        return othersServe ? pool : held(pool, actual);
+    }
+
+    private static boolean serves(Server server, Pool pool, ActualState actual) {
+        return server.ready()
+                && server.weight().value() > 0
+                && actual.server(server.ref())
+                        .filter(now -> now.serving() || (!pool.handWritten() && comesUp(now)))
+                        .isPresent();
+    }
+
+    /**
+     * Returns true if the server will be up once it is ready: always after maintenance, else if HAProxy's check agrees.
+     */
+    private static boolean comesUp(ServerState now) {
+        return now.admin() == Admin.MAINT || now.operational() > 0;
+    }
+
+    /**
+     * Returns true if the server is better than none: nothing proves it dead, or HAProxy's own check in a user's file
+     * finds it alive. If it is dead after all, that check will notice.
+     */
+    private static boolean mayStay(Server server, ServerState now, Pool pool) {
+        boolean contested = pool.handWritten() && now.checkEnabled() && server.admin() == Admin.MAINT;
+        return contested || server.is(Caveat.UNPROVEN);
+    }
+
+    private static Pool held(Pool pool, ActualState actual) {
+        List<Server> servers = pool.servers().stream()
+                .map(server -> actual.server(server.ref())
+                        .filter(now -> now.serving() && mayStay(server, now, pool))
+                        .map(now -> server.with(now.admin(), new Weight(now.weight()), server.address()))
+                        .orElse(server))
+                .toList();
+        // Put off removing serving servers that left the registry while any server of the pool awaits its first check.
+        boolean awaited = pool.servers().stream().anyMatch(server -> server.is(Caveat.UNCHECKED));
+        List<ServerRef> surplus = pool.surplus().stream()
+                .filter(ref -> !awaited
+                        || actual.server(ref).filter(ServerState::serving).isEmpty())
+                .toList();
+        return new Pool(servers, surplus, false, pool.handWritten());
+    }
+}

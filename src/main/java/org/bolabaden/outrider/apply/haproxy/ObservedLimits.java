@@ -1,0 +1,25 @@
+package org.bolabaden.outrider.apply.haproxy;
+
+import java.util.Set;
+import java.util.function.Predicate;
+
+/**
+ * The facts that limit which commands may be sent to HAProxy, and that its state does not show. Outrider knows them
+ * from elapsed time, refused commands and its own earlier commands.
+ *
+ * @param fixedWeights the backends with a static algorithm, whose servers take their whole weight or none
+ * @param mayForceUp the servers whose check we may overrule now
+ * @param onlyConnects the servers whose check passes whenever sessions can connect
+ * @param touched our changes to a user's own servers, which we may undo
+ * @param drained the servers that are no longer listed and whose sessions need not be waited for any longer
+ */
+record ObservedLimits(
+        Set<String> fixedWeights,
+        Predicate<ServerRef> mayForceUp,
+        Predicate<ServerState> onlyConnects,
+        OwnServerChanges touched,
+        Predicate<ServerRef> drained) {
+    ObservedLimits {
+        fixedWeights = Set.copyOf(fixedWeights);
+    }
+}

@@ -1,0 +1,119 @@
+package org.bolabaden.outrider.apply.haproxy;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+import org.bolabaden.outrider.config.registry.BackendId;
+import org.bolabaden.outrider.config.registry.Stage;
+import org.bolabaden.outrider.support.observe.Cadence;
+import org.bolabaden.outrider.support.observe.Event;
+import org.bolabaden.outrider.support.observe.EventSink;
+import org.bolabaden.outrider.support.observe.ResponseCounts;
+import org.bolabaden.outrider.support.observe.Worker;
+
+/**
+ * Reads HAProxy's counters several times a second on its own thread, because clients' requests meet a fault before a
+ * check does. A sign of trouble only has the backend checked at once.
+ *
+ * <p>A reading costs HAProxy and us time that grows with the number of servers, so the pause is a hundred times as long
+ * as the last reading took, and at least 100 ms. Once no counter has moved for ten readings, it is at least half a
+ * second.
+ */
+public final class PassiveChecks implements Stage {
+    private static final long SHORTEST_PAUSE = Duration.ofMillis(100).toNanos();
+    private static final long IDLE_PAUSE = Duration.ofMillis(500).toNanos();
+    private static final int IDLE_READINGS = 10;
+    private static final long LONGEST_PAUSE = Duration.ofSeconds(2).toNanos();
+    private static final int SHARE = 100;
+    private static final Duration LONGEST_TURN = Duration.ofMinutes(1);
+    private static final Duration LAST_READING = Duration.ofSeconds(2);
+
+    private final RuntimeSocket socket;
+    private final RuntimeApplier applier;
+    private final BiConsumer<BackendId, PassiveCheckSignal> suspected;
+    private final PassiveCheckLimit limit = new PassiveCheckLimit();
+    private final Worker worker;
+    private volatile Map<String, ServerCounters> before = Map.of();
+    private int unmoved;
+
+    /**
+     * Creates the watcher of HAProxy's counters; {@link #start()} begins the work.
+     *
+     * @param applier knows whether HAProxy answers, and which backend each server stands for
+     * @param suspected receives each backend that gives a sign, on the watcher's thread; must not block
+     */
+    public PassiveChecks(
+            RuntimeSocket socket,
+            RuntimeApplier applier,
+            BiConsumer<BackendId, PassiveCheckSignal> suspected,
+            EventSink events) {
+        this.socket = socket;
+        this.applier = applier;
+        this.suspected = suspected;
+        this.worker = new Worker(
+                "haproxy-passive-checks",
+                LONGEST_TURN,
+                Duration.ofNanos(LONGEST_PAUSE),
+                LAST_READING,
+                this::turn,
+                bug -> events.emit(Event.error("haproxy_traffic_fault").reason(bug.toString())));
+    }
+
+    private Duration turn() {
+        long began = System.nanoTime();
+        Map<String, ServerCounters> earlier = before;
+        try {
+            look(began);
+        } catch (IOException gone) {
+            // The applier reports the outage. The old counters are dropped, since the next worker starts its own.
+            before = Map.of();
+        }
+        long took = System.nanoTime() - began;
+        unmoved = before.equals(earlier) ? Math.min(unmoved + 1, IDLE_READINGS) : 0;
+        long pause = Math.clamp(took * SHARE, unmoved < IDLE_READINGS ? SHORTEST_PAUSE : IDLE_PAUSE, LONGEST_PAUSE);
+        return pause == IDLE_PAUSE ? Cadence.pause(Duration.ofNanos(pause)) : Duration.ofNanos(pause);
+    }
+
+    private void look(long now) throws IOException {
+        Map<String, BackendId> bound = applier.bound();
+        if (bound.isEmpty()) {
+            before = Map.of();
+            return;
+        }
+        Map<String, ServerCounters> earlier = before;
+        before = ServerCounters.parse(socket.ask(ServerCounters.QUESTION).getFirst());
+        before.forEach((server, counters) -> {
+            ServerCounters then = earlier.get(server);
+            BackendId backend = bound.get(server);
+            if (then != null && backend != null) {
+                limit.worthACheck(backend, then, counters, now).ifPresent(signal -> suspected.accept(backend, signal));
+            }
+        });
+        limit.forget(now);
+    }
+
+    /**
+     * Returns the last response counts of the backends that have had HTTP requests, if there is a reading. Thread-safe.
+     */
+    Optional<Map<BackendId, ResponseCounts>> responses() {
+        Map<String, ServerCounters> read = before;
+        Map<String, BackendId> bound = applier.bound();
+        Map<BackendId, ResponseCounts> responses = new HashMap<>();
+        read.forEach((server, counters) -> {
+            BackendId backend = counters.responses().equals(ResponseCounts.NONE) ? null : bound.get(server);
+            if (backend != null) {
+                responses.put(backend, counters.responses());
+            }
+        });
+        return read.isEmpty() || bound.isEmpty() ? Optional.empty() : Optional.of(responses);
+    }
+
+    @Override
+    public List<Worker> workers() {
+        return List.of(worker);
+    }
+}

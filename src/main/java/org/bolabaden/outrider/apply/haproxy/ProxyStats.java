@@ -1,0 +1,89 @@
+package org.bolabaden.outrider.apply.haproxy;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.bolabaden.outrider.support.observe.PrintableText;
+
+/**
+ * One row of {@code show stat}: a server's, or a whole backend's. Counters count from the worker's start; what this
+ * version of HAProxy does not tell is 0 or empty.
+ *
+ * @param proxy the backend's name
+ * @param server the server's name; {@code BACKEND} in a backend's row
+ * @param whole whether the row sums up the backend
+ * @param checkStatus the last check's result, such as {@code L4OK}; empty: not checked
+ * @param checkSaid the deciding check's last result, for operators; empty: not checked
+ * @param algorithm the balancing algorithm, in a backend's row
+ * @param backup whether it is a {@code backup} server
+ * @param weight the effective weight; in a backend's row the sum
+ * @param traffic the traffic counters
+ */
+public record ProxyStats(
+        String proxy,
+        String server,
+        boolean whole,
+        String checkStatus,
+        String checkSaid,
+        String algorithm,
+        boolean backup,
+        long weight,
+        TrafficTotals traffic) {
+    private static final int BACKEND_ROW = 1;
+    private static final int SERVER_ROW = 2;
+    private static final int LONGEST_REASON = 200;
+
+    /** The command that asks for the statistics of all servers. */
+    static final String ALL_SERVERS = "show stat -1 4 -1";
+
+    /**
+     * Returns the command for one backend's server statistics. If a frontend has the same name, the answer is empty.
+     */
+    static String servers(String backend) {
+        // In "show stat", type 4 selects servers.
+        return "show stat " + ServerRef.requireName(backend) + " 4 -1";
+    }
+
+    /** Reads the rows of servers and backends. */
+    static List<ProxyStats> parse(String answer) throws UnreadableReplyException {
+        List<ProxyStats> rows = new ArrayList<>();
+        TableRow row = TableRow.before(answer, ',', "pxname", "svname", "bck", "stot", "type", "status", "weight");
+        while (row.next()) {
+            long type = row.number("type");
+            boolean named = ServerRef.isName(row.text("pxname")) && ServerRef.isName(row.text("svname"));
+            if (named && (type == BACKEND_ROW || type == SERVER_ROW)) {
+                rows.add(new ProxyStats(
+                        row.text("pxname"),
+                        row.text("svname"),
+                        type == BACKEND_ROW,
+                        row.text("check_status"),
+                        row.shared(said(row)),
+                        row.text("algo"),
+                        type == SERVER_ROW && row.number("bck") == 1,
+                        row.number("weight"),
+                        TrafficTotals.of(row)));
+            }
+        }
+        return rows;
+    }
+
+    /**
+     * Describes the last check, such as {@code L7STS 503 (HTTP status check returned code <503>)}, or the agent-check
+     * if that took the server out.
+     */
+    private static String said(TableRow row) {
+        boolean agent = row.text("status").contains("(agent)");
+        String status = row.text(agent ? "agent_status" : "check_status");
+        String code = row.text(agent ? "agent_code" : "check_code");
+        String text = row.text(agent ? "last_agt" : "last_chk");
+        String why = text.isBlank() ? row.text(agent ? "agent_desc" : "check_desc") : text;
+        String said = (agent ? "agent-check " : "") + status + (code.isEmpty() || code.equals("0") ? "" : " " + code);
+        return status.isEmpty()
+                ? ""
+                : PrintableText.line(why.isBlank() ? said : said + " (" + why + ")", LONGEST_REASON);
+    }
+
+    /** Returns the number of sessions that are open now. */
+    long sessions() {
+        return traffic.sessions();
+    }
+}

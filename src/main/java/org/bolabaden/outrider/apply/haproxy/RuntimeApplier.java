@@ -1,0 +1,392 @@
+package org.bolabaden.outrider.apply.haproxy;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
+import org.bolabaden.outrider.config.registry.BackendId;
+import org.bolabaden.outrider.config.registry.Stage;
+import org.bolabaden.outrider.plan.Plan;
+import org.bolabaden.outrider.plan.Proxies;
+import org.bolabaden.outrider.support.observe.Event;
+import org.bolabaden.outrider.support.observe.EventSink;
+import org.bolabaden.outrider.support.observe.Trouble;
+import org.bolabaden.outrider.support.observe.Worker;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Keeps a running HAProxy as the latest {@link Plan} wants it, from one thread of its own. Level-triggered: it compares
+ * on each new plan, every two seconds, and as soon as another worker answers, and trusts no earlier command.
+ *
+ * <p>Stopping it changes no server's state in HAProxy, and resumes the checks that it paused.
+ */
+public final class RuntimeApplier implements Stage {
+    private static final long MILLI = 1_000_000;
+    private static final long PID_CHECK = 250 * MILLI;
+    private static final long FULL_PASS = 2_000 * MILLI;
+    // Reading this many servers takes HAProxy some 50 ms in which it answers no client, so more are read less often.
+    private static final int SERVERS_PER_PAUSE = 5_000;
+    // The pause between readings is bounded, because the metrics drop statistics that are ten seconds old.
+    private static final int MOST_PAUSES = 4;
+    private static final long RETRY = 100 * MILLI;
+    // New plans go before a full reading, which takes milliseconds, but may delay it by at most this long.
+    private static final long LONGEST_DEFERRAL = 250 * MILLI;
+    // The plan is applied again after this time: commands that the old worker accepts within some 10 ms of the reload
+    // signal are lost.
+    private static final long REPLAY = 50 * MILLI;
+    private static final int REPLAYS = 2;
+    private static final long NO_WORKER = 0;
+    // The thread counts as stuck if one round takes longer. A round can have dozens of exchanges with HAProxy, each of
+    // up to a second.
+    private static final Duration LONGEST_TURN = Duration.ofMinutes(2);
+    private static final Duration LAST_EXCHANGE = Duration.ofSeconds(3);
+
+    private final EventSink events;
+    private final Ticker ticks;
+    private final ApplierListener listener;
+    private final FirstMeeting meeting;
+    private final SinglePrimaryListener primaryListener;
+    private final StateSync stateSync;
+    private final Trouble unreachable;
+    private final Worker worker;
+    private final AtomicReference<@Nullable PendingPlan> waiting = new AtomicReference<>();
+    private final AtomicBoolean looking = new AtomicBoolean();
+    /** The last reading of HAProxy; null if there was none, or HAProxy is gone. */
+    private volatile @Nullable HaproxyStats read;
+
+    private volatile @Nullable AppliedPlan proof;
+    private volatile Map<String, BackendId> bound = Map.of();
+    /** The mapping of backends to servers when HAProxy stopped answering; null if it never did. */
+    private volatile @Nullable ServerMapping lost;
+    // False until the first plan has mapped HAProxy's servers to the registry's backends.
+    private volatile boolean compared;
+    private volatile long followedBy = NO_WORKER;
+    private volatile long delivered;
+    private volatile boolean stopped;
+    private volatile boolean up;
+
+    // Only the applier's thread uses the fields from here on.
+    private ServerMapping mapping = ServerMapping.NONE;
+    private @Nullable PendingPlan current;
+    private boolean met;
+    private long outdated;
+    private boolean tried;
+    private boolean proven;
+    private long workerPid = NO_WORKER;
+    private int replaysLeft;
+    private long pidCheckAt;
+    private long fullPassAt;
+    private long readAt;
+
+    /** Receives HAProxy's state once, when it first answers and before it gets any command. */
+    @FunctionalInterface
+    public interface FirstMeeting {
+        /**
+         * Receives HAProxy's state from before Outrider sent it any command.
+         *
+         * @return the sequence of the last plan that may have been made without this state, and so is not applied; 0 if
+         *     there is none
+         */
+        long met(ActualState found);
+    }
+
+    /**
+     * Creates the applier; {@link #start()} begins the work.
+     *
+     * @param configuration tells which options an added server needs
+     * @param primaryListener is told of changes in the pools in which only one server may have sessions
+     */
+    RuntimeApplier(
+            RuntimeSocket socket,
+            ConfigurationFiles configuration,
+            EventSink events,
+            ApplierListener listener,
+            FirstMeeting meeting,
+            SinglePrimaryListener primaryListener,
+            Ticker ticks) {
+        this.ticks = ticks;
+        this.events = events;
+        this.listener = listener;
+        this.meeting = meeting;
+        this.primaryListener = primaryListener;
+        this.stateSync = new StateSync(socket, configuration, events, listener, primaryListener, ticks);
+        this.unreachable = new Trouble(events);
+        this.worker = new Worker(
+                "haproxy-applier",
+                LONGEST_TURN,
+                Duration.ofNanos(FULL_PASS),
+                LAST_EXCHANGE,
+                () -> {
+                    turn();
+                    return Duration.ofNanos(asked() ? 0 : timeToNextRun());
+                },
+                // The loop goes on after an exception, since HAProxy would otherwise keep its state for good.
+                bug -> events.emit(Event.error("haproxy_applier_fault").reason(bug.toString())));
+    }
+
+    /**
+     * Notes that the previous release put dead servers of users' own backends into maintenance, so that the maintenance
+     * found at the first reading may be ended. Call this before {@link #start()}.
+     */
+    public void upgraded() {
+        stateSync.upgraded();
+    }
+
+    /** Submits the plan to apply; it supersedes any plan that is still waiting. Never blocks. */
+    public void submit(Plan plan) {
+        submit(plan, ticks.nanos());
+    }
+
+    /**
+     * Submits the plan to apply; it supersedes any plan that is still waiting. Never blocks.
+     *
+     * @param causedAtNanos the {@link System#nanoTime()} of the change that caused the plan, such as a verdict
+     */
+    public void submit(Plan plan, long causedAtNanos) {
+        waiting.accumulateAndGet(new PendingPlan(plan, causedAtNanos), PendingPlan::newest);
+        wake();
+    }
+
+    /** Returns HAProxy's state as last read; empty if it was never read, or is gone. */
+    public Optional<ActualState> actual() {
+        return statistics().map(HaproxyStats::state);
+    }
+
+    /** Returns the plan that is proven to be in force; empty if the worker or the plan is new, or HAProxy is gone. */
+    public Optional<AppliedPlan> proven() {
+        return Optional.ofNullable(proof);
+    }
+
+    /**
+     * Returns the registry's backend for each mapped server, by {@code backend/server}; empty while HAProxy is silent.
+     */
+    Map<String, BackendId> bound() {
+        return bound;
+    }
+
+    /** Returns HAProxy's last counters, which are at most seconds old; empty if it does not answer. */
+    Optional<HaproxyStats> statistics() {
+        return Optional.ofNullable(read);
+    }
+
+    /**
+     * Returns which backends get new sessions from HAProxy, as it was last read.
+     *
+     * @param alone whether HAProxy is the only proxy for which files are rendered
+     */
+    public Proxies proxies(boolean alone) {
+        HaproxyStats now = read;
+        ServerMapping before = lost;
+        if (now != null && compared) {
+            return new ServedByHaproxy(Optional.of(now.state()), now.binding(), alone);
+        }
+        return now == null && before != null ? new ServedByHaproxy(Optional.empty(), before, alone) : Proxies.SILENT;
+    }
+
+    boolean isSilent() {
+        return read == null && lost != null;
+    }
+
+    /** Returns true if this worker was proven to match a plan, even if newer plans exist. */
+    boolean followed(long pid) {
+        return followedBy == pid;
+    }
+
+    /**
+     * Notes that the files of all plans up to this number are live, or have failed. A backend or server that HAProxy
+     * still lacks will not come with a reload, and is reported. Never blocks.
+     */
+    public void filesWritten(long sequence) {
+        delivered = sequence;
+    }
+
+    /** Makes the applier read HAProxy at once, as is needed after a reload. Never blocks. */
+    public void look() {
+        looking.set(true);
+        wake();
+    }
+
+    /** Wakes the applier's thread, unless HAProxy is silent: then it is not asked before the next retry. */
+    private void wake() {
+        if (read != null) {
+            worker.wake();
+        }
+    }
+
+    /** Runs one turn of the applier: the work that is due, or was requested since the last turn. */
+    void turn() {
+        try {
+            step(ticks.nanos());
+        } catch (IOException gone) {
+            lost(gone);
+        }
+    }
+
+    /** Returns the nanoseconds until HAProxy must next be polled: for its pid, for its full state, or as a retry. */
+    long timeToNextRun() {
+        long from = ticks.nanos();
+        return up ? Math.min(pidCheckAt - from, fullPassAt - from) : RETRY;
+    }
+
+    /** Returns true if a plan or a reading is waiting. While HAProxy is silent, neither is a reason to retry sooner. */
+    boolean asked() {
+        return up && (waiting.get() != null || looking.get());
+    }
+
+    private void step(long now) throws IOException {
+        PendingPlan next = upToDate(waiting.getAndSet(null));
+        if (next != null) {
+            current = current == null || tried ? next : PendingPlan.newest(current, next);
+            tried = false;
+            proven = false;
+            proof = null;
+        }
+        if (next != null && mayWait(now)) {
+            apply();
+        } else if (looking.getAndSet(false) || !up || now - fullPassAt >= 0) {
+            fullPass();
+        } else if (now - pidCheckAt >= 0 && anotherWorker()) {
+            fullPass();
+        } else if (next != null) {
+            apply();
+        }
+    }
+
+    private @Nullable PendingPlan upToDate(@Nullable PendingPlan submission) {
+        return submission == null || submission.plan().sequence() <= outdated ? null : submission;
+    }
+
+    /** Returns true if a full pass that is due may be put off until a new plan has been applied. */
+    private boolean mayWait(long now) {
+        return up && replaysLeft == 0 && !looking.get() && now - fullPassAt < LONGEST_DEFERRAL;
+    }
+
+    private boolean anotherWorker() throws IOException {
+        pidCheckAt = ticks.inStep(PID_CHECK) + ticks.nanos();
+        return stateSync.worker().pid() != workerPid;
+    }
+
+    private void fullPass() throws IOException {
+        ActualState found = stateSync.refresh();
+        readAt = ticks.nanos();
+        if (!met) {
+            met = true;
+            outdated = meeting.met(found);
+            current = upToDate(current);
+        }
+        notice(found.worker());
+        boolean replay = replaysLeft > 0;
+        replaysLeft = Math.max(0, replaysLeft - 1);
+        int pauses = Math.clamp(found.servers().size() / SERVERS_PER_PAUSE, 1, MOST_PAUSES);
+        fullPassAt = (replay ? REPLAY : ticks.inStep(pauses * FULL_PASS)) + ticks.nanos();
+        pidCheckAt = ticks.inStep(PID_CHECK) + ticks.nanos();
+        if (replay) {
+            stateSync.invalidate();
+        }
+        apply();
+        found(found.worker());
+    }
+
+    private void apply() throws IOException {
+        PendingPlan wanted = current;
+        stateSync.delivered(delivered);
+        StateSync.Outcome outcome = wanted == null ? null : stateSync.converge(wanted.plan());
+        Optional<ActualState> now = stateSync.actual();
+        now.map(ActualState::worker).ifPresent(this::notice);
+        read = now.map(state -> new HaproxyStats(state, stateSync.binding(), readAt))
+                .orElse(null);
+        if (wanted == null || outcome == null) {
+            proof = new AppliedPlan(workerPid, 0);
+            followedBy = workerPid;
+            return;
+        }
+        tried = true;
+        compared = true;
+        publish(stateSync.binding());
+        // Do not count the plan as applied if a command was refused just after a reload. The refusal may have come from
+        // the old worker, which lacks the new servers.
+        boolean shown = outcome.proven() && !(outcome.refused() && replaysLeft > 0);
+        proof = shown ? new AppliedPlan(workerPid, wanted.plan().sequence()) : null;
+        followedBy = shown ? workerPid : followedBy;
+        if (!proven && shown) {
+            proven = true;
+            listener.applied(
+                    wanted.plan().sequence(), Duration.ofNanos(ticks.nanos() - wanted.causedAt()), outcome.commands());
+        }
+    }
+
+    private void publish(ServerMapping next) {
+        if (next.equals(mapping) && !bound.isEmpty()) {
+            return;
+        }
+        mapping = next;
+        Map<String, BackendId> inverted = HashMap.newHashMap(next.servers().size());
+        next.servers().forEach((backend, server) -> inverted.put(server.toString(), backend));
+        bound = Map.copyOf(inverted);
+    }
+
+    /** Detects a new worker, which knows none of the commands that the previous worker got. */
+    private void notice(WorkerInfo now) {
+        if (now.pid() == workerPid) {
+            return;
+        }
+        if (workerPid != NO_WORKER) {
+            events.emit(Event.info("haproxy_worker_changed").change(workerPid, now.pid()));
+            if (up) {
+                primaryListener.reloaded();
+            }
+        }
+        workerPid = now.pid();
+        proof = null;
+        followedBy = NO_WORKER;
+        replaysLeft = REPLAYS;
+        fullPassAt = ticks.nanos() + REPLAY;
+        stateSync.invalidate();
+    }
+
+    private void found(WorkerInfo now) {
+        if (!up) {
+            up = true;
+            unreachable.ends();
+            listener.up();
+            events.emit(Event.info("haproxy_up").reason("HAProxy " + now.version() + " answers, worker " + now.pid()));
+        }
+    }
+
+    private void lost(IOException why) {
+        up = false;
+        if (!stopped) {
+            listener.down();
+            unreachable.begins(() -> Event.error("haproxy_down").reason(String.valueOf(why.getMessage())));
+        }
+        stateSync.invalidate();
+        lost = stateSync.binding();
+        read = null;
+        bound = Map.of();
+        proof = null;
+    }
+
+    /** Stops the work, and waits for the exchange in flight to end. HAProxy stays as it is, with its own checks on. */
+    @Override
+    public void close() {
+        stopped = true;
+        worker.close();
+        if (up) {
+            up = false;
+            try {
+                stateSync.handBack();
+            } catch (IOException gone) {
+                // HAProxy is gone, so the health checks that we paused need no resuming: it restarts with them on.
+            }
+        }
+    }
+
+    @Override
+    public List<Worker> workers() {
+        return List.of(worker);
+    }
+}

@@ -1,0 +1,121 @@
+package org.bolabaden.outrider.apply.haproxy;
+
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import org.bolabaden.outrider.support.observe.LastResult;
+
+/**
+ * A cursor over the rows of a table from HAProxy. Cells are found by their column's name, so new columns of a later
+ * version do no harm.
+ *
+ * <p>The statistics of the largest registry have three million cells, of which few are needed. So a row is split only
+ * as far as it is read, and numbers are parsed in place.
+ */
+final class TableRow {
+    // Caches the parsed header line. The statistics have two hundred columns and are read several times a second, while
+    // the columns change only with HAProxy's version.
+    private static final Map<Character, LastResult<Map<String, Integer>>> COLUMNS = new ConcurrentHashMap<>();
+
+    private final String table;
+    private final char separator;
+    private Map<String, Integer> columns = Map.of();
+    // Equal strings are shared, since names and states repeat from row to row and are kept for long.
+    private final Map<String, String> texts = new HashMap<>();
+    // The start of each cell that has been found so far, followed by the start of the next cell.
+    private int[] begins = new int[128];
+    private int cells;
+    private int end = -1;
+
+    private TableRow(String table, char separator) {
+        this.table = table;
+        this.separator = separator;
+    }
+
+    /**
+     * Opens a table whose first line names the columns; {@link #next} goes to its first row.
+     *
+     * @param separator between cells; those of CSV may be quoted and hold commas
+     * @throws UnreadableReplyException when it is another text, or lacks one of these columns
+     */
+    static TableRow before(String table, char separator, String... needed) throws UnreadableReplyException {
+        TableRow row = new TableRow(table, separator);
+        if (table.startsWith("# ") && row.next()) {
+            row.columns = COLUMNS.computeIfAbsent(separator, _ -> new LastResult<>())
+                    .of(List.of(table.substring(0, row.end)), row::readColumns);
+        }
+        if (!row.columns.keySet().containsAll(List.of(needed))) {
+            throw new UnreadableReplyException("a table with the columns " + String.join(", ", needed), table);
+        }
+        return row;
+    }
+
+    private Map<String, Integer> readColumns() {
+        Map<String, Integer> names = new HashMap<>();
+        begins[0] = 2;
+        for (int column = 0; has(column); column++) {
+            names.putIfAbsent(cell(column).strip(), column);
+        }
+        return names;
+    }
+
+    /** Goes to the next row; false: there is none. */
+    boolean next() {
+        begins[0] = end + 1;
+        cells = 0;
+        int lineEnd = table.indexOf('\n', begins[0]);
+        end = lineEnd < 0 ? table.length() : lineEnd;
+        return begins[0] < table.length();
+    }
+
+    private boolean has(int column) {
+        while (cells <= column && begins[cells] <= end) {
+            int at = begins[cells];
+            for (boolean quoted = false; at < end && (quoted || table.charAt(at) != separator); at++) {
+                quoted ^= table.charAt(at) == '"';
+            }
+            if (++cells == begins.length) {
+                begins = Arrays.copyOf(begins, 2 * cells);
+            }
+            begins[cells] = at + 1;
+        }
+        return column < cells;
+    }
+
+    private String cell(int column) {
+        return table.substring(begins[column], begins[column + 1] - 1).replace("\"", "");
+    }
+
+    /** Whether the row goes as far as that column. */
+    boolean has(String name) {
+        Integer column = columns.get(name);
+        return column != null && has(column);
+    }
+
+    /** The cell of that column; an absent one is empty. */
+    String text(String name) {
+        Integer column = columns.get(name);
+        return column == null || !has(column) ? "" : shared(cell(column));
+    }
+
+    /** Returns an equal string from an earlier row if there is one, to save memory. */
+    String shared(String text) {
+        return texts.computeIfAbsent(text, Function.identity());
+    }
+
+    /** The cell as a number; an absent one, or one that is no number, is 0. */
+    long number(String name) {
+        Integer column = columns.get(name);
+        if (column == null || !has(column) || begins[column + 1] - 1 == begins[column]) {
+            return 0;
+        }
+        try {
+            return Long.parseLong(table, begins[column], begins[column + 1] - 1, 10);
+        } catch (NumberFormatException notANumber) {
+            return 0;
+        }
+    }
+}

@@ -1,0 +1,160 @@
+package org.bolabaden.outrider.apply.render;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.NodeSettings.Template;
+
+/**
+ * Runs the proxies' own checks on the candidates, the newly rendered texts that are to replace their files. A check
+ * judges all candidates of a proxy at once, together with that proxy's unchanged files. The user's commands are run by
+ * {@link ValidateCommands}.
+ */
+record CandidateChecks(Map<Proxy, OutputCheck> checks) {
+    CandidateChecks {
+        checks = Map.copyOf(checks);
+    }
+
+    private OutputCheck of(Proxy proxy) {
+        return checks.getOrDefault(proxy, candidates -> List.of());
+    }
+
+    /**
+     * Checks the candidates.
+     *
+     * @param changed the candidates that are to be written
+     * @param standing the present files, to which the candidates may refer
+     * @return the problems by template; a template without an entry has passed
+     */
+    Map<Template, List<String>> problems(List<Candidate> changed, List<Candidate> standing) {
+        Map<Template, List<String>> problems = new HashMap<>();
+        for (Proxy proxy : Proxy.values()) {
+            problems.putAll(problems(of(proxy), readTogether(proxy, changed), readTogether(proxy, standing)));
+            problems.putAll(ownProblems(of(proxy), own(proxy, changed), readTogether(proxy, standing)));
+        }
+        return problems;
+    }
+
+    /**
+     * Returns the named definitions, such as {@code frontend stats}, that a proxy's file would lose if the newly
+     * rendered text replaced it.
+     */
+    List<String> lost(RenderedOutput next, FileContent disk) {
+        return of(next.proxy()).lost(disk.text(), next.text());
+    }
+
+    /**
+     * Adds to the template's model what depends on this machine or on the previous file, such as IPv6 support and the
+     * user's own sections.
+     */
+    TemplateModel complete(Template template, TemplateModel model, PreviousOutput earlier) {
+        return of(Proxy.of(template)).complete(model, earlier);
+    }
+
+    /** Returns true if a file differs from the text that Outrider wrote only in the user's part. */
+    boolean sameButForUsersPart(Template template, String written, FileContent disk) {
+        return of(Proxy.of(template)).sameButForUsersPart(written, disk.text());
+    }
+
+    /**
+     * Returns the files that a proxy reads as one configuration: all of its files, except the user's own haproxy.cfg.
+     */
+    private static List<Candidate> readTogether(Proxy proxy, List<Candidate> candidates) {
+        return candidates.stream()
+                .filter(candidate -> candidate.proxy() == proxy)
+                .filter(candidate -> proxy != Proxy.HAPROXY || builtin(candidate.template()))
+                .toList();
+    }
+
+    /**
+     * Returns the HAProxy files that come from the user's own templates and have no validate command. Those with a
+     * command skip the built-in check, since they may need files and options that only the command knows.
+     */
+    private static List<Candidate> own(Proxy proxy, List<Candidate> candidates) {
+        return candidates.stream()
+                .filter(candidate -> proxy == Proxy.HAPROXY && candidate.proxy() == proxy)
+                .filter(candidate -> !builtin(candidate.template())
+                        && candidate.template().validate().isEmpty())
+                .toList();
+    }
+
+    /**
+     * Checks the files rendered from the user's own templates. A file passes if it is valid alone or together with the
+     * present files, since it is not known which way the user's proxy reads it.
+     */
+    private static Map<Template, List<String>> ownProblems(
+            OutputCheck check, List<Candidate> own, List<Candidate> standing) {
+        Map<Template, List<String>> problems = new HashMap<>();
+        for (Candidate candidate : own) {
+            List<String> alone = run(check, List.of(candidate), List.of());
+            boolean fits = alone.isEmpty()
+                    || (!standing.isEmpty()
+                            && run(check, List.of(candidate), standing).isEmpty());
+            if (!fits) {
+                problems.put(candidate.template(), alone);
+            }
+        }
+        return problems;
+    }
+
+    static boolean builtin(Template template) {
+        return template.input().startsWith(Renderer.BUILTIN);
+    }
+
+    private static Map<Template, List<String>> problems(
+            OutputCheck check, List<Candidate> changed, List<Candidate> standing) {
+        List<String> together = run(check, changed, standing);
+        if (together.isEmpty()) {
+            return Map.of();
+        }
+        Map<Template, List<String>> problems = new HashMap<>();
+        // One bad file must not hold back the good ones, so each is checked alone with the unchanged files.
+        List<Candidate> good = new ArrayList<>();
+        for (Candidate candidate : changed) {
+            List<String> alone = changed.size() == 1 ? together : run(check, List.of(candidate), standing);
+            if (alone.isEmpty()) {
+                good.add(candidate);
+            } else {
+                problems.put(candidate.template(), alone);
+            }
+        }
+        List<String> rest = good.size() == changed.size() ? together : run(check, good, standing);
+        if (!rest.isEmpty()) {
+            good.forEach(candidate -> problems.put(candidate.template(), rest));
+        }
+        return problems;
+    }
+
+    private static List<String> run(OutputCheck check, List<Candidate> changed, List<Candidate> standing) {
+        if (changed.isEmpty()) {
+            return List.of();
+        }
+        Set<Template> replaced = changed.stream().map(Candidate::template).collect(Collectors.toSet());
+        List<Candidate> whole = Stream.concat(
+                        changed.stream(), standing.stream().filter(file -> !replaced.contains(file.template())))
+                .toList();
+        return settledPlaces(check.problems(whole), changed);
+    }
+
+    /**
+     * Replaces the candidates' temporary paths in the problems by the outputs' paths, which are stable and known to the
+     * operator.
+     */
+    static List<String> settledPlaces(List<String> problems, List<Candidate> candidates) {
+        return problems.stream()
+                .map(problem -> {
+                    String settled = problem;
+                    for (Candidate candidate : candidates) {
+                        settled = settled.replace(
+                                candidate.file().toString(),
+                                candidate.template().output().toString());
+                    }
+                    return settled;
+                })
+                .toList();
+    }
+}

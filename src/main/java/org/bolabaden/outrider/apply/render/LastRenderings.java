@@ -1,0 +1,81 @@
+package org.bolabaden.outrider.apply.render;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.bolabaden.outrider.config.registry.NodeSettings.Template;
+
+/**
+ * Renders the outputs, and renders no more of a built-in template than has changed. An unchanged model, as at most of
+ * the comparisons every ten seconds, is not rendered at all; otherwise only the services that differ are. Not
+ * thread-safe.
+ */
+final class LastRenderings {
+    private final Renderer renderer;
+    private final Map<Template, Last> last = new HashMap<>();
+    private final Map<Template, Texts> texts = new HashMap<>();
+
+    /** The last rendering of a template. Its text is not kept, since the output file has it. */
+    private record Last(TemplateModel model, String fingerprint, String structure) {}
+
+    private record Texts(ServiceTexts whole, ServiceTexts structure) {}
+
+    LastRenderings(Renderer renderer) {
+        this.renderer = renderer;
+    }
+
+    /**
+     * Renders an output, unless its model and file are unchanged. A user's template is rendered each time, since it or
+     * its includes may have been edited.
+     */
+    RenderedOutput of(Template template, TemplateModel model, OutputRecord record, Optional<FileContent> file)
+            throws TemplateException {
+        Last before = last.get(template);
+        if (before != null
+                && file.isPresent()
+                && file.get().fingerprint().equals(before.fingerprint)
+                && before.model.equals(model)) {
+            return new RenderedOutput(template, file.get().text(), before.fingerprint, before.structure);
+        }
+        RenderedOutput rendered = render(template, model, record);
+        if (CandidateChecks.builtin(template)) {
+            last.put(template, new Last(model, rendered.fingerprint(), rendered.structure()));
+        }
+        return rendered;
+    }
+
+    private RenderedOutput render(Template template, TemplateModel model, OutputRecord record)
+            throws TemplateException {
+        Texts kept = texts.computeIfAbsent(template, first -> new Texts(new ServiceTexts(), new ServiceTexts()));
+        String text = renderer.render(template.input(), model, kept.whole());
+        String fingerprint = FileContent.of(text).fingerprint();
+        boolean asBefore = record.written().equals(Optional.of(fingerprint));
+        Optional<String> known = asBefore ? record.structure() : Optional.empty();
+        String structure =
+                known.or(() -> structure(template, model, kept.structure())).orElse(fingerprint);
+        return new RenderedOutput(template, text, fingerprint, structure);
+    }
+
+    /**
+     * Returns a hash of the file's structure: its text without what HAProxy can change at run time, such as weights. It
+     * is empty if a user's template cannot be rendered without those parts; then every change counts as structural.
+     */
+    private Optional<String> structure(Template template, TemplateModel model, ServiceTexts kept) {
+        try {
+            // For Traefik's built-in file, hash the model instead of rendering it a second time. No reload depends on
+            // this hash, only the history and an event.
+            String shape = Proxy.of(template) == Proxy.TRAEFIK && CandidateChecks.builtin(template)
+                    ? Integer.toString(model.structure().hashCode())
+                    : renderer.render(template.input(), model.structure(), kept);
+            return Optional.of(FileContent.of(shape).fingerprint());
+        } catch (TemplateException needsStates) {
+            return Optional.empty();
+        }
+    }
+
+    void retain(List<Template> templates) {
+        last.keySet().retainAll(templates);
+        texts.keySet().retainAll(templates);
+    }
+}

@@ -1,0 +1,106 @@
+package org.bolabaden.outrider.apply.render;
+
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.bolabaden.outrider.config.registry.NodeSettings.Template;
+import org.bolabaden.outrider.support.observe.Event;
+import org.bolabaden.outrider.support.observe.EventSink;
+
+/** Keeps the status of every output and emits its events: each distinct problem once, and its end. */
+final class OutputEvents {
+    // How many events are remembered for a rendered file, to avoid repeating them. They are then all forgotten, since a
+    // template may fail with a new reason each time.
+    private static final int MOST_REMEMBERED = 32;
+
+    private final EventSink events;
+    private final RenderMetrics metrics;
+    private final Map<Path, OutputStatus> statuses = new HashMap<>();
+    private final Map<Path, Set<Event>> emitted = new HashMap<>();
+    private final Map<Path, OutputStatus.State> troubles = new HashMap<>();
+
+    OutputEvents(EventSink events, RenderMetrics metrics) {
+        this.events = events;
+        this.metrics = metrics;
+    }
+
+    void finish(OutputResult finish, Instant now) {
+        Template template = finish.template();
+        metrics.count(template, finish.result());
+        Optional<OutputStatus> before = Optional.ofNullable(statuses.get(template.output()));
+        boolean same = before.map(OutputStatus::state).equals(Optional.of(finish.state()));
+        Instant since = same ? before.map(OutputStatus::since).orElse(now) : now;
+        statuses.put(template.output(), new OutputStatus(template, finish.state(), finish.reason(), since));
+        switch (finish.state()) {
+            case LIVE -> {
+                emitted.remove(template.output());
+                Optional<OutputStatus.State> over = Optional.ofNullable(troubles.remove(template.output()));
+                finish.event()
+                        .or(() -> over.map(trouble -> recovery(template, trouble)))
+                        .ifPresent(events::emit);
+            }
+            case CHECKING -> {}
+            case PENDING, HELD, REJECTED, FAILED -> {
+                troubles.put(template.output(), finish.state());
+                finish.event().ifPresent(event -> once(template.output(), event));
+            }
+        }
+    }
+
+    /**
+     * Returns the event {@code output_recovered}, for a rendered file whose problem ended without a write, as when the
+     * operator reloaded the proxy or undid an edit.
+     */
+    private static Event recovery(Template template, OutputStatus.State trouble) {
+        String how =
+                switch (trouble) {
+                    case PENDING -> "its proxy runs it now";
+                    case HELD -> "has what is rendered again, and is no longer held";
+                    case REJECTED, FAILED, CHECKING, LIVE ->
+                        "what is rendered is what it has, so that nothing was written";
+                };
+        return Event.info("output_recovered").reason(template.output() + ": " + how);
+    }
+
+    /** Returns true if the output has a reported problem, or has no status yet. */
+    boolean troubled(Template template) {
+        return !statuses.containsKey(template.output()) || troubles.containsKey(template.output());
+    }
+
+    /** Emits the event, unless it was already emitted since the output was last live. */
+    void once(Path output, Event event) {
+        Set<Event> before = emitted.computeIfAbsent(output, none -> new HashSet<>());
+        if (before.size() >= MOST_REMEMBERED) {
+            before.clear();
+        }
+        if (before.add(event)) {
+            events.emit(named(output, event));
+        }
+    }
+
+    /** Puts the output's path in front of the event's reason, so that a problem and its recovery can be matched. */
+    private static Event named(Path output, Event event) {
+        String reason = event.reason().orElse("");
+        return reason.startsWith(output + ": ") ? event : event.reason(output + ": " + reason);
+    }
+
+    /** Returns the status of the template's rendered file after the last update. */
+    Optional<OutputStatus> status(Template template) {
+        return Optional.ofNullable(statuses.get(template.output()));
+    }
+
+    /** Returns the statuses of these templates' outputs in order, and forgets all other outputs. */
+    List<OutputStatus> statuses(List<Template> templates) {
+        Set<Path> outputs = new HashSet<>();
+        templates.forEach(template -> outputs.add(template.output()));
+        statuses.keySet().retainAll(outputs);
+        emitted.keySet().retainAll(outputs);
+        troubles.keySet().retainAll(outputs);
+        return templates.stream().flatMap(template -> status(template).stream()).toList();
+    }
+}

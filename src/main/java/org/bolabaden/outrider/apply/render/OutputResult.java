@@ -1,0 +1,105 @@
+package org.bolabaden.outrider.apply.render;
+
+import java.util.Optional;
+import org.bolabaden.outrider.config.registry.NodeSettings.Template;
+import org.bolabaden.outrider.support.observe.Event;
+
+/**
+ * The result of one attempt to bring a rendered file up to date.
+ *
+ * @param state the output's new state
+ * @param reason one line that explains the state; empty if none is needed
+ * @param result the result for the metrics
+ * @param event the event to emit; if empty, only a recovery is reported
+ */
+record OutputResult(
+        Template template,
+        OutputStatus.State state,
+        Optional<String> reason,
+        RenderMetrics.Result result,
+        Optional<Event> event) {
+
+    /** Returns the result for an output that is live and needs no event. */
+    static OutputResult live(Template template, RenderMetrics.Result result) {
+        return new OutputResult(template, OutputStatus.State.LIVE, Optional.empty(), result, Optional.empty());
+    }
+
+    /** Returns the result for an output that is live, with an event about its change. */
+    static OutputResult live(Template template, Event event) {
+        return new OutputResult(
+                template, OutputStatus.State.LIVE, Optional.empty(), RenderMetrics.Result.SUCCESS, Optional.of(event));
+    }
+
+    static OutputResult pending(Template template, String reason, RenderMetrics.Result result) {
+        return of(template, OutputStatus.State.PENDING, reason, result, Event.warn("output_pending"));
+    }
+
+    /** Returns the result for an output whose validate command is still running. */
+    static OutputResult checking(Template template, String reason) {
+        return new OutputResult(
+                template,
+                OutputStatus.State.CHECKING,
+                Optional.of(reason),
+                RenderMetrics.Result.UNCHANGED,
+                Optional.empty());
+    }
+
+    static OutputResult notRun(Template template, String reason, RenderMetrics.Result result) {
+        return of(template, OutputStatus.State.PENDING, reason, result, Event.warn("output_not_run"));
+    }
+
+    static OutputResult held(OutputAction.Held held) {
+        Template template = held.rendered().template();
+        return held.lost().isEmpty()
+                ? held(
+                        template,
+                        template.output() + ": was edited by somebody else and is left alone; delete it, or run"
+                                + " 'outrider render --overwrite', to have it written again",
+                        "output_edited")
+                : held(
+                        template,
+                        template.output() + ": is not by Outrider and is left alone, since it would lose "
+                                + ErrorText.listed(held.lost()) + "; " + remedy(Proxy.of(template))
+                                + ", or run 'outrider render --overwrite' to have the file replaced (a copy is kept)",
+                        "output_not_adopted");
+    }
+
+    private static String remedy(Proxy proxy) {
+        return switch (proxy) {
+            case HAPROXY ->
+                "move that to a file of its own, which HAProxy reads by a second -f, or to a template of yours";
+            case TRAEFIK -> "move that to a file of its own in the provider's directory, or to a template of yours";
+            case OTHER -> "move that to a template of yours";
+        };
+    }
+
+    private static OutputResult held(Template template, String reason, String event) {
+        return of(template, OutputStatus.State.HELD, reason, RenderMetrics.Result.HELD, Event.warn(event));
+    }
+
+    static OutputResult rejected(Template template, String reason) {
+        return of(
+                template,
+                OutputStatus.State.REJECTED,
+                reason,
+                RenderMetrics.Result.FAILURE,
+                Event.error("output_rejected"));
+    }
+
+    static OutputResult notWritten(Template template, String reason) {
+        return failed(template, reason, "output_not_written");
+    }
+
+    static OutputResult notReloaded(Template template, String reason) {
+        return failed(template, reason, "reload_failed");
+    }
+
+    private static OutputResult failed(Template template, String reason, String event) {
+        return of(template, OutputStatus.State.FAILED, reason, RenderMetrics.Result.FAILURE, Event.error(event));
+    }
+
+    private static OutputResult of(
+            Template template, OutputStatus.State state, String reason, RenderMetrics.Result result, Event event) {
+        return new OutputResult(template, state, Optional.of(reason), result, Optional.of(event.reason(reason)));
+    }
+}

@@ -1,0 +1,87 @@
+package org.bolabaden.outrider.cli.beside;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.bolabaden.outrider.fleet.traefik.model.KeyTree;
+
+/**
+ * The directory of Traefik's file provider, into which Outrider writes. It is the one that Traefik has, if that is on the host. Otherwise
+ * Traefik gets a directory of Outrider's, and the user's single files are mounted into that.
+ *
+ * @param onHost where it is on the host, now or once Traefik has what it lacks
+ * @param mounted the host's files that Traefik sees in it by mounts of their own, by their path below it
+ */
+record RouteDirectory(Path onHost, Map<Path, Path> mounted) {
+    // Not below /etc/traefik: Docker cannot make a mount point in a directory that is mounted read-only.
+    private static final Path NEW = Path.of("/outrider");
+
+    /**
+     * Chooses the directory for Outrider's files, and adds to {@code lacks} what Traefik needs to read it.
+     *
+     * @param spare the directory on the host to use if Traefik has none there
+     */
+    static RouteDirectory find(TraefikContainer traefik, KeyTree settings, Path spare, Lacks lacks)
+            throws UnknownTraefikException {
+        KeyTree provider = settings.at("providers", "file");
+        String directory = provider.at("directory").text();
+        RouteDirectory found = directory.isEmpty()
+                ? ofFile(traefik, provider.at("filename").text(), spare, lacks)
+                : ofDirectory(traefik, traefik.resolve(directory), spare, lacks);
+        if (provider.at("watch").text().matches("(?i)0|f|false")) {
+            lacks.settings.add(LackedSetting.on("providers", "file", "watch"));
+        }
+        return found;
+    }
+
+    private static RouteDirectory ofDirectory(TraefikContainer traefik, Path directory, Path spare, Lacks lacks)
+            throws UnknownTraefikException {
+        Map<Path, Path> mounted = new TreeMap<>();
+        traefik.mounts().stream()
+                .filter(mount ->
+                        mount.target().startsWith(directory) && !mount.target().equals(directory))
+                .forEach(mount ->
+                        mount.source().ifPresent(source -> mounted.put(directory.relativize(mount.target()), source)));
+        if (traefik.mountOf(directory).isPresent()) {
+            return new RouteDirectory(onHost(traefik, directory), mounted);
+        }
+        if (mounted.isEmpty()) {
+            lacks.before.add("docker cp " + traefik + ":" + directory + "/. " + spare);
+        }
+        lacks.mounts.add(spare + ":" + directory);
+        return new RouteDirectory(spare, mounted);
+    }
+
+    /**
+     * Plans a new directory for a Traefik that reads a single file or none. Traefik cannot read both a file and a
+     * directory, so the file is mounted or copied into the new one. The file's own directory is not used: it may have
+     * files that are not for Traefik.
+     */
+    private static RouteDirectory ofFile(TraefikContainer traefik, String filename, Path spare, Lacks lacks)
+            throws UnknownTraefikException {
+        lacks.settings.add(LackedSetting.text(NEW.toString(), "providers", "file", "directory"));
+        lacks.mounts.add(spare + ":" + NEW);
+        if (filename.isEmpty()) {
+            return new RouteDirectory(spare, Map.of());
+        }
+        lacks.removals.add(List.of("providers", "file", "filename"));
+        Path file = traefik.resolve(filename);
+        if (traefik.mountOf(file).isEmpty()) {
+            lacks.before.add("docker cp " + traefik + ":" + file + " " + spare);
+            return new RouteDirectory(spare, Map.of());
+        }
+        Path name = Optional.ofNullable(file.getFileName()).orElse(file);
+        Path source = onHost(traefik, file);
+        lacks.mounts.add(source + ":" + NEW.resolve(name) + ":ro");
+        return new RouteDirectory(spare, Map.of(name, source));
+    }
+
+    private static Path onHost(TraefikContainer traefik, Path path) throws UnknownTraefikException {
+        return traefik.onHost(path)
+                .orElseThrow(() -> new UnknownTraefikException(path + " of " + traefik
+                        + " is in a tmpfs or in a volume of another driver than local, where Outrider cannot write:"
+                        + " mount a directory of the host there"));
+    }
+}

@@ -1,0 +1,44 @@
+package org.bolabaden.outrider.cli.importing;
+
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
+import org.bolabaden.outrider.config.registry.yaml.SourceFile;
+import org.bolabaden.outrider.fleet.docker.ComposeProgram;
+import org.bolabaden.outrider.fleet.docker.ComposeProject;
+import org.bolabaden.outrider.fleet.docker.Container;
+
+/**
+ * Finds the services for a services.yaml in files or in running containers.
+ *
+ * @param node the node on which the containers run
+ * @param traefik the configuration of a running Traefik, if one was asked
+ */
+public record Import(String node, RunningRouters traefik) {
+    /**
+     * Imports files of Compose, Traefik and HAProxy.
+     *
+     * @param environment the variables for the Compose files
+     * @throws ConfigurationException if one of the files cannot be read
+     */
+    public List<Finding> ofFiles(List<SourceFile> sources, Map<String, String> environment, ComposeProgram compose)
+            throws ConfigurationException {
+        ProxyFiles files = ProxyFiles.read(sources);
+        List<ComposeProject> projects = ComposeProject.read(files.others(), environment, compose);
+        List<Finding> found = TraefikImport.read(
+                files,
+                projects.stream()
+                        .flatMap(project -> project.containers().stream())
+                        .toList(),
+                projects.stream().flatMap(project -> project.unread().stream()).toList(),
+                traefik,
+                node);
+        return Stream.concat(found.stream(), files.found().stream()).toList();
+    }
+
+    /** Imports the containers that Docker lists. */
+    public List<Finding> ofContainers(List<Container> containers) {
+        return TraefikImport.read(ProxyFiles.NONE, containers, List.of(), traefik, node);
+    }
+}

@@ -1,0 +1,32 @@
+package org.bolabaden.outrider.config.distribution;
+
+import io.micrometer.core.instrument.Tags;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.bolabaden.outrider.config.registry.running.RegistryStage;
+import org.bolabaden.outrider.support.observe.SampledMeters;
+
+/**
+ * The metrics {@code outrider_registry_info{version}}, {@code outrider_distribution_fetches_total{result}} and, while a
+ * repository is configured, {@code outrider_distribution_last_success_timestamp_seconds}.
+ */
+public final class DistributionMetrics {
+    private DistributionMetrics() {}
+
+    /** Registers the metrics of distribution. */
+    public static void register(RegistryStage registry, DistributionStage distribution, SampledMeters meters) {
+        meters.gauges(
+                "outrider.registry.info",
+                "1; the version of the registry that runs is in the label, equal on nodes with equal files.",
+                () -> Map.of(Tags.of("version", registry.running().registry().version()), 1));
+        meters.counters(
+                "outrider.distribution.fetches",
+                "Looks at the registry's repository, by result.",
+                () -> distribution.looks().entrySet().stream()
+                        .collect(Collectors.toMap(look -> Tags.of("result", look.getKey()), Map.Entry::getValue)));
+        meters.gauge(
+                "outrider.distribution.last.success.timestamp.seconds",
+                "When the repository was last looked at without a fault, in seconds since 1970.",
+                () -> distribution.lastSuccess().map(at -> at.toEpochMilli() / 1e3));
+    }
+}

@@ -1,0 +1,289 @@
+package org.bolabaden.outrider.config.distribution;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.DistributionSettings;
+import org.bolabaden.outrider.config.registry.Stage;
+import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
+import org.bolabaden.outrider.config.registry.load.RegistryWatcher.Patience;
+import org.bolabaden.outrider.config.registry.running.RegistryStage;
+import org.bolabaden.outrider.config.registry.yaml.ConfigurationError;
+import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
+import org.bolabaden.outrider.support.observe.Event;
+import org.bolabaden.outrider.support.observe.EventSink;
+import org.bolabaden.outrider.support.observe.Heartbeat;
+import org.bolabaden.outrider.support.observe.Worker;
+
+/**
+ * Pulls the registry at its interval and on request, and reports each fault once and its end. {@link RegistryStage}
+ * decides whether the pulled files take effect, as for any change of the files.
+ */
+public final class DistributionStage implements Stage {
+    /** How long a caller waits for a requested fetch. It is shorter than the time that clients of the API wait. */
+    static final Duration LONGEST_FETCH = Duration.ofSeconds(20);
+
+    private static final Duration SLICE = Duration.ofSeconds(5);
+    // The thread counts as stuck if one round takes longer. A fetch runs up to twenty git commands of up to ten minutes
+    // each.
+    private static final Duration LONGEST_TURN = Duration.ofHours(4);
+
+    private final ConfigurationDirectory files;
+    private final Pull pull;
+    private final EventSink events;
+    private final InstantSource clock;
+    private final WorkRounds rounds = new WorkRounds();
+    private final Worker worker;
+    private final AtomicLong updated = new AtomicLong();
+    private final AtomicLong unchanged = new AtomicLong();
+    private final AtomicLong failed = new AtomicLong();
+    private volatile DistributionSettings settings = DistributionSettings.NONE;
+    private volatile Optional<FetchException> error = Optional.empty();
+    private volatile Optional<Instant> lastSuccess;
+    private volatile Set<Path> conflicts = Set.of();
+    private volatile Runnable changed = () -> {};
+    // When the last fetch began. Only the stage's thread uses this field.
+    private long lastFetch;
+
+    /** An action that reads configuration files. */
+    @FunctionalInterface
+    public interface Reading<T> {
+        T read() throws ConfigurationException;
+    }
+
+    /**
+     * Creates the stage. If a repository is configured and nothing has been fetched yet, it tries one fetch before it
+     * returns.
+     */
+    public DistributionStage(ConfigurationDirectory files, Path stateDir, EventSink events, InstantSource clock) {
+        this.files = files;
+        this.pull = new Pull(DistributionSettings.home(stateDir), System.getenv());
+        this.events = events;
+        this.clock = clock;
+        this.worker = new Worker(
+                "distribution",
+                LONGEST_TURN,
+                SLICE,
+                Duration.ofSeconds(1),
+                this::turn,
+                bug -> failed(FetchException.failed("looking at the files failed: " + bug)));
+        this.lastSuccess = pull.here().map(Pull.Here::at);
+        read();
+        if (settings.git().isPresent() && pull.here().isEmpty()) {
+            rounds.run(this::fetch);
+        }
+    }
+
+    /**
+     * Runs a reading that depends on the fetched files.
+     *
+     * @throws ConfigurationException the reading's mistakes, plus the last fetch error as their possible cause
+     */
+    public <T> T explaining(Reading<T> reading) throws ConfigurationException {
+        try {
+            return reading.read();
+        } catch (ConfigurationException mistakes) {
+            if (error.isEmpty()) {
+                throw mistakes;
+            }
+            List<ConfigurationError> all = new ArrayList<>(mistakes.errors());
+            all.add(new ConfigurationError(
+                    files.distributionFile(), 1, 1, error.get().reason()));
+            throw new ConfigurationException(all);
+        }
+    }
+
+    /**
+     * Sets the listener for new commits. Call it before the start.
+     *
+     * @param takeIn called on the fetching thread when a new commit has arrived
+     */
+    public void connect(Runnable takeIn) {
+        changed = takeIn;
+    }
+
+    /** Starts the thread, which fetches at once. */
+    @Override
+    public void start() {
+        rounds.ask();
+        worker.start();
+    }
+
+    @Override
+    public Stream<Heartbeat> heartbeats() {
+        return Stream.of(worker.heartbeat());
+    }
+
+    /** Reads distribution.yaml again after a change of the files, and fetches if its settings have changed. */
+    public void reconsider() {
+        DistributionSettings before = settings;
+        read();
+        if (!settings.equals(before)) {
+            ask();
+        }
+    }
+
+    /** Fetches now and waits at most 20 s for the result. Does nothing if no repository is configured. */
+    public void lookNow() {
+        if (settings.git().isEmpty()) {
+            return;
+        }
+        try {
+            rounds.await(ask(), LONGEST_FETCH);
+        } catch (InterruptedException stopped) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /** Returns how long the file watcher waits for a change to finish, which depends on the method of distribution. */
+    public Patience settleTime() {
+        return settings.method().writesUnderUs() ? Patience.TRANSFERRED : Patience.PLAIN;
+    }
+
+    /** Returns whether the registry is distributed between peers. */
+    public boolean isByPeers() {
+        return settings.method() == DistributionSettings.Method.PEERS;
+    }
+
+    public DistributionStatus status() {
+        Optional<Pull.Here> here = settings.git().flatMap(git -> pull.here());
+        return new DistributionStatus(
+                settings.method(),
+                settings.git().map(DistributionSettings.Git::branch),
+                here.map(Pull.Here::commit),
+                here.map(Pull.Here::at),
+                error.map(FetchException::reason),
+                conflicts.stream().map(Path::toString).toList());
+    }
+
+    /**
+     * Returns when the repository was last fetched without a fault. It is empty if never, or if no repository is
+     * configured.
+     */
+    Optional<Instant> lastSuccess() {
+        return settings.git().flatMap(git -> lastSuccess);
+    }
+
+    /** Returns the number of fetches by result. */
+    Map<String, Long> looks() {
+        return Map.of("updated", updated.get(), "unchanged", unchanged.get(), "failed", failed.get());
+    }
+
+    private void read() {
+        try {
+            settings = files.distribution().orElse(DistributionSettings.NONE);
+        } catch (ConfigurationException mistakes) {
+            // The registry's load reports the mistakes. Until they are fixed, the previous settings stay in force.
+        }
+        if (settings.git().isEmpty()) {
+            error = Optional.empty();
+        }
+    }
+
+    private long ask() {
+        long round = rounds.ask();
+        worker.wake();
+        return round;
+    }
+
+    private Duration turn() {
+        lookForConflicts();
+        if (rounds.isAsked() || !untilDue().isPositive()) {
+            lastFetch = System.nanoTime();
+            rounds.run(this::fetch);
+        }
+        Duration left = untilDue();
+        return left.compareTo(SLICE) < 0 ? left : SLICE;
+    }
+
+    private Duration untilDue() {
+        return settings.git()
+                .map(git -> git.interval().minusNanos(System.nanoTime() - lastFetch))
+                .orElse(SLICE);
+    }
+
+    private void fetch() {
+        settings.git().ifPresent(wanted -> {
+            try {
+                succeeded(pull.look(wanted), wanted);
+            } catch (FetchException fault) {
+                failed(fault);
+            } catch (RuntimeException | Error broken) {
+                failed(FetchException.failed("looking at the repository failed: " + broken));
+            }
+        });
+    }
+
+    private void succeeded(Pull.Look look, DistributionSettings.Git wanted) {
+        lastSuccess = Optional.of(clock.instant());
+        Optional<FetchException> was = error;
+        error = Optional.empty();
+        String now = Pull.shortened(look.commit());
+        switch (look) {
+            case Pull.Look.Same same -> {
+                unchanged.incrementAndGet();
+                if (was.isPresent()) {
+                    events.emit(
+                            Event.info("registry_fetched").change(now, now).reason("the repository can be read again"));
+                }
+            }
+            case Pull.Look.Fetched fetched -> {
+                updated.incrementAndGet();
+                report(fetched, wanted);
+                changed.run();
+            }
+        }
+    }
+
+    private void report(Pull.Look.Fetched fetched, DistributionSettings.Git wanted) {
+        String from = fetched.before().map(Pull::shortened).orElse("none");
+        String to = Pull.shortened(fetched.commit());
+        String branch = "branch " + wanted.branch();
+        if (fetched.rewound()) {
+            events.emit(Event.warn("registry_rewound")
+                    .change(from, to)
+                    .reason(branch + " was rewritten: " + from + " is not among the last commits before " + to));
+        }
+        events.emit(Event.info("registry_fetched").change(from, to).reason(branch));
+    }
+
+    private void failed(FetchException failure) {
+        failed.incrementAndGet();
+        if (!error.map(FetchException::fault).equals(Optional.of(failure.fault()))) {
+            events.emit(Event.warn("registry_fetch_failed")
+                    .reason(failure.reason()
+                            + pull.here()
+                                    .map(here -> "; commit " + Pull.shortened(here.commit()) + " stays")
+                                    .orElse("")));
+        }
+        error = Optional.of(failure);
+    }
+
+    private void lookForConflicts() {
+        Set<Path> now = files.conflicts();
+        if (!now.equals(conflicts)) {
+            events.emit(
+                    now.isEmpty()
+                            ? Event.info("registry_conflict_ended").reason("no conflict copy is left")
+                            : Event.warn("registry_conflict")
+                                    .reason(now + ": two nodes changed the same file, and this one was set aside;"
+                                            + " it is not read, put together what belongs together and delete it"));
+        }
+        conflicts = now;
+    }
+
+    /** Aborts a running fetch and stops the thread. */
+    @Override
+    public void close() {
+        pull.close();
+        worker.close();
+    }
+}

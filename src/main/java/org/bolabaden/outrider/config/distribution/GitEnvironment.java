@@ -1,0 +1,100 @@
+package org.bolabaden.outrider.config.distribution;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.bolabaden.outrider.config.registry.DistributionSettings;
+
+/**
+ * The options and environment with which git runs. They exclude the machine's and the user's git configuration, hooks,
+ * terminal prompts, and all but the usual protocols.
+ *
+ * <p>A credential helper reads the token from its file and passes it to git through a pipe, so no argument, variable or
+ * URL ever holds it.
+ *
+ * @param options the options before git's subcommand
+ * @param environment git's complete environment
+ */
+record GitEnvironment(List<String> options, Map<String, String> environment) {
+    private static final Set<String> INHERITED = Set.of(
+            "PATH",
+            "SSH_AUTH_SOCK",
+            "SSL_CERT_FILE",
+            "SSL_CERT_DIR",
+            "GIT_SSL_CAINFO",
+            "http_proxy",
+            "https_proxy",
+            "HTTPS_PROXY",
+            "all_proxy",
+            "ALL_PROXY",
+            "no_proxy",
+            "NO_PROXY");
+    private static final String TOKEN_FILE = "OUTRIDER_TOKEN_FILE";
+    // The helper keeps a user name from the URL: GitLab's deploy tokens have their own, and GitHub accepts any. It
+    // strips what Windows editors add to the token: a byte-order mark, the line end, and the NULs of UTF-16.
+    private static final String TOKEN_HELPER =
+            "!f() { [ \"$1\" = get ] || exit 0; grep -q '^username=.' || echo username=outrider;"
+                    + " token=$(head -n 1 \"$" + TOKEN_FILE + "\" | tr -d '\\000\\r\\376\\377');"
+                    + " printf 'password=%s\\n' \"${token#$(printf '\\357\\273\\277')}\"; }; f";
+
+    GitEnvironment {
+        options = List.copyOf(options);
+        environment = Map.copyOf(environment);
+    }
+
+    /**
+     * Returns the options and environment for one repository.
+     *
+     * @param home the directory in which a host key is saved when it is first seen
+     * @param inherited Outrider's own environment
+     */
+    static GitEnvironment of(DistributionSettings.Git wanted, Path home, Map<String, String> inherited) {
+        List<String> options = new ArrayList<>(List.of(
+                "-c", "core.hooksPath=/dev/null",
+                "-c", "core.symlinks=false",
+                "-c", "core.fsmonitor=false",
+                "-c", "protocol.ext.allow=never",
+                // Redirects are refused, because one would send the token to another server.
+                "-c", "http.followRedirects=false",
+                "-c", "gc.auto=0",
+                "-c", "maintenance.auto=false",
+                "-c", "credential.helper="));
+        Map<String, String> environment = new HashMap<>(inherited);
+        environment.keySet().retainAll(INHERITED);
+        environment.putAll(Map.of(
+                "LC_ALL", "C",
+                "HOME", "/nonexistent",
+                "GIT_TERMINAL_PROMPT", "0",
+                "GIT_CONFIG_NOSYSTEM", "1",
+                "GIT_CONFIG_GLOBAL", "/dev/null",
+                "GIT_ATTR_NOSYSTEM", "1",
+                "GIT_ALLOW_PROTOCOL", "file:git:http:https:ssh",
+                "GIT_SSH_VARIANT", "ssh",
+                "GIT_SSH_COMMAND", ssh(wanted, home)));
+        wanted.tokenFile().ifPresent(file -> {
+            options.addAll(List.of("-c", "credential.helper=" + TOKEN_HELPER));
+            environment.put(TOKEN_FILE, file.toAbsolutePath().toString());
+        });
+        return new GitEnvironment(options, environment);
+    }
+
+    private static String ssh(DistributionSettings.Git wanted, Path home) {
+        Path hosts = wanted.knownHostsFile().orElse(home.resolve("known_hosts"));
+        String strict = wanted.knownHostsFile().isPresent() ? "yes" : "accept-new";
+        String command = "ssh -F /dev/null -o BatchMode=yes -o ConnectTimeout=10 -o StrictHostKeyChecking=" + strict
+                + " -o " + quoted("UserKnownHostsFile=\"" + hosts.toAbsolutePath() + "\"")
+                + " -o GlobalKnownHostsFile=/dev/null";
+        return wanted.keyFile()
+                .map(key -> command + " -o IdentitiesOnly=yes -i "
+                        + quoted(key.toAbsolutePath().toString()))
+                .orElse(command);
+    }
+
+    // Quotes a word for the shell, through which git runs the ssh command.
+    private static String quoted(String word) {
+        return "'" + word.replace("'", "'\\''") + "'";
+    }
+}

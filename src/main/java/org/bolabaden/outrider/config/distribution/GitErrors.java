@@ -1,0 +1,90 @@
+package org.bolabaden.outrider.config.distribution;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import org.bolabaden.outrider.support.observe.PrintableText;
+import org.bolabaden.outrider.support.observe.ProgramOutput;
+import org.bolabaden.outrider.support.process.Commands.Result;
+
+/** Turns git's output after a failure into one line that names the fault and the remedy, and has no secret. */
+final class GitErrors {
+    private static final Pattern TELLING =
+            Pattern.compile("(?:fatal|error|ERROR|remote|ssh): .*|.*(?:Permission denied|verification failed).*");
+    private static final Pattern TIME_TAKEN = Pattern.compile(" after [0-9]+ (ms|milliseconds)");
+    private static final int LONGEST = 300;
+
+    private static final List<Map.Entry<Pattern, String>> REMEDIES = List.of(
+            Map.entry(
+                    Pattern.compile("could not read (Username|Password)|Authentication failed|error: 40[13]"),
+                    "see that token_file holds a token that may read the repository"),
+            Map.entry(
+                    Pattern.compile("Permission denied"),
+                    "see that key_file is a key that may read the repository, readable by this user alone"),
+            Map.entry(
+                    Pattern.compile("Host key verification failed|host key"),
+                    "put the server's present key into known_hosts_file"),
+            Map.entry(
+                    Pattern.compile("error: 30[1278]"),
+                    "it was renamed or moved, or wants https or .git at its end: write its present URL as repo"),
+            Map.entry(
+                    Pattern.compile("dubious ownership"),
+                    "on its machine, run: git config --system --add safe.directory PATH"),
+            Map.entry(
+                    Pattern.compile("[Rr]epository.* not found|does not appear to be a git repository"),
+                    "see that repo is right, and that this token or key may see it"),
+            Map.entry(Pattern.compile("error: 429"), "the host limits requests: raise interval"),
+            Map.entry(
+                    Pattern.compile("certificate"),
+                    "renew the server's certificate, or name its authority in the variable GIT_SSL_CAINFO"));
+
+    private GitErrors() {}
+
+    /**
+     * Returns the message for a failed git command.
+     *
+     * @param what the operation, such as {@code git fetch}
+     */
+    static String line(String what, Result result) {
+        return switch (result) {
+            case Result.NotStarted not ->
+                "git cannot be started (" + not.reason() + "); install git, or set method: none";
+            case Result.TimedOut late ->
+                what + " did not end within " + late.limit().toSeconds() + " s; is the repository reachable?";
+            case Result.Stopped stopped -> what + " was stopped";
+            case Result.Ended ended -> what + ": " + told(ended);
+        };
+    }
+
+    /**
+     * Returns a text that stays the same while a fault lasts. The message does not: it names the command that met the
+     * fault, has the time that a connection took to fail, and words a refused token by the request that was refused.
+     */
+    static String fault(Result result) {
+        return result instanceof Result.Ended ended
+                ? remedy(ended).orElseGet(() -> TIME_TAKEN.matcher(said(ended)).replaceAll(""))
+                : line("git", result);
+    }
+
+    private static String told(Result.Ended ended) {
+        return said(ended) + remedy(ended).map(remedy -> "; " + remedy).orElse("");
+    }
+
+    private static String said(Result.Ended ended) {
+        List<String> lines = ended.output().lines().map(String::strip).toList();
+        String said = lines.stream()
+                .filter(line -> TELLING.matcher(line).matches())
+                .findFirst()
+                .or(() -> lines.stream().filter(line -> !line.isEmpty()).reduce((first, last) -> last))
+                .orElse("ended with exit code " + ended.exit());
+        return PrintableText.line(ProgramOutput.ofAny().shown(said), LONGEST);
+    }
+
+    private static Optional<String> remedy(Result.Ended ended) {
+        return REMEDIES.stream()
+                .filter(remedy -> remedy.getKey().matcher(ended.output()).find())
+                .map(Map.Entry::getValue)
+                .findFirst();
+    }
+}

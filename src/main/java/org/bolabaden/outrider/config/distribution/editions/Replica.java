@@ -1,0 +1,170 @@
+package org.bolabaden.outrider.config.distribution.editions;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import org.bolabaden.outrider.config.registry.DistributionSettings;
+import org.bolabaden.outrider.config.registry.Edition;
+import org.bolabaden.outrider.config.registry.NodeSettings;
+import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
+import org.bolabaden.outrider.config.registry.load.LoadedRegistry;
+import org.bolabaden.outrider.support.files.AtomicFile;
+
+/**
+ * This node's saved copy of the registry version that it offers to peers. One thread changes it; any thread may read
+ * it.
+ *
+ * <p>A peer's version is saved as {@code incoming} before any file of the registry is replaced. So a replacement that a
+ * crash interrupted is completed later, and never mistaken for a user's edit.
+ */
+final class Replica {
+    private final ConfigurationDirectory files;
+    private final Path held;
+    private final Path incoming;
+    private volatile Optional<Edition> edition;
+    // The readers of the saved edition's files, for a comparison that does not unpack the edition. Empty until the
+    // first comparison.
+    private Map<String, Readers> readers = Map.of();
+
+    /**
+     * Reads the registry version that an earlier process saved. Without one, the node's files will become the first
+     * version.
+     */
+    Replica(ConfigurationDirectory files, Path stateDir) {
+        this.files = files;
+        this.held = DistributionSettings.home(stateDir).resolve("edition");
+        this.incoming = held.resolveSibling("edition-incoming");
+        this.edition = read(held).map(EditionFiles::edition);
+    }
+
+    Optional<Edition> edition() {
+        return edition;
+    }
+
+    /** Returns the edition's text, as it is sent to peers. */
+    String text() throws IOException {
+        return Files.readString(held, StandardCharsets.US_ASCII);
+    }
+
+    /** Saves the loaded registry as a new version to offer to peers, if it differs from the saved one. */
+    void note(LoadedRegistry loaded, NodeSettings settings) throws IOException {
+        if (edition.filter(known -> known.version().equals(loaded.registry().version()))
+                .isEmpty()) {
+            Map<String, Readers> now = new TreeMap<>();
+            for (String name : loaded.contents().keySet()) {
+                now.put(name, Readers.of(base(settings), name));
+            }
+            save(read(held)
+                    .map(before -> before.editedTo(loaded, now))
+                    .orElseGet(() -> EditionFiles.found(loaded, now)));
+        }
+    }
+
+    /**
+     * Saves a new version for the peers if the user has closed a file to some of its readers. The first call also closes the files that
+     * an earlier release has left more open than the saved version says.
+     */
+    void noteReaders(NodeSettings settings) throws IOException {
+        if (readers.isEmpty() || !readers.equals(fewest(readers.keySet(), readers, settings))) {
+            EditionFiles own = own();
+            Map<String, Readers> now = fewest(own.contents().keySet(), own.readers(), settings);
+            for (Map.Entry<String, Readers> file : now.entrySet()) {
+                new EditionWriter(base(settings)).close(file.getKey(), file.getValue());
+            }
+            if (!now.equals(own.readers())) {
+                save(own.readBy(now));
+            }
+            readers = now;
+        }
+    }
+
+    private static Map<String, Readers> fewest(Set<String> names, Map<String, Readers> known, NodeSettings settings)
+            throws IOException {
+        Map<String, Readers> now = new TreeMap<>();
+        for (String name : names) {
+            now.put(name, Readers.of(base(settings), name).and(known.getOrDefault(name, Readers.EVERYBODY)));
+        }
+        return now;
+    }
+
+    private void save(EditionFiles next) throws IOException {
+        AtomicFile.keep(held, EditionText.write(next).getBytes(StandardCharsets.US_ASCII));
+        edition = Optional.of(next.edition());
+        readers = next.readers();
+    }
+
+    private static Path base(NodeSettings settings) {
+        return settings.source().toAbsolutePath().resolveSibling("").normalize();
+    }
+
+    /**
+     * Validates and saves a peer's registry if it is newer than this node's. {@link #finish} writes its files.
+     *
+     * @throws IOException if it may not be written here, with the reason
+     */
+    void accept(String text, NodeSettings settings) throws IOException {
+        EditionFiles offered = EditionText.read(text);
+        EditionFiles own = own();
+        if (offered.edition().replaces(own.edition())) {
+            Optional<String> refusal =
+                    new EditionRefusal(files, settings, held.resolveSibling("edition-trial")).of(offered, own);
+            if (refusal.isPresent()) {
+                throw new IOException(refusal.get());
+            }
+            AtomicFile.keep(incoming, text.getBytes(StandardCharsets.US_ASCII));
+        }
+    }
+
+    boolean isUnfinished() {
+        return Files.exists(incoming);
+    }
+
+    /**
+     * Replaces the registry's files by the version that was accepted from a peer. Returns empty if there is none, or it
+     * has already been written.
+     */
+    Optional<Replacement> finish(NodeSettings settings) throws IOException {
+        Optional<EditionFiles> own = read(held);
+        Optional<EditionFiles> next = read(incoming)
+                .filter(one ->
+                        own.isPresent() && one.edition().replaces(own.get().edition()));
+        Optional<Replacement> done = Optional.empty();
+        if (next.isPresent()) {
+            EditionFiles before = own.orElseThrow();
+            EditionWriter writer = new EditionWriter(base(settings));
+            done = Optional.of(new Replacement(
+                    before.edition(),
+                    next.get().edition(),
+                    next.get().descendsFrom(before.edition()),
+                    writer.replace(before, next.get())));
+            AtomicFile.keep(held, Files.readAllBytes(incoming));
+            edition = Optional.of(next.get().edition());
+            readers = next.get().readers();
+        }
+        Files.deleteIfExists(incoming);
+        return done;
+    }
+
+    private EditionFiles own() throws IOException {
+        Optional<EditionFiles> own = read(held);
+        if (own.isEmpty()) {
+            edition = Optional.empty();
+            throw new NoSuchFileException(held.toString(), null, "is gone or damaged, and is made anew");
+        }
+        return own.get();
+    }
+
+    private static Optional<EditionFiles> read(Path file) {
+        try {
+            return Optional.of(EditionText.read(Files.readString(file, StandardCharsets.US_ASCII)));
+        } catch (IOException missingOrDamaged) {
+            return Optional.empty();
+        }
+    }
+}

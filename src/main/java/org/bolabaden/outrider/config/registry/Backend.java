@@ -1,0 +1,63 @@
+package org.bolabaden.outrider.config.registry;
+
+import java.net.URI;
+import java.util.Optional;
+
+/**
+ * One backend of a service: a place where the service runs or is reached.
+ *
+ * @param id the backend's name
+ * @param node the node that it runs on: the {@code nodes:} entry that it names, or else its own host
+ * @param address where connections really go: the node's {@code address:} if it has one, else the host of the id
+ * @param local whether the backend runs on this node
+ * @param weight its share of the pool's traffic
+ * @param url set if the backend is reached through its node's own proxy, by {@code http} or {@code https}
+ * @param upstreamTls how its certificate is verified if it is reached by {@code https}
+ * @param check its health check
+ * @param wire the protocol that proxies and checks use with it
+ */
+public record Backend(
+        BackendId id,
+        NodeName node,
+        Endpoint address,
+        boolean local,
+        Weight weight,
+        Optional<URI> url,
+        UpstreamTls upstreamTls,
+        Check check,
+        WireProtocol wire) {
+
+    /** Creates a backend without special protocol settings. It uses TLS only if its URL says so. */
+    public Backend(
+            BackendId id,
+            NodeName node,
+            Endpoint address,
+            boolean local,
+            Weight weight,
+            Optional<URI> url,
+            UpstreamTls upstreamTls,
+            Check check) {
+        this(id, node, address, local, weight, url, upstreamTls, check, WireProtocol.PLAIN);
+    }
+
+    /** Returns this backend with another health check. */
+    public Backend with(Check other) {
+        return new Backend(id, node, address, local, weight, url, upstreamTls, other, wire);
+    }
+
+    /** Returns a copy of this backend that belongs to the given service and has the given check. */
+    public Backend of(ServiceName service, Check other) {
+        return new Backend(
+                new BackendId(service, id.endpoint()), node, address, local, weight, url, upstreamTls, other, wire);
+    }
+
+    /** Returns whether connections to the backend use TLS from the first byte. */
+    public boolean tls() {
+        return url.map(u -> "https".equals(u.getScheme())).orElse(wire.tls());
+    }
+
+    @Override
+    public String toString() {
+        return id + (local ? " (local)" : "");
+    }
+}

@@ -1,0 +1,10 @@
+package org.bolabaden.outrider.config.registry;
+
+import java.time.Instant;
+
+/**
+ * The configuration in force: this node's settings and the registry.
+ *
+ * @param at when the registry took effect
+ */
+public record Configuration(NodeSettings settings, Registry registry, Instant at) {}

@@ -1,0 +1,45 @@
+package org.bolabaden.outrider.config.registry;
+
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * How traffic is spread over the copies of a container on several nodes, according to its labels. Later constants are
+ * stricter.
+ */
+public enum Copies {
+    /** The labels do not say how to use the copies. They form a pool, and the operator is told so. */
+    UNSAID,
+    /**
+     * Each node with a copy serves its clients from that copy. Nodes without one spread their clients over all copies.
+     */
+    POOL,
+    /** All nodes send their clients to the same copy. */
+    ONE_AT_A_TIME,
+    /** Other nodes send no requests to this copy. */
+    THIS_NODE_ONLY;
+
+    /**
+     * The request header by which labels say how a container's copies share traffic, as in
+     * {@code X-Outrider-Copies: pool}. They set it in a {@code headers} middleware, which Traefik's API shows and which
+     * Traefik accepts without Outrider.
+     */
+    public static final String HEADER = "X-Outrider-Copies";
+
+    /** Returns the value as a label spells it, such as {@code one-at-a-time}. */
+    public String word() {
+        return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+
+    public Copies stricter(Copies other) {
+        return compareTo(other) > 0 ? this : other;
+    }
+
+    /** Parses the value of a label. Returns empty if the value is unknown. */
+    public static Optional<Copies> of(String word) {
+        return Stream.of(POOL, ONE_AT_A_TIME, THIS_NODE_ONLY)
+                .filter(one -> one.word().equalsIgnoreCase(word.strip()))
+                .findFirst();
+    }
+}

@@ -1,0 +1,94 @@
+package org.bolabaden.outrider.config.registry;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * The settings in services.yaml for services that are discovered in container labels.
+ *
+ * @param names patterns of the host names to share, with {@code *} for any text; a pattern that begins with {@code !}
+ *     keeps names local to each node. If all patterns begin with {@code !}, all other names are shared
+ * @param harmless middlewares that, as the user declares, admit the same clients whatever address they see
+ * @param schedule the schedule of the discovered services' checks
+ * @param hosts the settings of individual hosts, by lower-case name
+ * @param ownRouters this node's routers that Outrider's own container labels keep local; they do not come from the
+ *     files
+ */
+public record DiscoveryRules(
+        List<String> names,
+        List<String> harmless,
+        Check.Schedule schedule,
+        Map<String, ServedHost> hosts,
+        Set<String> ownRouters) {
+    /** The default rules: all names are shared, and checked on the default schedule. */
+    public static final DiscoveryRules ALL =
+            new DiscoveryRules(List.of(), NodeSettings.HealthChecks.DEFAULT.schedule());
+
+    public DiscoveryRules {
+        names = List.copyOf(names);
+        harmless = List.copyOf(harmless);
+        hosts = Map.copyOf(hosts);
+        ownRouters = Set.copyOf(ownRouters);
+    }
+
+    /** Creates the rules as services.yaml gives them, without any routers that labels keep local. */
+    public DiscoveryRules(
+            List<String> names, List<String> harmless, Check.Schedule schedule, Map<String, ServedHost> hosts) {
+        this(names, harmless, schedule, hosts, Set.of());
+    }
+
+    /** Creates rules without settings for individual hosts or middlewares. */
+    public DiscoveryRules(List<String> names, Check.Schedule schedule) {
+        this(names, List.of(), schedule, Map.of());
+    }
+
+    /** Returns the settings for a host, or the defaults if it has none. */
+    public ServedHost of(String host) {
+        return hosts.getOrDefault(host.toLowerCase(Locale.ROOT), ServedHost.STANDARD);
+    }
+
+    /** Returns whether the host name is shared, so that every node serves it when any node has it. */
+    public boolean takes(String host) {
+        boolean refused = names.stream().anyMatch(name -> isExcluded(name) && matches(name.substring(1), host));
+        return !refused
+                && (names.stream().allMatch(DiscoveryRules::isExcluded)
+                        || names.stream().anyMatch(name -> matches(name, host)));
+    }
+
+    /** Returns whether the user has listed the host, by its name or by a pattern other than a lone {@code *}. */
+    public boolean lists(String host) {
+        return names.stream().anyMatch(name -> !name.equals("*") && matches(name, host));
+    }
+
+    /** Returns whether the user has declared the middleware harmless, with or without its {@code @provider} suffix. */
+    public boolean isHarmless(String middleware) {
+        return harmless.contains(middleware) || harmless.contains(middleware.replaceFirst("@[^@]*$", ""));
+    }
+
+    private static boolean isExcluded(String name) {
+        return name.startsWith("!");
+    }
+
+    private static boolean matches(String pattern, String host) {
+        String[] parts = pattern.toLowerCase(Locale.ROOT).split("\\*", -1);
+        String text = host.toLowerCase(Locale.ROOT);
+        if (parts.length == 1) {
+            return text.equals(parts[0]);
+        }
+        int at = parts[0].length();
+        int end = text.length() - parts[parts.length - 1].length();
+        if (!text.startsWith(parts[0]) || !text.endsWith(parts[parts.length - 1]) || end < at) {
+            return false;
+        }
+        for (int i = 1; i < parts.length - 1; i++) {
+            int found = text.indexOf(parts[i], at);
+            if (found < 0 || found + parts[i].length() > end) {
+                return false;
+            }
+            at = found + parts[i].length();
+        }
+        return true;
+    }
+}

@@ -1,0 +1,24 @@
+package org.bolabaden.outrider.config.registry;
+
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The {@link NodeMark}s that this node sends and believes.
+ *
+ * @param own empty until this node has read its Traefik
+ * @param all those of all nodes, this one included. It is empty while a node has none, as one with an earlier release:
+ *     its requests cannot be told from a visitor's, so the headers of {@link Hops} are then believed from every client
+ */
+public record FleetMarks(Optional<NodeMark> own, List<NodeMark> all) {
+    public static final FleetMarks NONE = new FleetMarks(Optional.empty(), List.of());
+
+    public FleetMarks {
+        all = List.copyOf(all);
+    }
+
+    /** Returns true if every node marks its requests. */
+    public boolean areWhole() {
+        return !all.isEmpty();
+    }
+}

@@ -1,0 +1,75 @@
+package org.bolabaden.outrider.config.registry;
+
+import java.net.URI;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * What this node's proxies need for discovered routes besides the routes themselves.
+ *
+ * @param listener the listener of the PROXY hop in HAProxy; empty if no owner is known to accept the PROXY protocol
+ * @param closed routes of other nodes that this node refuses, so that no other router gets their requests
+ * @param peers the addresses of the other nodes
+ * @param authorities the certificates of {@code discovery.ca_file} as PEM text; empty: the system's are used
+ * @param here the entry points at which this node takes visitors
+ * @param marks by which the nodes know each other's requests
+ */
+public record Forwarding(
+        Optional<Listener> listener,
+        List<Closed> closed,
+        List<String> peers,
+        String authorities,
+        EntryPoints here,
+        FleetMarks marks) {
+
+    /** The forwarding settings of a node without discovery: no listener, no refused routes and no peers. */
+    public static final Forwarding NONE =
+            new Forwarding(Optional.empty(), List.of(), List.of(), "", EntryPoints.UNKNOWN, FleetMarks.NONE);
+
+    public Forwarding {
+        closed = List.copyOf(closed);
+        peers = List.copyOf(peers);
+    }
+
+    /**
+     * The HAProxy listener to which this node's Traefik hands requests for other nodes.
+     *
+     * @param key the secret that a request must carry to be served by the listener
+     * @param ca the file with the CAs of the nodes' certificates, at a path that HAProxy can read; empty for the
+     *     system's CAs
+     * @param nodes the addresses of all nodes, including this one
+     * @param targets the entry points of other nodes that accept the PROXY protocol from this node
+     */
+    public record Listener(Endpoint bind, String key, Optional<Path> ca, List<String> nodes, List<Target> targets) {
+        public Listener {
+            nodes = List.copyOf(nodes);
+            targets = List.copyOf(targets);
+        }
+
+        public URI url() {
+            return URI.create("http://" + bind);
+        }
+
+        /** Describes the listener without the secret that requests to it must carry. */
+        @Override
+        public String toString() {
+            return bind + " for " + nodes + " to " + targets + " by " + ca;
+        }
+    }
+
+    /**
+     * An entry point of another node.
+     *
+     * @param edge the entry point's URL, as that node advertises it
+     * @param address its IP address and port
+     */
+    public record Target(NodeName node, EdgeScheme scheme, URI edge, Endpoint address) {}
+
+    /**
+     * A route of another node whose requests this node refuses.
+     *
+     * @param rule the route's rule for this host only, in the syntax of Traefik 3
+     */
+    public record Closed(String host, String rule, EdgeScheme scheme, int priority) {}
+}

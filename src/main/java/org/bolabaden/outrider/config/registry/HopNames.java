@@ -1,0 +1,39 @@
+package org.bolabaden.outrider.config.registry;
+
+/** The names of HAProxy's backends for the PROXY hop between nodes, and the header by which Traefik selects one. */
+public final class HopNames {
+    /** The header by which Traefik selects a backend in HAProxy. {@link #request} makes its value. */
+    public static final String HEADER = "X-Outrider-To";
+
+    private static final String PREFIX = "outrider:hop:";
+
+    private HopNames() {}
+
+    /** Returns the name of the HAProxy backend that leads to one node. */
+    public static String ofNode(NodeName node, EdgeScheme scheme, boolean http2) {
+        return PREFIX + "node:" + node.value() + ":" + scheme.word() + (http2 ? ":h2" : "");
+    }
+
+    /** Returns the name of the HAProxy backend that balances over the owners of one service. */
+    public static String ofPool(ServiceName service, EdgeScheme scheme) {
+        return byHost(scheme) + service.value();
+    }
+
+    /** Returns the prefix of a pool's name, to which HAProxy appends the request's host. */
+    public static String byHost(EdgeScheme scheme) {
+        return PREFIX + "pool:" + scheme.word() + ":";
+    }
+
+    /** Returns whether an HAProxy backend belongs to the PROXY hop. */
+    public static boolean isOne(String backend) {
+        return backend.startsWith(PREFIX);
+    }
+
+    /**
+     * Returns the value of X-Outrider-To, {@code key/node/pool}: a secret and the names of two HAProxy backends.
+     * HAProxy uses {@code pool} if it exists and has a server that is up, and {@code node} otherwise.
+     */
+    public static String request(String key, String node, String pool) {
+        return key + "/" + node + "/" + pool;
+    }
+}

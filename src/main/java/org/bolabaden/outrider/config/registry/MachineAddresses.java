@@ -1,0 +1,44 @@
+package org.bolabaden.outrider.config.registry;
+
+import java.net.InetAddress;
+import java.net.NetworkInterface;
+import java.net.SocketException;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * A snapshot of the addresses of this machine's interfaces, including the loopback interface's own. Other addresses of
+ * the loopback network are not included, because test fleets give one of them to each node.
+ */
+public final class MachineAddresses {
+    private final Set<InetAddress> addresses;
+
+    private MachineAddresses(Set<InetAddress> addresses) {
+        this.addresses = Set.copyOf(addresses);
+    }
+
+    public static MachineAddresses read() {
+        try {
+            return new MachineAddresses(NetworkInterface.networkInterfaces()
+                    .flatMap(NetworkInterface::inetAddresses)
+                    .map(MachineAddresses::plain)
+                    .collect(Collectors.toSet()));
+        } catch (SocketException unreadable) {
+            return new MachineAddresses(Set.of(InetAddress.getLoopbackAddress()));
+        }
+    }
+
+    public Set<InetAddress> all() {
+        return addresses;
+    }
+
+    /** Returns whether the address belongs to this machine. The argument must be an IP address, not a name. */
+    public boolean has(String address) {
+        return addresses.contains(plain(InetAddress.ofLiteral(address)));
+    }
+
+    /** Removes the interface suffix from a link-local address. */
+    private static InetAddress plain(InetAddress address) {
+        return InetAddress.ofLiteral(address.getHostAddress().replaceFirst("%.*", ""));
+    }
+}

@@ -1,0 +1,24 @@
+package org.bolabaden.outrider.config.registry;
+
+import java.util.Optional;
+
+/** How the primary of a service is determined. The primary is the only backend that gets sessions. */
+public sealed interface PrimarySource {
+    /** The primary is the backend that a majority of Redis Sentinels names and that confirms the role itself. */
+    record Sentinels(SentinelSettings settings) implements PrimarySource {}
+
+    /**
+     * The primary is named in services.yaml.
+     *
+     * @param backend one of the service's backends
+     */
+    record Named(BackendId backend) implements PrimarySource {}
+
+    /**
+     * The primary is found by sending {@code ROLE} to each backend.
+     *
+     * @param login the credentials for the backends; empty for no login
+     * @param tls the TLS settings; {@link CheckTls#OFF} for plain TCP
+     */
+    record ByRole(Optional<Login> login, CheckTls tls) implements PrimarySource {}
+}

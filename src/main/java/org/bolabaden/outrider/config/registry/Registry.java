@@ -1,0 +1,104 @@
+package org.bolabaden.outrider.config.registry;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Everything that services.yaml and its includes say: immutable, consistent, all defaults filled in.
+ *
+ * @param version a short hash of the files' content, equal on every node that has the same files
+ * @param nodes by name, in the file's order
+ * @param services by name, in the file's order, {@code http} before {@code tcp}
+ * @param allowShrink whether the file itself says that losing most of what it listed is meant
+ * @param discovery the rules for services that are discovered in container labels
+ * @param forwarding what this node's proxies need for discovered routes; it does not come from the files
+ */
+public record Registry(
+        String version,
+        Map<NodeName, Node> nodes,
+        Map<ServiceName, Service> services,
+        boolean allowShrink,
+        DiscoveryRules discovery,
+        Forwarding forwarding) {
+    /** The registry before the first file has been read. */
+    public static final Registry EMPTY = new Registry("none", Map.of(), Map.of(), false);
+
+    public Registry {
+        nodes = Collections.unmodifiableMap(new LinkedHashMap<>(nodes));
+        services = Collections.unmodifiableMap(new LinkedHashMap<>(services));
+    }
+
+    /** Creates a registry with the default rules for discovery. */
+    public Registry(
+            String version, Map<NodeName, Node> nodes, Map<ServiceName, Service> services, boolean allowShrink) {
+        this(version, nodes, services, allowShrink, DiscoveryRules.ALL, Forwarding.NONE);
+    }
+
+    /**
+     * Returns this registry with services added that its files do not name.
+     *
+     * @param mark identifies the added services, and becomes part of the version
+     */
+    public Registry with(Map<ServiceName, Service> all, String mark) {
+        return new Registry(version + "+" + mark, nodes, all, allowShrink, discovery, forwarding);
+    }
+
+    /** Returns this registry with the forwarding settings that this node's proxies need for discovered routes. */
+    public Registry with(Forwarding other) {
+        return new Registry(version, nodes, services, allowShrink, discovery, other);
+    }
+
+    /** Returns whether the registry has discovered services, which its files do not name. */
+    public boolean isDiscovered() {
+        return version.indexOf('+') >= 0;
+    }
+
+    /** Returns the version of the files, without the mark for discovered services. */
+    public String files() {
+        int mark = version.indexOf('+');
+        return mark < 0 ? version : version.substring(0, mark);
+    }
+
+    public Optional<Service> service(ServiceName name) {
+        return Optional.ofNullable(services.get(name));
+    }
+
+    /** All backends of all services, in order. */
+    public List<Backend> backends() {
+        List<Backend> all = new ArrayList<>();
+        services.values().forEach(service -> all.addAll(service.backends()));
+        return Collections.unmodifiableList(all);
+    }
+
+    /**
+     * Returns whether {@code node} is the node whose configured name is {@code self}.
+     *
+     * @param self the name or address of a {@code nodes:} entry, a short form of either, or a name without an entry
+     */
+    public boolean isSelf(NodeName node, NodeName self) {
+        NodeLookup directory = directory(self);
+        return directory.isSelf(directory.nodeOf(node.value()));
+    }
+
+    /** Returns the registry's name for the node whose configured name is {@code self}. */
+    public NodeName nameOf(NodeName self) {
+        return directory(self).self();
+    }
+
+    private NodeLookup directory(NodeName self) {
+        List<String> hosts = backends().stream()
+                .filter(backend -> backend.url().isEmpty())
+                .map(backend -> backend.node().value())
+                .toList();
+        return new NodeLookup(nodes.values(), hosts, self, address -> false);
+    }
+
+    @Override
+    public String toString() {
+        return "registry " + version + " (" + services.size() + " services)";
+    }
+}

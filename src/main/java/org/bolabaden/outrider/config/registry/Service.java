@@ -1,0 +1,157 @@
+package org.bolabaden.outrider.config.registry;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.stream.Stream;
+
+/**
+ * A service of the registry, which clients can reach through any node.
+ *
+ * @param name unique in the registry, across both sections
+ * @param section the section of services.yaml that has the service
+ * @param aliases further host names ({@code http} only)
+ * @param port the port that the proxies bind ({@code tcp} only)
+ * @param balance how traffic is spread over the pool
+ * @param cache what the proxy may cache ({@code http} only)
+ * @param primary how the single backend that gets all sessions is found; if empty, the backends are a pool
+ * @param dependsOn the services that this one needs, by their names in the registry and without a cycle
+ * @param maintenance the service's maintenance windows
+ * @param backends in the file's order, with unique ids
+ * @param readsOf for a read pool, the service whose replicas are its backends; empty for an ordinary service
+ * @param ownBinds the backends on whose port the local HAProxy would listen, so that it would connect to itself
+ * @param middlewares the Traefik middlewares that each request passes first ({@code http} only); empty if not
+ *     configured
+ * @param route the route of a service that was discovered in container labels; empty if its backends are configured
+ * @param site what the proxy does for the service besides forwarding
+ */
+public record Service(
+        ServiceName name,
+        Section section,
+        List<String> aliases,
+        OptionalInt port,
+        Balance balance,
+        Optional<CachePolicy> cache,
+        Optional<PrimarySource> primary,
+        List<ServiceName> dependsOn,
+        List<MaintenanceWindow> maintenance,
+        List<Backend> backends,
+        Optional<ServiceName> readsOf,
+        List<BackendId> ownBinds,
+        Optional<List<String>> middlewares,
+        Optional<DiscoveredRoute> route,
+        Site site) {
+    public Service {
+        ownBinds = List.copyOf(ownBinds);
+        aliases = List.copyOf(aliases);
+        dependsOn = List.copyOf(dependsOn);
+        maintenance = List.copyOf(maintenance);
+        backends = List.copyOf(backends);
+        middlewares = middlewares.map(List::copyOf);
+    }
+
+    /** Creates a service whose traffic is forwarded unchanged. */
+    public Service(
+            ServiceName name,
+            Section section,
+            List<String> aliases,
+            OptionalInt port,
+            Balance balance,
+            Optional<CachePolicy> cache,
+            Optional<PrimarySource> primary,
+            List<ServiceName> dependsOn,
+            List<MaintenanceWindow> maintenance,
+            List<Backend> backends,
+            Optional<ServiceName> readsOf,
+            List<BackendId> ownBinds,
+            Optional<List<String>> middlewares,
+            Optional<DiscoveredRoute> route) {
+        this(
+                name,
+                section,
+                aliases,
+                port,
+                balance,
+                cache,
+                primary,
+                dependsOn,
+                maintenance,
+                backends,
+                readsOf,
+                ownBinds,
+                middlewares,
+                route,
+                Site.PLAIN);
+    }
+
+    /** Returns the host names and patterns that the service serves. A tcp service is matched by SNI. */
+    public List<HostPattern> hosts() {
+        List<String> own = section == Section.HTTP && site.reach().hosts().isEmpty()
+                ? List.of(name.value())
+                : site.reach().hosts();
+        if (own.size() == 1 && aliases.isEmpty() && site.changes().redirects().isEmpty()) {
+            return List.of(new HostPattern(own.getFirst()));
+        }
+        return Stream.concat(
+                        Stream.concat(own.stream(), aliases.stream()),
+                        site.changes().formerHosts())
+                .map(HostPattern::new)
+                .distinct()
+                .toList();
+    }
+
+    /** Returns the protocol that proxies and checks use with the service's backends. */
+    public WireProtocol wire() {
+        return backends.isEmpty() ? WireProtocol.PLAIN : backends.getFirst().wire();
+    }
+
+    /** Returns this service with the given backends marked as conflicting with a port that HAProxy would listen on. */
+    public Service withPortConflicts(List<BackendId> conflicts) {
+        return new Service(
+                name,
+                section,
+                aliases,
+                port,
+                balance,
+                cache,
+                primary,
+                dependsOn,
+                maintenance,
+                backends,
+                readsOf,
+                conflicts,
+                middlewares,
+                route,
+                site);
+    }
+
+    /** Returns the settings of the Redis Sentinels that name the service's primary, if it has any. */
+    public Optional<SentinelSettings> sentinel() {
+        return primary.filter(PrimarySource.Sentinels.class::isInstance)
+                .map(source -> ((PrimarySource.Sentinels) source).settings());
+    }
+
+    /**
+     * Returns whether the text is the service's name, or a host whose paths all belong to the service. Case is ignored.
+     */
+    public boolean isCalled(String text) {
+        return name.value().equalsIgnoreCase(text)
+                || (site.reach().paths().isEmpty() && aliases.stream().anyMatch(text::equalsIgnoreCase))
+                || (section == Section.HTTP
+                        && site.reach().paths().isEmpty()
+                        && site.reach().hosts().stream().anyMatch(text::equalsIgnoreCase));
+    }
+
+    /**
+     * Returns whether a backend runs on this node. A local backend serves while it is healthy, and those on peers are
+     * the fallback.
+     */
+    public boolean hasLocal() {
+        return backends.stream().anyMatch(Backend::local);
+    }
+
+    @Override
+    public String toString() {
+        return name + " (" + section.key() + ", " + backends.size() + " backends)";
+    }
+}

@@ -1,0 +1,33 @@
+package org.bolabaden.outrider.config.registry;
+
+import java.util.List;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.support.observe.Heartbeat;
+import org.bolabaden.outrider.support.observe.Worker;
+
+/** A part of the sidecar that runs from its start to its stop, and follows the configuration in force. */
+public interface Stage extends AutoCloseable {
+    /** Returns the stage's own threads, which are started, watched and stopped with it. */
+    default List<Worker> workers() {
+        return List.of();
+    }
+
+    /** Starts the stage. It is called once, and the configuration follows through {@link #configure}. */
+    default void start() {
+        workers().forEach(Worker::start);
+    }
+
+    /** Gives the stage the configuration in force, right after the start and after each change. Calls never overlap. */
+    default void configure(Configuration running) {}
+
+    /** Returns the heartbeats that show whether the stage's threads are alive. */
+    default Stream<Heartbeat> heartbeats() {
+        return workers().stream().map(Worker::heartbeat);
+    }
+
+    /** Stops the stage, and leaves the proxies as they are. */
+    @Override
+    default void close() {
+        workers().forEach(Worker::close);
+    }
+}

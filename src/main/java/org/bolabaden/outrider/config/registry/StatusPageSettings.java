@@ -1,0 +1,14 @@
+package org.bolabaden.outrider.config.registry;
+
+import java.util.List;
+
+/**
+ * The settings of the public status page.
+ *
+ * @param services the only services that the page shows, in this order
+ */
+public record StatusPageSettings(Endpoint listen, String title, List<ServiceName> services) {
+    public StatusPageSettings {
+        services = List.copyOf(services);
+    }
+}

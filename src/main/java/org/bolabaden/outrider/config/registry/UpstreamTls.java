@@ -1,0 +1,19 @@
+package org.bolabaden.outrider.config.registry;
+
+import java.nio.file.Path;
+import java.util.Optional;
+
+/**
+ * How the certificate of an {@code https} backend is verified, by the proxies and by the checks alike.
+ *
+ * @param ca a PEM file with the authorities that are trusted; empty: those of the system
+ * @param serverName the name that is asked for (SNI) and that the certificate must have; empty: the URL's host
+ */
+public record UpstreamTls(Optional<Path> ca, Optional<String> serverName) {
+    /** The default: the system's CAs are trusted, and the certificate must name the URL's host. */
+    public static final UpstreamTls DEFAULT = new UpstreamTls(Optional.empty(), Optional.empty());
+
+    public UpstreamTls {
+        serverName.ifPresent(HostName::requireValid);
+    }
+}

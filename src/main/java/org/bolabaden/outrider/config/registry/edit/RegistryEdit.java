@@ -1,0 +1,125 @@
+package org.bolabaden.outrider.config.registry.edit;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.BiFunction;
+import org.bolabaden.outrider.config.registry.NodeSettings;
+import org.bolabaden.outrider.config.registry.Registry;
+import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
+import org.bolabaden.outrider.config.registry.load.LoadedRegistry;
+import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
+import org.bolabaden.outrider.support.files.AtomicFile;
+import org.bolabaden.outrider.support.files.DirectoryListing;
+import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
+
+/** A change of the registry's files. It is loaded from a copy first, so a change that would be a mistake is never written. */
+public final class RegistryEdit {
+    private static final String BYTE_ORDER_MARK = "\uFEFF";
+
+    private final ConfigurationDirectory files;
+    private final NodeSettings settings;
+    private final LoadedRegistry before;
+    private final SortedMap<String, String> texts = new TreeMap<>();
+
+    /**
+     * Reads the registry.
+     *
+     * @throws ConfigurationException if it has a mistake
+     * @throws IOException if one of its files is not UTF-8
+     */
+    public RegistryEdit(ConfigurationDirectory files) throws ConfigurationException, IOException {
+        this.files = files;
+        this.settings = files.settings();
+        this.before = files.load(settings);
+        for (String name : before.contents().keySet()) {
+            texts.put(name, original(name).replaceFirst("^" + BYTE_ORDER_MARK, ""));
+        }
+    }
+
+    public Registry before() {
+        return before.registry();
+    }
+
+    /** The text of each file as it would be written, by the file's name. */
+    public Map<String, String> texts() {
+        return new TreeMap<>(texts);
+    }
+
+    /**
+     * Gives each file the text that the function makes of its name and its text. Nothing is written yet.
+     *
+     * @throws IOException if the result is no YAML, which an anchor in an unusual place can cause
+     */
+    public void change(BiFunction<String, String, String> edit) throws IOException {
+        try {
+            texts.replaceAll(edit);
+        } catch (YamlEngineException | IndexOutOfBoundsException unusual) {
+            throw new IOException(settings.source() + " cannot be changed for you; change it by hand", unusual);
+        }
+    }
+
+    /**
+     * Returns the registry that the changed files make.
+     *
+     * @throws IOException if they would have a mistake
+     */
+    public Registry after() throws IOException {
+        Path copy = Files.createTempDirectory("outrider-registry");
+        try {
+            for (Map.Entry<String, String> file : texts.entrySet()) {
+                Path path = copy.resolve(file.getKey());
+                Files.createDirectories(path.resolveSibling("").normalize());
+                Files.writeString(path, file.getValue());
+            }
+            return files.registryOf(copy.resolve(before.source()), settings);
+        } catch (ConfigurationException mistakes) {
+            throw new IOException(
+                    "the registry would have a mistake; change that place by hand first: "
+                            + mistakes.errors().getFirst().toString().replace(copy + "/", ""),
+                    mistakes);
+        } finally {
+            DirectoryListing.delete(copy);
+        }
+    }
+
+    /** Replaces the files that have changed. The file with {@code nodes} comes last, because the others may depend on a node in it. */
+    public void write() throws IOException {
+        for (boolean withNodes : new boolean[] {false, true}) {
+            for (Map.Entry<String, String> file : texts.entrySet()) {
+                if (NodeLines.listsNodes(file.getValue()) == withNodes) {
+                    write(file.getKey(), file.getValue());
+                }
+            }
+        }
+    }
+
+    private void write(String name, String text) throws IOException {
+        String original = original(name);
+        String next = (original.startsWith(BYTE_ORDER_MARK) ? BYTE_ORDER_MARK : "") + text;
+        if (!next.equals(original)) {
+            Path file = settings.source().resolveSibling(name);
+            AtomicFile.replaceUsersFile(file, next.getBytes(StandardCharsets.UTF_8), file);
+        }
+    }
+
+    private String original(String name) throws IOException {
+        try {
+            return StandardCharsets.UTF_8
+                    .newDecoder()
+                    .decode(ByteBuffer.wrap(
+                            Optional.ofNullable(before.contents().get(name)).orElseThrow()))
+                    .toString();
+        } catch (CharacterCodingException foreign) {
+            throw new IOException(
+                    settings.source().resolveSibling(name) + " is not UTF-8; save it as UTF-8 first", foreign);
+        }
+    }
+}

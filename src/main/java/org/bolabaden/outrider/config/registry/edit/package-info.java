@@ -1,0 +1,5 @@
+/** Writes a node into the files of a registry and takes it out again. The user's comments, order and spelling stay as they are. */
+@NullMarked
+package org.bolabaden.outrider.config.registry.edit;
+
+import org.jspecify.annotations.NullMarked;

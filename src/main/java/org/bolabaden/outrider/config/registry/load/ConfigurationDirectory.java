@@ -1,0 +1,301 @@
+package org.bolabaden.outrider.config.registry.load;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import org.bolabaden.outrider.config.registry.DistributionSettings;
+import org.bolabaden.outrider.config.registry.NodeSettings;
+import org.bolabaden.outrider.config.registry.Registry;
+import org.bolabaden.outrider.config.registry.RegistryLimits;
+import org.bolabaden.outrider.config.registry.load.RegistryLoader.Origin;
+import org.bolabaden.outrider.config.registry.yaml.ConfigurationError;
+import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
+import org.bolabaden.outrider.config.registry.yaml.DecodeContext;
+import org.bolabaden.outrider.config.registry.yaml.EnvironmentOverlay;
+import org.bolabaden.outrider.config.registry.yaml.FileContext;
+import org.bolabaden.outrider.config.registry.yaml.ForeignFile;
+import org.bolabaden.outrider.config.registry.yaml.MappingSchema;
+import org.bolabaden.outrider.config.registry.yaml.Problems;
+import org.bolabaden.outrider.config.registry.yaml.SourceFile;
+import org.bolabaden.outrider.config.registry.yaml.SourcePosition;
+import org.bolabaden.outrider.config.registry.yaml.Yaml;
+import org.bolabaden.outrider.config.registry.yaml.YamlReader;
+import org.bolabaden.outrider.support.files.DirectoryListing;
+
+/**
+ * The directory with the user's configuration files. Each call reads the files again and keeps only their paths. All
+ * mistakes of all files are reported at once. The class is thread-safe.
+ */
+public final class ConfigurationDirectory {
+    private final Path directory;
+    private final EnvironmentOverlay environment;
+    private final boolean distributed;
+    private volatile Set<Path> registryPaths = Set.of();
+
+    /**
+     * Creates the object without reading any file.
+     *
+     * @param directory as the user gave it: paths in errors begin with it
+     * @param environment the process's variables; those named {@code OUTRIDER_…} override watcher.yaml
+     */
+    public ConfigurationDirectory(Path directory, Map<String, String> environment) {
+        this(directory, environment, true);
+    }
+
+    private ConfigurationDirectory(Path directory, Map<String, String> environment, boolean distributed) {
+        this.directory = directory;
+        this.environment = new EnvironmentOverlay(Map.copyOf(environment));
+        this.distributed = distributed;
+    }
+
+    /**
+     * Returns a directory for checking a single registry file, which ignores distribution.yaml.
+     *
+     * @param file the registry file to use instead of the one that watcher.yaml names
+     * @param environment the process's variables, as for the constructor
+     */
+    public static ConfigurationDirectory ofFile(Path file, Map<String, String> environment) {
+        Map<String, String> with = new HashMap<>(environment);
+        with.put("OUTRIDER_SOURCE", file.toAbsolutePath().toString());
+        return new ConfigurationDirectory(
+                file.toAbsolutePath().resolveSibling("").normalize(), with, false);
+    }
+
+    /**
+     * Reads watcher.yaml; a missing one, or one with comments alone, means the defaults.
+     *
+     * @throws ConfigurationException with every mistake of the file and the environment
+     */
+    public NodeSettings settings() throws ConfigurationException {
+        Problems problems = new Problems();
+        NodeSettings settings = settings(problems);
+        problems.throwIfAny();
+        return settings;
+    }
+
+    /**
+     * Reads the registry with everything that it includes.
+     *
+     * @param settings supply the file's path, this node's name and the fallback defaults of checks
+     * @throws ConfigurationException with every mistake of all its files
+     */
+    public Registry registry(NodeSettings settings) throws ConfigurationException {
+        return load(settings).registry();
+    }
+
+    /**
+     * Reads the registry, and returns it together with the bytes of its files.
+     *
+     * @throws ConfigurationException with every mistake of all its files
+     */
+    public LoadedRegistry load(NodeSettings settings) throws ConfigurationException {
+        Problems problems = new Problems();
+        LoadedRegistry loaded = registry(settings, problems);
+        problems.throwIfAny();
+        return loaded;
+    }
+
+    /**
+     * Reads a registry from a copy of its files in another directory. The result equals the original registry: it has
+     * the same version, and its paths are relative to this directory.
+     *
+     * @param source the copy of the first file
+     * @throws ConfigurationException with every mistake of all its files
+     */
+    public Registry registryOf(Path source, NodeSettings settings) throws ConfigurationException {
+        Problems problems = new Problems();
+        Registry registry = loader(Origin.GENERATION, source, settings, problems)
+                .load(source)
+                .registry();
+        problems.throwIfAny();
+        return registry;
+    }
+
+    /**
+     * Returns whether a copy in another directory loads as the registry of the given version, with exactly the given
+     * files.
+     *
+     * @throws ConfigurationException with every mistake of all its files
+     */
+    public boolean isWholeCopy(Path source, NodeSettings settings, Set<String> names, String version)
+            throws ConfigurationException {
+        Problems problems = new Problems();
+        LoadedRegistry loaded =
+                loader(Origin.GENERATION, source, settings, problems).load(source);
+        problems.throwIfAny();
+        return loaded.contents().keySet().equals(names)
+                && loaded.registry().version().equals(version);
+    }
+
+    /** Returns the directory's absolute path, which does not depend on the working directory. */
+    public String location() {
+        return directory.toAbsolutePath().normalize().toString();
+    }
+
+    /**
+     * Reads distribution.yaml; empty when there is none.
+     *
+     * @throws ConfigurationException with every mistake of the file
+     */
+    public Optional<DistributionSettings> distribution() throws ConfigurationException {
+        Problems problems = new Problems();
+        Optional<DistributionSettings> settings = distribution(problems);
+        problems.throwIfAny();
+        return settings;
+    }
+
+    /** Every mistake of every file, sorted by file, line and column; empty when all is well. */
+    public List<ConfigurationError> lint() {
+        return lint(any -> {});
+    }
+
+    /**
+     * Returns every mistake of every file, and passes on the registry if there is no mistake.
+     *
+     * @param found receives the registry, if there is one and it is valid
+     */
+    public List<ConfigurationError> lint(Consumer<Registry> found) {
+        Problems problems = new Problems();
+        NodeSettings settings = settings(problems);
+        Optional<DistributionSettings> distribution = distribution(problems);
+        if (source(settings, distribution).isThere()) {
+            Registry registry = registry(settings, problems).registry();
+            if (problems.none()) {
+                found.accept(registry);
+            }
+        }
+        return problems.sorted();
+    }
+
+    /**
+     * Returns Syncthing's conflict copies in the directories of the last load. Syncthing makes one when two nodes
+     * change the same file.
+     */
+    public Set<Path> conflicts() {
+        Set<Path> found = new TreeSet<>();
+        registryPaths.stream()
+                .map(path -> Files.isDirectory(path) ? path : path.resolveSibling(""))
+                .distinct()
+                .forEach(place -> addConflicts(place, found));
+        return found;
+    }
+
+    private static void addConflicts(Path place, Set<Path> found) {
+        try {
+            DirectoryListing.of(place).stream()
+                    .filter(file -> SyncTempFiles.isConflict(file.getFileName().toString()))
+                    .forEach(found::add);
+        } catch (IOException gone) {
+            // The load itself reports a directory that cannot be listed.
+        }
+    }
+
+    /**
+     * Returns the paths that the last load read or looked for, whether it succeeded or not: files (also missing ones),
+     * and directories in which a new file could match an include. A change of any of them calls for a new load.
+     */
+    public Set<Path> watched() {
+        Set<Path> all = new TreeSet<>(registryPaths);
+        all.add(watcherFile());
+        all.add(distributionFile());
+        return all;
+    }
+
+    private Path watcherFile() {
+        return directory.resolve("watcher.yaml");
+    }
+
+    /** Where distribution.yaml is, or would be. */
+    public Path distributionFile() {
+        return directory.resolve("distribution.yaml");
+    }
+
+    private NodeSettings settings(Problems problems) {
+        Path path = watcherFile();
+        Yaml nothing = new Yaml.Mapping(SourcePosition.startOf(path), List.of());
+        Yaml written = Files.notExists(path)
+                ? nothing
+                : SourceFile.read(path, problems)
+                        .flatMap(file -> settings(file, nothing, problems))
+                        .orElse(nothing);
+        TemplateOutputs.check(written, directory, problems);
+        return WatcherSchema.FORM
+                .decode(environment.over(written, WatcherSchema.FORM), new DecodeContext(problems, ownFile()))
+                .or(() -> WatcherSchema.FORM.decode(nothing, new DecodeContext(new Problems(), ownFile())))
+                .orElseThrow(() -> new IllegalStateException("an empty watcher.yaml means the defaults"));
+    }
+
+    private FileContext ownFile() {
+        return new FileContext(directory, KnownKeys::has, Optional.empty());
+    }
+
+    /**
+     * Reads watcher.yaml. A file with only comments means the defaults. A completely empty file is a mistake, because a
+     * full disk or a broken copy leaves one.
+     */
+    private static Optional<Yaml> settings(SourceFile file, Yaml nothing, Problems problems) {
+        if (YamlReader.isEmpty(file)) {
+            problems.add(
+                    SourcePosition.startOf(file.path()),
+                    "the file is empty, expected this node's settings; to have the defaults, delete it or write a comment");
+            return Optional.empty();
+        }
+        return YamlReader.isBlank(file) ? Optional.of(nothing) : read(file, WatcherSchema.FORM, problems);
+    }
+
+    /** Parses the file. If none of its keys belongs to the schema, it is reported as the wrong kind of file. */
+    private static Optional<Yaml> read(SourceFile file, MappingSchema<?> form, Problems problems) {
+        Optional<Yaml> tree = new YamlReader(problems, KnownKeys::has).read(file);
+        if (tree.filter(read -> ForeignFile.is(read, form)).isEmpty()) {
+            return tree;
+        }
+        problems.add(SourcePosition.startOf(file.path()), "has no key that belongs here, expected " + form.expected());
+        return Optional.empty();
+    }
+
+    private LoadedRegistry registry(NodeSettings settings, Problems problems) {
+        RegistrySource source = source(settings, distribution(problems));
+        Optional<Path> file = source.file(problems);
+        if (file.isEmpty()) {
+            registryPaths = source.watched();
+            return new LoadedRegistry(Registry.EMPTY, "", Collections.emptySortedMap());
+        }
+        RegistryLoader loader = loader(Origin.USER, file.get(), settings, problems);
+        LoadedRegistry loaded = loader.load(file.get());
+        Set<Path> paths = new TreeSet<>(loader.watched());
+        paths.addAll(source.watched());
+        registryPaths = Set.copyOf(paths);
+        return loaded;
+    }
+
+    private RegistrySource source(NodeSettings settings, Optional<DistributionSettings> distribution) {
+        return new RegistrySource(
+                directory, settings, distribution.filter(any -> distributed).orElse(DistributionSettings.NONE));
+    }
+
+    private RegistryLoader loader(Origin origin, Path source, NodeSettings settings, Problems problems) {
+        return new RegistryLoader(
+                origin,
+                source,
+                new FileContext(directory, KnownKeys::has, Optional.of(new RegistryLimits(settings.rights()))),
+                new RegistryAssembly(settings, problems),
+                problems);
+    }
+
+    private Optional<DistributionSettings> distribution(Problems problems) {
+        Path path = distributionFile();
+        return Files.notExists(path)
+                ? Optional.empty()
+                : SourceFile.read(path, problems)
+                        .flatMap(file -> read(file, DistributionSchema.FORM, problems))
+                        .flatMap(tree -> DistributionSchema.FORM.decode(tree, new DecodeContext(problems, ownFile())));
+    }
+}

@@ -1,0 +1,47 @@
+package org.bolabaden.outrider.config.registry.load;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.bolabaden.outrider.config.registry.Percent;
+import org.bolabaden.outrider.config.registry.PoolRules;
+import org.bolabaden.outrider.config.registry.PoolRules.LatencyWeights;
+import org.bolabaden.outrider.config.registry.yaml.EitherSchema;
+import org.bolabaden.outrider.config.registry.yaml.Fields;
+import org.bolabaden.outrider.config.registry.yaml.Key;
+import org.bolabaden.outrider.config.registry.yaml.MappingSchema;
+
+/** Describes the keys of {@code health_checks:} that judge a pool as a whole. */
+final class PoolRulesSchema {
+    private static final Key<Duration> SLOW_START = Key.optional(
+            "slow_start",
+            Scalars.duration("1s", "1h"),
+            "The time in which a backend that recovers gets from 10 % to its whole weight. Default: off.");
+    private static final Key<Percent> FLOOR = Key.optional(
+            "floor",
+            Scalars.PERCENT,
+            LatencyWeights.DEFAULT.floor(),
+            "The smallest share of its weight that a backend keeps.");
+    private static final Key<Optional<LatencyWeights>> LATENCY_WEIGHTS = Key.optional(
+                    "latency_weights",
+                    new EitherSchema<>(
+                            Scalars.<Optional<LatencyWeights>>onOrOff(
+                                    Optional.of(LatencyWeights.DEFAULT), Optional.empty()),
+                            MappingSchema.of(
+                                    "a mapping such as {floor: 25%}",
+                                    List.of(FLOOR), fields -> Optional.of(new LatencyWeights(fields.value(FLOOR))))),
+                    "Give slower backends less traffic.")
+            .byDefault(Optional.empty(), "off");
+    private static final Key<Percent> PANIC = Key.optional(
+            "panic",
+            Scalars.PERCENT,
+            "When a smaller share of a service's backends is up, all of them serve. Default: off.");
+
+    static final List<Key<?>> KEYS = List.of(SLOW_START, LATENCY_WEIGHTS, PANIC);
+
+    private PoolRulesSchema() {}
+
+    static PoolRules build(Fields fields) {
+        return new PoolRules(fields.get(SLOW_START), fields.value(LATENCY_WEIGHTS), fields.get(PANIC));
+    }
+}

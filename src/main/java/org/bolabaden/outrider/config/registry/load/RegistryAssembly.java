@@ -1,0 +1,243 @@
+package org.bolabaden.outrider.config.registry.load;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.bolabaden.outrider.config.registry.Backend;
+import org.bolabaden.outrider.config.registry.BackendId;
+import org.bolabaden.outrider.config.registry.Check;
+import org.bolabaden.outrider.config.registry.DiscoveryRules;
+import org.bolabaden.outrider.config.registry.Endpoint;
+import org.bolabaden.outrider.config.registry.Forwarding;
+import org.bolabaden.outrider.config.registry.MachineAddresses;
+import org.bolabaden.outrider.config.registry.Node;
+import org.bolabaden.outrider.config.registry.NodeLookup;
+import org.bolabaden.outrider.config.registry.NodeName;
+import org.bolabaden.outrider.config.registry.NodeSettings;
+import org.bolabaden.outrider.config.registry.Registry;
+import org.bolabaden.outrider.config.registry.Section;
+import org.bolabaden.outrider.config.registry.ServedHost;
+import org.bolabaden.outrider.config.registry.Service;
+import org.bolabaden.outrider.config.registry.ServiceName;
+import org.bolabaden.outrider.config.registry.UpstreamTls;
+import org.bolabaden.outrider.config.registry.WireProtocol;
+import org.bolabaden.outrider.config.registry.load.BackendSchema.RawBackend;
+import org.bolabaden.outrider.config.registry.yaml.Located;
+import org.bolabaden.outrider.config.registry.yaml.Problems;
+import org.bolabaden.outrider.config.registry.yaml.UniqueNames;
+import org.bolabaden.outrider.config.registry.yaml.Values;
+
+/** Combines the files of a registry. It checks that names are unique, and fills in inherited values. */
+final class RegistryAssembly {
+    // The size limit of a registry, which allows 6,000 services with three backends each.
+    private static final int LARGEST = 30_000;
+    private static final int SERVICE_SIZE = 2;
+
+    private final NodeSettings settings;
+    private final Problems problems;
+    private final List<RawService> services = new ArrayList<>();
+    private final Map<NodeName, Node> nodes = new LinkedHashMap<>();
+    private final UniqueNames nodeNames;
+    private final SharedPlaces places;
+    private Values defaults = Values.NONE;
+    private DiscoverySchema.Written discovered = DiscoverySchema.Written.NOTHING;
+    private boolean discovers;
+    private int size;
+    private boolean allowShrink;
+
+    /**
+     * Begins an empty registry.
+     *
+     * @param settings this node's name and the fallback defaults of checks
+     */
+    RegistryAssembly(NodeSettings settings, Problems problems) {
+        this.settings = settings;
+        this.problems = problems;
+        this.nodeNames = new UniqueNames("duplicate node", problems);
+        this.places = new SharedPlaces(problems);
+    }
+
+    void add(RawRegistry file) {
+        defaults = file.keys().get(RegistrySchema.DEFAULTS).orElse(defaults);
+        discovered = file.keys().get(RegistrySchema.DISCOVERY).orElse(discovered);
+        discovers |= file.keys().has(RegistrySchema.DISCOVERY);
+        allowShrink |= file.keys().value(RegistrySchema.ALLOW_SHRINK);
+        file.keys().list(RegistrySchema.NODES).forEach(row -> {
+            if (nodeNames.claim(NodeLookup.lower(row.name().value()), row.name())) {
+                NodeName name = new NodeName(row.name().value());
+                nodes.put(
+                        name,
+                        new Node(
+                                name,
+                                row.value().get(RegistrySchema.ADDRESS),
+                                row.value().list(MaintenanceSchema.KEY)));
+            }
+        });
+        for (RawService service : file.services()) {
+            size += SERVICE_SIZE + service.keys().list(ServiceSchema.BACKENDS).size();
+            if (isTooLarge()) {
+                problems.add(
+                        service.name(),
+                        "the registry is too large from here on, expected at most " + LARGEST
+                                + " backends in all its files, where each service counts as " + SERVICE_SIZE
+                                + " more; divide the services among several groups of nodes");
+                services.clear();
+                return;
+            }
+            services.add(service);
+        }
+    }
+
+    /**
+     * Returns whether the registry has exceeded its size limit. That was reported, and no more files should be read.
+     */
+    boolean isTooLarge() {
+        return size > LARGEST;
+    }
+
+    Registry build(String version) {
+        places.claim(services);
+        DependencyCheck.check(services, problems);
+        MachineAddresses machine = MachineAddresses.read();
+        NodeLookup lookup = new NodeLookup(nodes.values(), directHosts(), settings.node(), machine::has);
+        OwnBinds binds = OwnBinds.here(settings, machine::has);
+        Map<ServiceName, Service> built = new LinkedHashMap<>();
+        for (Section section : Section.values()) {
+            services.stream()
+                    .filter(service -> service.section() == section && !LabelledHosts.has(service))
+                    .forEach(service -> build(service, lookup, built)
+                            .map(made ->
+                                    made.withPortConflicts(binds.among(made.section(), made.port(), made.backends())))
+                            .ifPresent(made -> {
+                                SiteSchema.verify(made, service.keys(), problems);
+                                places.agree(made, service.name());
+                                built.putIfAbsent(made.name(), made);
+                            }));
+        }
+        Check.Schedule schedule = RegistrySchema.inherited(defaults, Section.HTTP)
+                .common(settings.healthChecks().schedule(), lookup::addressOf)
+                .schedule();
+        return new Registry(
+                version,
+                nodes,
+                built,
+                allowShrink,
+                new DiscoveryRules(discovered.names(), discovered.harmless(), schedule, hosts(lookup)),
+                Forwarding.NONE);
+    }
+
+    /** Returns the settings of the hosts whose backends come from container labels. */
+    private Map<String, ServedHost> hosts(NodeLookup lookup) {
+        LabelledHosts hosts =
+                new LabelledHosts(discovers || settings.discovery().isPresent(), nodes.keySet(), lookup, problems);
+        services.stream()
+                .filter(LabelledHosts::has)
+                .forEach(service -> hosts.add(
+                        service, service.keys().located(ServiceSchema.CHECK).map(own -> check(service, lookup))));
+        return hosts.all();
+    }
+
+    private List<String> directHosts() {
+        return services.stream()
+                .flatMap(service -> service.keys().list(ServiceSchema.BACKENDS).stream())
+                .map(Located::value)
+                .filter(backend -> backend.url().isEmpty())
+                .map(backend -> backend.endpoint().host())
+                .toList();
+    }
+
+    private Optional<Service> build(RawService service, NodeLookup lookup, Map<ServiceName, Service> earlier) {
+
+        return service.readsOf().isEmpty()
+                ? Optional.of(build(service, lookup))
+                : new PrimaryAssembly(lookup, problems)
+                        .readPool(
+                                service,
+                                service.readsOf().flatMap(of -> Optional.ofNullable(earlier.get(of.service()))));
+    }
+
+    private Service build(RawService service, NodeLookup lookup) {
+        Values keys = service.keys();
+        Check check = check(service, lookup);
+        WireProtocol wire = WireSchema.of(service, check);
+        UpstreamTls tls = WireSchema.tls(service, check, wire);
+        UniqueNames endpoints = new UniqueNames("duplicate backend", problems);
+        List<Backend> backends = new ArrayList<>();
+        for (Located<RawBackend> written : keys.list(ServiceSchema.BACKENDS)) {
+            Endpoint at = written.value().endpoint();
+            if (endpoints.claim(
+                    new Endpoint(NodeLookup.lower(at.host()), at.port()),
+                    new Located<>(at, written.place(), written.path()))) {
+                backends.add(
+                        backend(new BackendId(service.name().value(), at), written.value(), tls, check, wire, lookup));
+            }
+        }
+        return new Service(
+                service.name().value(),
+                service.section(),
+                keys.list(ServiceSchema.ALIASES).stream().map(Located::value).toList(),
+                service.boundPort(),
+                keys.value(ServiceSchema.BALANCE),
+                keys.get(ServiceSchema.CACHE),
+                new PrimaryAssembly(lookup, problems).source(keys, check, backends),
+                keys.list(ServiceSchema.DEPENDS_ON).stream().map(Located::value).toList(),
+                keys.list(MaintenanceSchema.KEY),
+                backends,
+                Optional.empty(),
+                List.of(),
+                keys.get(ServiceSchema.MIDDLEWARES),
+                Optional.empty(),
+                SiteSchema.of(keys, lookup));
+    }
+
+    private Check check(RawService service, NodeLookup lookup) {
+        RawCheck own = service.keys().get(ServiceSchema.CHECK).orElse(RawCheck.NOTHING);
+        RawCheck all = RegistrySchema.inherited(defaults, service.section()).under(own);
+        CheckKind kind = all.kind().orElse(CheckKinds.of(service.section()));
+        if (own.kind().isEmpty()) {
+            own.refuseUnfit(kind, problems);
+        }
+        if (all.parts().isEmpty()) {
+            return single(all, kind, service, lookup);
+        }
+        RawCheck.Parts several = all.parts().get();
+        List<Check> parts = several.checks().stream()
+                .map(part -> part(all.ground(kind), part, service, lookup))
+                .toList();
+        Check.Common common = all.common(settings.healthChecks().schedule(), lookup::addressOf);
+        Duration timeout = parts.stream()
+                .map(part -> part.schedule().timeout())
+                .max(Comparator.naturalOrder())
+                .orElseThrow();
+        return new Check.Several(
+                new Check.Common(
+                        new Check.Schedule(common.schedule().interval(), timeout), common.address(), common.port()),
+                several.mode(),
+                parts);
+    }
+
+    private Check part(RawCheck ground, RawCheck written, RawService service, NodeLookup lookup) {
+        RawCheck whole = ground.under(written);
+        CheckKind kind = whole.kind().orElseThrow();
+        if (written.kind().isEmpty()) {
+            written.refuseUnfit(kind, problems);
+        }
+        return single(whole, kind, service, lookup);
+    }
+
+    private Check single(RawCheck check, CheckKind kind, RawService service, NodeLookup lookup) {
+        return check.resolve(kind, service.name(), settings.healthChecks().schedule(), lookup::addressOf, problems);
+    }
+
+    private static Backend backend(
+            BackendId id, RawBackend written, UpstreamTls tls, Check check, WireProtocol wire, NodeLookup lookup) {
+        String host = id.endpoint().host();
+        NodeName node = written.url().isPresent() ? lookup.nodeOfUrl(host) : lookup.nodeOf(host);
+        Endpoint address = new Endpoint(lookup.addressOf(host), id.endpoint().port());
+        return new Backend(id, node, address, lookup.isSelf(node), written.weight(), written.url(), tls, check, wire);
+    }
+}

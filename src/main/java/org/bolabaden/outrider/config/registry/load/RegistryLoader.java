@@ -1,0 +1,167 @@
+package org.bolabaden.outrider.config.registry.load;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.bolabaden.outrider.config.registry.Registry;
+import org.bolabaden.outrider.config.registry.yaml.DecodeContext;
+import org.bolabaden.outrider.config.registry.yaml.FileContext;
+import org.bolabaden.outrider.config.registry.yaml.ForeignFile;
+import org.bolabaden.outrider.config.registry.yaml.Located;
+import org.bolabaden.outrider.config.registry.yaml.MappingSchema;
+import org.bolabaden.outrider.config.registry.yaml.Problems;
+import org.bolabaden.outrider.config.registry.yaml.SourceFile;
+import org.bolabaden.outrider.config.registry.yaml.SourcePosition;
+import org.bolabaden.outrider.config.registry.yaml.Yaml;
+import org.bolabaden.outrider.config.registry.yaml.YamlReader;
+import org.bolabaden.outrider.support.observe.QuotableText;
+
+/** Reads services.yaml and everything that it includes, once; each instance is one load. */
+public final class RegistryLoader {
+    private static final int MOST_FILES = 2_000;
+
+    /** The kind of directory that the registry's files are read from. */
+    public enum Origin {
+        /** The files are the user's own, in the configuration directory. */
+        USER,
+        /**
+         * The files are a copy of an earlier registry that Outrider saved, beside a file that describes the copy. A
+         * missing include is not a mistake here, because a file that was reached under two names is saved only under
+         * the first. The registry's hash shows whether the copy is intact.
+         */
+        GENERATION;
+
+        /** The name of the extra file that describes a saved generation. */
+        public static final String DESCRIPTION = "generation.json";
+    }
+
+    private final Origin origin;
+    private final Path base;
+    private final Problems problems;
+    private final RegistryAssembly assembly;
+    private final FileContext context;
+    private final IncludeWalk walk = new IncludeWalk();
+    private final Set<Path> begun = new HashSet<>();
+    private final Set<Path> watched = new TreeSet<>();
+    private final TreeMap<String, byte[]> contents = new TreeMap<>();
+
+    RegistryLoader(Origin origin, Path source, FileContext context, RegistryAssembly assembly, Problems problems) {
+        this.origin = origin;
+        this.base = Optional.ofNullable(source.getParent()).orElse(Path.of(""));
+        this.problems = problems;
+        this.assembly = assembly;
+        this.context = context;
+    }
+
+    /**
+     * Returns the registry with the bytes that it was read from. The result is valid only if no problem was reported.
+     */
+    LoadedRegistry load(Path source) {
+        read(source, RegistrySchema.ROOT, new ArrayList<>());
+        Registry registry = assembly.build(ContentHash.of(contents));
+        return new LoadedRegistry(registry, base.relativize(source).toString(), contents);
+    }
+
+    /** Every file that was read or looked for, and every directory where a further one could match. */
+    Set<Path> watched() {
+        Set<Path> all = new TreeSet<>(watched);
+        all.addAll(walk.directories());
+        return all;
+    }
+
+    private void read(Path file, MappingSchema<RawRegistry> form, List<Path> chain) {
+        watched.add(file);
+        Optional<SourceFile> source = assembly.isTooLarge() ? Optional.empty() : SourceFile.read(file, problems);
+        if (source.isEmpty()) {
+            return;
+        }
+        begun.add(realPath(file).orElse(file));
+        contents.put(base.relativize(file).toString(), source.get().bytes());
+        Optional<RawRegistry> written = decode(source.get(), form, !chain.isEmpty());
+        List<Path> deeper = new ArrayList<>(chain);
+        deeper.add(file);
+        written.ifPresent(content -> {
+            assembly.add(content);
+            content.keys().list(RegistrySchema.INCLUDE).forEach(include -> include(file, include, deeper));
+        });
+    }
+
+    private Optional<RawRegistry> decode(SourceFile source, MappingSchema<RawRegistry> form, boolean included) {
+        Problems own = new Problems();
+        Optional<Yaml> tree = new YamlReader(own, context.keys()).read(source);
+        Optional<RawRegistry> written = tree.flatMap(read -> form.decode(read, new DecodeContext(own, context)));
+        if (!own.none()
+                && (included
+                        ? ForeignFile.isNoPartOf(form, source, tree)
+                        : tree.filter(read -> ForeignFile.is(read, form)).isPresent())) {
+            problems.add(
+                    SourcePosition.startOf(source.path()),
+                    "is no part of a registry, expected " + form.expected()
+                            + (included
+                                    ? "; name files of services in 'include' alone, and keep secrets in another directory"
+                                    : ""));
+        } else {
+            problems.addAll(own);
+        }
+        return written;
+    }
+
+    private void include(Path from, Located<String> pattern, List<Path> chain) {
+        Path directory = Optional.ofNullable(from.getParent()).orElse(Path.of(""));
+        try {
+            List<Path> files = walk.find(directory, pattern.value());
+            if (files.isEmpty() && !IncludePattern.isGlob(pattern.value()) && origin == Origin.USER) {
+                // The missing file is watched, so that it is noticed when it appears.
+                watched.add(directory.resolve(pattern.value()).normalize());
+                problems.add(
+                        pattern, "no such file: " + QuotableText.name(pattern.value()) + ", expected a file or a glob");
+            }
+            files.forEach(file -> includeFile(file, pattern, chain));
+        } catch (IOException failed) {
+            problems.add(
+                    pattern,
+                    "cannot be looked up: " + failed.getMessage() + ", expected directories that can be listed");
+        }
+    }
+
+    private void includeFile(Path file, Located<String> pattern, List<Path> chain) {
+        if (origin == Origin.GENERATION && file.equals(base.resolve(Origin.DESCRIPTION))) {
+            return;
+        }
+        Optional<Path> real = realPath(file);
+        if (real.isEmpty()) {
+            watched.add(file);
+            problems.add(pattern, "'" + file + "' is a link to nothing, expected a file");
+        } else if (!real.get().startsWith(realPath(base).orElse(base))) {
+            watched.add(file);
+            problems.add(pattern, "'" + file + "' leads out of the configuration directory, expected a file inside it");
+        } else if (chain.stream().anyMatch(open -> realPath(open).equals(real))) {
+            List<String> names =
+                    new ArrayList<>(chain.stream().map(Path::toString).toList());
+            names.add(file.toString());
+            problems.add(
+                    pattern, "include cycle: " + String.join(" -> ", names) + ", expected no file to include itself");
+        } else if (begun.size() >= MOST_FILES) {
+            problems.add(pattern, "more than " + MOST_FILES + " files, expected fewer");
+        } else if (!begun.contains(real.get())) {
+            read(file, RegistrySchema.INCLUDED, chain);
+        }
+    }
+
+    private static Optional<Path> realPath(Path path) {
+        try {
+            return Files.exists(path.toAbsolutePath())
+                    ? Optional.of(path.toAbsolutePath().toRealPath())
+                    : Optional.empty();
+        } catch (IOException unreachable) {
+            return Optional.empty();
+        }
+    }
+}

@@ -1,0 +1,180 @@
+package org.bolabaden.outrider.config.registry.load;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.Registry;
+import org.bolabaden.outrider.config.registry.Stage;
+import org.bolabaden.outrider.support.observe.Cadence;
+import org.bolabaden.outrider.support.observe.Event;
+import org.bolabaden.outrider.support.observe.EventSink;
+import org.bolabaden.outrider.support.observe.Heartbeat;
+import org.bolabaden.outrider.support.observe.Worker;
+
+/**
+ * Notices changes of the configuration, however they are made: written in place, renamed over, a link that points
+ * elsewhere, the whole directory replaced, a new file that an include matches, a file gone.
+ *
+ * <p>The watcher polls, because inotify, and so the JDK's WatchService, follows a directory and not a path: after a
+ * link is swapped or a parent directory is replaced, as git, Syncthing and Kubernetes do, it goes on watching what is
+ * no longer configured, and it drops events when its queue is full. A poll of 100 files takes about a millisecond, and
+ * runs four times a second.
+ *
+ * <p>{@link Patience} decides when a change is reported: by default once no further one was seen for 100 ms, or 500 ms
+ * after the first at the latest, so within 0.8 s. A change may be reported although nothing changed in the end; the
+ * listener compares {@link Registry#version}. When the load changes the set of watched paths, a change is reported once
+ * more, because the new files may have changed meanwhile.
+ */
+public final class RegistryWatcher implements Stage {
+    private static final Duration LONGEST_TURN = Duration.ofMinutes(2);
+    private static final Duration IDLE = Duration.ofMillis(250);
+    private static final Duration SETTLING = Duration.ofMillis(50);
+    private final Supplier<Set<Path>> watched;
+    private final Runnable changed;
+    private final Supplier<Patience> patience;
+    private final Worker worker;
+
+    // The stamps of the last poll, used only by the watcher's thread. The map starts empty, so that the first poll
+    // reports a change.
+    private Map<Path, FileStamp> known = Map.of();
+    // The paths that existed at the start. One that has vanished by the first poll also gets time to come back.
+    private Set<Path> atStart = Set.of();
+    private boolean begun;
+
+    /**
+     * How long the watcher waits for a change to finish before reporting it.
+     *
+     * @param quiet how long no further change must be seen
+     * @param longest after this time the change is reported even if it continues
+     * @param grace how long a file that vanished may take to come back
+     */
+    public record Patience(Duration quiet, Duration longest, Duration grace) {
+        /** The waiting times for files that are written in one step. */
+        public static final Patience PLAIN =
+                new Patience(Duration.ofMillis(100), Duration.ofMillis(500), Duration.ZERO);
+        /**
+         * The waiting times for files that a transfer delivers one by one or writes in place, where half a file may be
+         * valid. Syncthing deletes a file before it renames the new one, with seconds in between on a slow link.
+         */
+        public static final Patience TRANSFERRED =
+                new Patience(Duration.ofSeconds(1), Duration.ofSeconds(30), Duration.ofSeconds(5));
+    }
+
+    /**
+     * Prepares a watcher; {@link #start} it.
+     *
+     * @param watched supplies the paths to watch before each poll, see {@link ConfigurationDirectory#watched}
+     * @param changed called on the watcher's thread after a change, never twice at once; it should load the
+     *     configuration again
+     * @param patience supplies the waiting times at each change
+     * @param events gets one event when the listener throws, after which watching goes on
+     */
+    public RegistryWatcher(
+            Supplier<Set<Path>> watched, Runnable changed, Supplier<Patience> patience, EventSink events) {
+        this.watched = watched;
+        this.changed = changed;
+        this.patience = patience;
+        this.worker = new Worker(
+                "registry-watcher",
+                LONGEST_TURN,
+                IDLE,
+                Duration.ofSeconds(1),
+                this::turn,
+                failed -> events.emit(Event.error("registry_reload_failed").reason(describe(failed))));
+    }
+
+    /**
+     * Starts watching; call it once. The first poll always reports a change, so that none is lost between the first
+     * load and the first poll, whichever comes first.
+     */
+    @Override
+    public void start() {
+        atStart = present(poll());
+        worker.start();
+    }
+
+    @Override
+    public Stream<Heartbeat> heartbeats() {
+        return Stream.of(worker.heartbeat());
+    }
+
+    /** Stops watching, and waits up to a second for a listener that is at work. */
+    @Override
+    public void close() {
+        worker.close();
+    }
+
+    private Duration turn() throws InterruptedException {
+        if (!begun) {
+            // Skip the first poll, so that the first health checks run sooner.
+            begun = true;
+            return IDLE;
+        }
+        Map<Path, FileStamp> now = poll();
+        boolean differs = differ(known, now);
+        known = differs ? settle(now) : now;
+        if (differs) {
+            changed.run();
+        }
+        return Cadence.pause(IDLE);
+    }
+
+    private Map<Path, FileStamp> settle(Map<Path, FileStamp> first) throws InterruptedException {
+        Patience wait = patience.get();
+        Map<Path, FileStamp> last = first;
+        Set<Path> there = new HashSet<>(known.isEmpty() ? atStart : present(known));
+        long begin = System.nanoTime();
+        long lastChange = begin;
+        while (true) {
+            there.addAll(present(last));
+            long now = System.nanoTime();
+            boolean still = now - lastChange >= wait.quiet().toNanos()
+                    || now - begin >= wait.longest().toNanos();
+            boolean complete =
+                    now - begin >= wait.grace().toNanos() || present(last).containsAll(there);
+            if (still && complete) {
+                return last;
+            }
+            Thread.sleep(SETTLING);
+            Map<Path, FileStamp> next = poll();
+            if (differ(last, next)) {
+                lastChange = System.nanoTime();
+            }
+            last = next;
+        }
+    }
+
+    private static Set<Path> present(Map<Path, FileStamp> look) {
+        return look.entrySet().stream()
+                .filter(entry -> !entry.getValue().equals(FileStamp.MISSING))
+                .map(Map.Entry::getKey)
+                .collect(Collectors.toSet());
+    }
+
+    private Map<Path, FileStamp> poll() {
+        Map<Path, FileStamp> stamps = new HashMap<>();
+        watched.get().forEach(path -> stamps.put(path, FileStamp.of(path)));
+        return stamps;
+    }
+
+    private static boolean differ(Map<Path, FileStamp> before, Map<Path, FileStamp> after) {
+        return !before.keySet().equals(after.keySet())
+                || after.entrySet().stream()
+                        .anyMatch(entry -> before.getOrDefault(entry.getKey(), FileStamp.MISSING)
+                                .differs(entry.getValue()));
+    }
+
+    /**
+     * Describes a failure by its class and location. Its message is left out, because it may quote a file's content.
+     */
+    private static String describe(Throwable failed) {
+        StackTraceElement[] trace = failed.getStackTrace();
+        return failed.getClass().getSimpleName() + (trace.length == 0 ? "" : " at " + trace[0]);
+    }
+}

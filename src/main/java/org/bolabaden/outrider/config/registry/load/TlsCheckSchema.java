@@ -1,0 +1,39 @@
+package org.bolabaden.outrider.config.registry.load;
+
+import java.time.Duration;
+import java.util.List;
+import org.bolabaden.outrider.config.registry.Check;
+import org.bolabaden.outrider.config.registry.yaml.Key;
+import org.bolabaden.outrider.config.registry.yaml.Problems;
+import org.bolabaden.outrider.config.registry.yaml.Values;
+
+/** Describes the keys of a check of a TLS handshake. */
+final class TlsCheckSchema implements CheckKind {
+    private static final Key<Duration> MIN_VALIDITY = Key.optional(
+            "min_validity",
+            Scalars.duration("0s", "365d"),
+            Duration.ZERO,
+            "How much longer the certificate must be valid.");
+
+    @Override
+    public String word() {
+        return "tls";
+    }
+
+    @Override
+    public List<Key<?>> keys() {
+        return List.of(MIN_VALIDITY, CheckTlsSchema.TLS);
+    }
+
+    @Override
+    public void verify(Values own, Problems problems) {
+        own.located(CheckTlsSchema.TLS)
+                .filter(tls -> !tls.value().wanted())
+                .ifPresent(off -> problems.add(off, "a check of type tls cannot go without, expected true or how"));
+    }
+
+    @Override
+    public Check build(Check.Common common, Values own) {
+        return new Check.Tls(common, own.value(MIN_VALIDITY), own.get(CheckTlsSchema.TLS));
+    }
+}

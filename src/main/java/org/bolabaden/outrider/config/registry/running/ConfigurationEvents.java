@@ -1,0 +1,164 @@
+package org.bolabaden.outrider.config.registry.running;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.NodeSettings;
+import org.bolabaden.outrider.config.registry.Registry;
+import org.bolabaden.outrider.config.registry.Service;
+import org.bolabaden.outrider.config.registry.load.OwnPortWarning;
+import org.bolabaden.outrider.config.registry.yaml.ConfigurationError;
+import org.bolabaden.outrider.support.observe.Event;
+import org.bolabaden.outrider.support.observe.EventSink;
+
+/**
+ * Emits the events about loading the configuration: each fault once, and its end. Only {@link #error} is thread-safe.
+ */
+final class ConfigurationEvents {
+    private final EventSink events;
+    private String fault = "";
+    private String rollback = "";
+    private volatile Optional<String> error = Optional.empty();
+
+    ConfigurationEvents(EventSink events) {
+        this.events = events;
+    }
+
+    /** Returns why the registry in force differs from the files, or empty if it does not. */
+    Optional<String> error() {
+        return error;
+    }
+
+    /**
+     * Reports that the files have taken effect.
+     *
+     * @param before the registry in force until now; empty at the start
+     * @param changed whether the configuration differs from the previous one
+     */
+    void taken(Optional<Registry> before, Registry now, boolean changed) {
+        boolean was = error.isPresent();
+        fault = "";
+        rollback = "";
+        error = Optional.empty();
+        String from = before.map(Registry::version).orElse("none");
+        if (was || changed) {
+            events.emit(Event.info("registry_loaded").change(from, now.version()));
+            now.services().values().stream()
+                    .filter(service -> !service.ownBinds().isEmpty())
+                    .forEach(service -> events.emit(ownBind(service)));
+        }
+    }
+
+    private static Event ownBind(Service service) {
+        String backend = service.ownBinds().getFirst().endpoint().toString();
+        return Event.warn("port_not_bound")
+                .service(service.name())
+                .backend(backend)
+                .reason(OwnPortWarning.of(service).orElseThrow());
+    }
+
+    /**
+     * Reports that an earlier registry stays in force.
+     *
+     * @param pinned the registry that an operator rolled back to
+     * @param before the registry in force until now; empty at the start
+     */
+    void stay(
+            RegistryDecision.Stay stay,
+            Optional<PinnedRegistry> pinned,
+            Optional<Registry> before,
+            NodeSettings settings) {
+        List<Event> news = new ArrayList<>();
+        switch (stay) {
+            case RegistryDecision.RolledBack back -> fault = "";
+            case RegistryDecision.Hold hold -> held(hold, settings.source()).ifPresent(news::add);
+            case RegistryDecision.Reject reject -> rejected(reject).ifPresent(news::add);
+        }
+        if (pinned.isPresent()) {
+            rolledBack(
+                            pinned.get(),
+                            before.map(Registry::version).orElse(pinned.get().overrides()))
+                    .ifPresent(news::add);
+        } else {
+            rollback = "";
+            if (before.isEmpty()) {
+                news.add(lastGood(stay.stays()));
+            }
+        }
+        String lines = String.join(
+                "\n", Stream.of(fault, rollback).filter(line -> !line.isEmpty()).toList());
+        error = Optional.of(lines);
+        // Set the error before emitting, so that a client which reads the status after an event sees the error.
+        news.forEach(events::emit);
+    }
+
+    private Optional<Event> rolledBack(PinnedRegistry pinned, String from) {
+        LastGood to = pinned.lastGood();
+        String text = "rolled back to " + to + "; a change of services.yaml ends it";
+        boolean known = rollback.equals(text);
+        rollback = text;
+        return known
+                ? Optional.empty()
+                : Optional.of(Event.warn("registry_rolled_back")
+                        .change(from, to.registry().version())
+                        .reason(text));
+    }
+
+    private Optional<Event> rejected(RegistryDecision.Reject reject) {
+        String mistakes = reject.mistakes().errors().stream()
+                .map(ConfigurationError::toString)
+                .collect(Collectors.joining("; "));
+        String stays = "the last good registry " + reject.stays().registry().version() + " stays";
+        return fault(mistakes, Event.error("registry_rejected").reason(mistakes + "; " + stays));
+    }
+
+    private Optional<Event> held(RegistryDecision.Hold hold, Path source) {
+        String text = source + ": version " + hold.version() + " is held, because it lacks " + hold.loss()
+                + " of what runs; if that is meant, set 'allow_shrink: true' in services.yaml, or run 'outrider render"
+                + " --allow-shrink'";
+        return fault(
+                text,
+                Event.warn("registry_held")
+                        .change(hold.stays().registry().version(), hold.version())
+                        .reason(text));
+    }
+
+    /** Returns the event unless the fault has been told. */
+    private Optional<Event> fault(String text, Event event) {
+        boolean known = fault.equals(text);
+        fault = text;
+        return known ? Optional.empty() : Optional.of(event);
+    }
+
+    private static Event lastGood(LastGood serves) {
+        return Event.warn("registry_last_good")
+                .change("none", serves.registry().version())
+                .reason("serving the last good registry " + serves + " until the files can be used");
+    }
+
+    /**
+     * Warns if a setting has changed that is read only at the start.
+     *
+     * @param startedWith the settings that the sidecar started with
+     * @param before the settings that were read last time
+     */
+    void settings(NodeSettings startedWith, NodeSettings before, NodeSettings now) {
+        if (differ(before, now) && differ(startedWith, now)) {
+            events.emit(Event.warn("restart_needed")
+                    .reason("node, haproxy, api, otlp, events or state_dir changed in watcher.yaml: they take effect"
+                            + " at the next start"));
+        }
+    }
+
+    private static boolean differ(NodeSettings one, NodeSettings other) {
+        return !other.haproxy().equals(one.haproxy())
+                || !other.api().equals(one.api())
+                || !other.otlp().equals(one.otlp())
+                || !other.node().equals(one.node())
+                || !other.events().equals(one.events())
+                || !other.stateDir().equals(one.stateDir());
+    }
+}

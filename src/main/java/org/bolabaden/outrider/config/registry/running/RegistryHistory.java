@@ -1,0 +1,260 @@
+package org.bolabaden.outrider.config.registry.running;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.IntStream;
+import org.bolabaden.outrider.config.registry.NodeSettings;
+import org.bolabaden.outrider.config.registry.Registry;
+import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
+import org.bolabaden.outrider.config.registry.load.LoadedRegistry;
+import org.bolabaden.outrider.config.registry.running.SavedRegistryStore.Stored;
+import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
+import org.bolabaden.outrider.support.observe.Event;
+import org.bolabaden.outrider.support.observe.EventSink;
+
+/**
+ * Saves the registries that took effect on disk, as numbered generations. A start with broken files falls back on them,
+ * and an operator can roll back to them.
+ *
+ * <p>The class caches nothing from the disk, because another process may pin a generation at any time; it remembers
+ * only its warnings and a failed write. A generation belongs to the configuration directory that it was loaded from, so
+ * a sidecar never serves the registry of another one that shares its {@code state_dir}. Only one process at a time may
+ * call {@link #keep}.
+ */
+public final class RegistryHistory {
+    /** How many generations are kept, the one that runs included. */
+    public static final int KEPT = 10;
+
+    private static final String NOT_WRITTEN = "state_not_written";
+    private static final String UNREADABLE = "state_unreadable";
+    private static final String LOST_PIN = "a rollback that is in force stays so, a start goes on without it; delete"
+            + " pinned.json to end it, or roll back again";
+
+    private final ConfigurationDirectory files;
+    private final SavedRegistryStore store;
+    private final EventSink events;
+    private final Map<String, String> lastWarnings = new ConcurrentHashMap<>();
+    // The registry whose write failed. Only the thread that calls keep uses this field.
+    private volatile Optional<Unkept> unsaved = Optional.empty();
+
+    /** A registry that took effect but could not be written to disk. */
+    private record Unkept(LoadedRegistry loaded, Instant since) {}
+
+    /**
+     * Creates the history without reading or writing anything.
+     *
+     * @param files loads the saved generations
+     * @param stateDir {@link NodeSettings#stateDir}; the history is its subdirectory {@code registry}
+     * @param events gets {@code state_not_written} and {@code state_unreadable}, once for each fault
+     */
+    public RegistryHistory(ConfigurationDirectory files, Path stateDir, EventSink events) {
+        this.files = files;
+        this.store = new SavedRegistryStore(stateDir.resolve("registry"));
+        this.events = events;
+    }
+
+    /** Returns the file by which another process pins a generation. A change of this file requires a new load. */
+    public Path pinFile() {
+        return store.directory().resolve("pinned.json");
+    }
+
+    /**
+     * Saves a registry that took effect, unless the newest generation has the same version, and deletes the oldest
+     * generations. If the write fails, only the saved copy is lost.
+     */
+    public void keep(LoadedRegistry loaded, Instant since) {
+        try {
+            List<Stored> own = ownGenerations();
+            if (own.isEmpty()
+                    || !own.getFirst().version().equals(loaded.registry().version())) {
+                store.add(loaded, since, files.location());
+                deleteOldest();
+            }
+            unsaved = Optional.empty();
+            if (lastWarnings.remove(NOT_WRITTEN) != null) {
+                events.emit(Event.info("state_written")
+                        .reason(store.directory() + ": the disk takes it again, and has what runs"));
+            }
+        } catch (IOException refused) {
+            unsaved = Optional.of(new Unkept(loaded, since));
+            warn(NOT_WRITTEN, refused, "a start with broken files does not have this registry to fall back on");
+        }
+    }
+
+    /**
+     * Saves the registry again if its last write failed. As with {@link #keep}, only one process at a time may call it.
+     */
+    public void retryFailedWrite() {
+        unsaved.ifPresent(missing -> keep(missing.loaded(), missing.since()));
+    }
+
+    /** Returns true if the last write to disk failed. Any thread may call it. */
+    boolean hasFailedWrite() {
+        return unsaved.isPresent();
+    }
+
+    /** Returns the saved generations, the newest first. The list is empty if there are none or they cannot be read. */
+    public List<SavedRegistry> generations() {
+        List<Stored> own = readable();
+        int pinned = pin().map(pin -> indexOf(own, pin)).orElse(-1);
+        return IntStream.range(0, own.size())
+                .mapToObj(i -> generation(own.get(i), i == Math.max(0, pinned), i == pinned))
+                .toList();
+    }
+
+    /**
+     * Returns the newest generation that can still be loaded.
+     *
+     * @param settings tell which node this is
+     */
+    public Optional<LastGood> newest(NodeSettings settings) {
+        return readable().stream()
+                .flatMap(stored -> load(stored, settings).stream())
+                .findFirst();
+    }
+
+    /** Returns the pinned generation while a rollback is in force. */
+    public Optional<PinnedRegistry> pinned(NodeSettings settings) {
+        return pin().flatMap(pin -> find(pin)
+                .flatMap(stored -> load(stored, settings))
+                .map(last -> new PinnedRegistry(last, pin.overrides())));
+    }
+
+    private Optional<Stored> find(PinFile pin) {
+        Optional<Stored> found = readable().stream()
+                .filter(stored -> stored.number() == pin.generation())
+                .findFirst();
+        if (found.isEmpty()) {
+            IOException gone = new IOException("the pinned generation " + pin.generation() + " is not there");
+            warn(UNREADABLE, gone, LOST_PIN);
+        }
+        return found;
+    }
+
+    /**
+     * Pins an older generation. The sidecar serves it within a second and until services.yaml changes, even across a
+     * restart. A further rollback counts from the pinned generation.
+     *
+     * @param steps how many generations to go back from the one in force; 1 is the previous one
+     * @param settings tell which node this is
+     * @return the generation that is pinned now
+     * @throws RollbackException when there is none that far back, it cannot be loaded any more, or the pin cannot be
+     *     written; nothing is pinned then
+     */
+    public SavedRegistry rollback(int steps, NodeSettings settings) throws RollbackException {
+        List<Stored> own = readable();
+        Optional<PinFile> before = pin().filter(pin -> indexOf(own, pin) >= 0);
+        int current = before.map(pin -> indexOf(own, pin)).orElse(0);
+        int older = Math.max(0, own.size() - 1 - current);
+        if (steps < 1 || steps > older) {
+            String kept = own.isEmpty() ? "none is kept" : "it is " + generation(own.get(current), true, false);
+            throw new RollbackException("%s: no registry %d steps before the one that runs: %s, with %d older ones"
+                    .formatted(store.directory(), steps, kept, older));
+        }
+        Stored target = own.get(current + steps);
+        if (load(target, settings).isEmpty()) {
+            throw new RollbackException(target.at()
+                    + ": is damaged, so nothing was changed; 'outrider rollback --list' shows" + " what else is kept");
+        }
+        String overrides = before.map(PinFile::overrides).orElse(own.getFirst().version());
+        try {
+            new PinFile(target.number(), overrides).write(pinFile());
+        } catch (IOException refused) {
+            throw new RollbackException(pinFile() + ": cannot be written: " + reason(refused)
+                    + "; run this as the sidecar's user, and see that the disk has room");
+        }
+        return generation(target, true, true);
+    }
+
+    /** Returns whether the pin file exists, even if it can no longer be read. */
+    public boolean hasPin() {
+        return Files.exists(pinFile());
+    }
+
+    /** Ends a rollback, if there is one, so that the files take effect again. */
+    public void unpin() {
+        try {
+            Files.deleteIfExists(pinFile());
+        } catch (IOException refused) {
+            warn(NOT_WRITTEN, refused, "the rollback comes back when services.yaml is as it was then");
+        }
+    }
+
+    private Optional<PinFile> pin() {
+        try {
+            return PinFile.read(pinFile());
+        } catch (IOException damaged) {
+            warn(UNREADABLE, damaged, LOST_PIN);
+            return Optional.empty();
+        }
+    }
+
+    private Optional<LastGood> load(Stored stored, NodeSettings settings) {
+        try {
+            Registry registry = files.registryOf(stored.at().resolve(stored.source()), settings);
+            if (registry.version().equals(stored.version())) {
+                return Optional.of(new LastGood(registry, stored.since()));
+            }
+            warn(UNREADABLE, new IOException(stored.at() + " was changed"), "passing over it");
+        } catch (ConfigurationException damaged) {
+            warn(UNREADABLE, new IOException(damaged.getMessage()), "passing over it");
+        }
+        return Optional.empty();
+    }
+
+    private List<Stored> readable() {
+        try {
+            return ownGenerations();
+        } catch (IOException unreadable) {
+            warn(UNREADABLE, unreadable, "going on without the registries that ran before");
+            return List.of();
+        }
+    }
+
+    private List<Stored> ownGenerations() throws IOException {
+        return store.list().stream()
+                .filter(stored -> stored.configuration().equals(files.location()))
+                .toList();
+    }
+
+    private void deleteOldest() throws IOException {
+        List<Stored> all = new ArrayList<>(store.list());
+        int pinned = pin().map(PinFile::generation).orElse(0);
+        for (Stored old : all.subList(Math.min(KEPT, all.size()), all.size())) {
+            if (old.number() != pinned) {
+                store.remove(old);
+            }
+        }
+    }
+
+    private void warn(String event, IOException fault, String consequence) {
+        String text = store.directory() + ": " + reason(fault) + "; " + consequence;
+        if (!text.equals(lastWarnings.put(event, text))) {
+            events.emit(Event.warn(event).reason(text));
+        }
+    }
+
+    private static String reason(IOException fault) {
+        return fault.getClass() == IOException.class
+                ? String.valueOf(fault.getMessage())
+                : fault.getClass().getSimpleName();
+    }
+
+    private static int indexOf(List<Stored> own, PinFile pin) {
+        return IntStream.range(0, own.size())
+                .filter(i -> own.get(i).number() == pin.generation())
+                .findFirst()
+                .orElse(-1);
+    }
+
+    private static SavedRegistry generation(Stored stored, boolean current, boolean pinned) {
+        return new SavedRegistry(stored.number(), stored.version(), stored.since(), current, pinned);
+    }
+}

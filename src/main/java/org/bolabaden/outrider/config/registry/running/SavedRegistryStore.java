@@ -1,0 +1,144 @@
+package org.bolabaden.outrider.config.registry.running;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.time.DateTimeException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import org.bolabaden.outrider.config.registry.load.LoadedRegistry;
+import org.bolabaden.outrider.config.registry.load.RegistryLoader.Origin;
+import org.bolabaden.outrider.support.files.AtomicFile;
+import org.bolabaden.outrider.support.files.DirectoryListing;
+import org.bolabaden.outrider.support.files.DurableDirectory;
+
+/**
+ * The generations as directories: {@code 0007/services.yaml}, {@code 0007/services.d/x.yaml}, {@code
+ * 0007/generation.json}. Each appears and disappears as a whole: it is made, and taken apart, under a hidden name.
+ */
+record SavedRegistryStore(Path directory) {
+    private static final Pattern NUMBERED = Pattern.compile("[0-9]{4,9}");
+    private static final String UNFINISHED = ".unfinished-";
+
+    /**
+     * One saved generation.
+     *
+     * @param at its directory
+     * @param configuration the absolute path of the configuration directory that it was loaded from
+     * @param source the name of its first file
+     */
+    record Stored(Path at, int number, String version, Instant since, String configuration, String source) {}
+
+    /** Returns all generations, the newest first. Directories that are not generations are skipped. */
+    List<Stored> list() throws IOException {
+        List<Stored> found = new ArrayList<>();
+        for (Path child : children()) {
+            if (NUMBERED.matcher(child.getFileName().toString()).matches()) {
+                read(child).ifPresent(found::add);
+            }
+        }
+        found.sort(Comparator.comparingInt(Stored::number).reversed());
+        return found;
+    }
+
+    /** Saves a registry as the next generation, which is flushed to disk before this method returns. */
+    void add(LoadedRegistry loaded, Instant since, String configuration) throws IOException {
+        if (loaded.contents().containsKey(Origin.DESCRIPTION)) {
+            throw new IOException("a file of the registry has our own name " + Origin.DESCRIPTION + ", rename it");
+        }
+        DurableDirectory.makePrivate(directory);
+        clear();
+        Path next = Files.createTempDirectory(directory, UNFINISHED);
+        try {
+            int number = nextNumber();
+            write(next, loaded, describe(number, loaded, since, configuration));
+            Files.move(next, directory.resolve("%04d".formatted(number)), StandardCopyOption.ATOMIC_MOVE);
+            DurableDirectory.flush(directory);
+        } finally {
+            DirectoryListing.delete(next);
+        }
+    }
+
+    void remove(Stored generation) throws IOException {
+        Path away = directory.resolve(UNFINISHED + generation.at().getFileName());
+        Files.move(generation.at(), away, StandardCopyOption.ATOMIC_MOVE);
+        DirectoryListing.delete(away);
+    }
+
+    private static void write(Path next, LoadedRegistry loaded, byte[] description) throws IOException {
+        for (Map.Entry<String, byte[]> file : loaded.contents().entrySet()) {
+            Path copy = next.resolve(file.getKey());
+            Files.createDirectories(copy.resolveSibling("").normalize(), DurableDirectory.PRIVATE);
+            AtomicFile.replace(copy, file.getValue());
+        }
+        AtomicFile.replace(next.resolve(Origin.DESCRIPTION), description);
+        // A file survives a crash only if the directories that lead to it are flushed too.
+        DirectoryListing.tree(next).stream().filter(Files::isDirectory).forEach(DurableDirectory::flush);
+    }
+
+    private static byte[] describe(int number, LoadedRegistry loaded, Instant since, String configuration)
+            throws IOException {
+        ObjectMapper mapper = new ObjectMapper();
+        return mapper.writeValueAsBytes(mapper.createObjectNode()
+                .put("number", number)
+                .put("version", loaded.registry().version())
+                .put("since", since.toString())
+                .put("configuration", configuration)
+                .put("source", loaded.source()));
+    }
+
+    private static Optional<Stored> read(Path generation) {
+        try {
+            JsonNode description =
+                    new ObjectMapper().readTree(Files.readAllBytes(generation.resolve(Origin.DESCRIPTION)));
+            return Optional.of(new Stored(
+                    generation,
+                    Integer.parseInt(generation.getFileName().toString()),
+                    description.path("version").asText(),
+                    Instant.parse(description.path("since").asText()),
+                    description.path("configuration").asText(),
+                    description.path("source").asText()));
+        } catch (IOException | DateTimeException noGeneration) {
+            // The directory is damaged or is not Outrider's. It is skipped, so that the next older generation can be
+            // served.
+            return Optional.empty();
+        }
+    }
+
+    // Returns the number for the next saved registry. Damaged ones count too, so that no number is used twice.
+    private int nextNumber() throws IOException {
+        return 1
+                + children().stream()
+                        .map(child -> child.getFileName().toString())
+                        .filter(name -> NUMBERED.matcher(name).matches())
+                        .mapToInt(Integer::parseInt)
+                        .max()
+                        .orElse(0);
+    }
+
+    /** Deletes the unfinished generations that a crash left behind. */
+    private void clear() throws IOException {
+        for (Path child : children()) {
+            if (child.getFileName().toString().startsWith(UNFINISHED)) {
+                DirectoryListing.delete(child);
+            }
+        }
+    }
+
+    private List<Path> children() throws IOException {
+        try {
+            return DirectoryListing.of(directory);
+        } catch (NoSuchFileException nothingYet) {
+            return List.of();
+        }
+    }
+}

@@ -1,0 +1,80 @@
+package org.bolabaden.outrider.config.registry.running;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import org.bolabaden.outrider.config.registry.Configuration;
+import org.bolabaden.outrider.config.registry.Stage;
+import org.bolabaden.outrider.config.registry.load.SecretPaths;
+import org.bolabaden.outrider.support.files.PrivateFiles;
+import org.bolabaden.outrider.support.observe.Event;
+import org.bolabaden.outrider.support.observe.EventSink;
+import org.bolabaden.outrider.support.secret.SecretDoubts;
+import org.bolabaden.outrider.support.secret.SecretFile;
+
+/**
+ * Warns of secret files that every user of this machine can read, and of tokens that can be guessed. Each file is
+ * reported once, until it is fixed.
+ */
+public final class SecretFileWarnings implements Stage {
+    private final Path stateDirectory;
+    private final EventSink events;
+    private Set<Path> reported = Set.of();
+    private Set<String> guessable = Set.of();
+
+    public SecretFileWarnings(Path stateDirectory, EventSink events) {
+        this.stateDirectory = stateDirectory;
+        this.events = events;
+    }
+
+    /** Makes the files in the state directory private, and warns if some remain readable by all users. */
+    @Override
+    public void start() {
+        PrivateFiles.closeState(stateDirectory)
+                .filter(SecretFile::isExposed)
+                .ifPresent(open -> events.emit(Event.warn("secret_exposed")
+                        .reason("state_dir: " + open
+                                + " can be read by everybody on this machine, and this user may not"
+                                + " change that; expected chmod -R go-rwx")));
+    }
+
+    /** Checks all secret files that the configuration names now. */
+    @Override
+    public synchronized void configure(Configuration running) {
+        Map<String, Path> paths = SecretPaths.of(running.settings(), running.registry());
+        Set<Path> exposed = new TreeSet<>();
+        paths.forEach((setting, file) -> {
+            if (SecretFile.isExposed(file)) {
+                exposed.add(file);
+                if (!reported.contains(file)) {
+                    events.emit(Event.warn("secret_exposed")
+                            .reason(setting + ": " + file
+                                    + " can be read by everybody on this machine; it is used all the"
+                                    + " same, expected chmod o-r"));
+                }
+            }
+        });
+        reported = Set.copyOf(exposed);
+        warnOfGuessable(paths);
+    }
+
+    private void warnOfGuessable(Map<String, Path> paths) {
+        Set<String> found = new TreeSet<>();
+        paths.forEach((setting, file) -> {
+            try {
+                SecretDoubts.ofGuessing(setting, file).ifPresent(doubt -> {
+                    found.add(doubt);
+                    if (!guessable.contains(doubt)) {
+                        events.emit(Event.warn("token_guessable").reason(setting + ": " + doubt));
+                    }
+                });
+            } catch (IOException unreadable) {
+                // Skip an unreadable token file: the code that uses the token reports it.
+                return;
+            }
+        });
+        guessable = Set.copyOf(found);
+    }
+}

@@ -1,0 +1,57 @@
+package org.bolabaden.outrider.config.registry.yaml;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The schema of a list of values of one kind.
+ *
+ * @param item the schema of each item
+ * @param least the minimum number of items, 0 or 1
+ * @param expected the description of the list in error messages
+ */
+public record ListSchema<T>(Schema<T> item, int least, String expected) implements Schema<List<T>> {
+    @Override
+    public Optional<List<T>> decode(Yaml value, DecodeContext where) {
+        if (isOne(value)) {
+            return item.decode(value, where).map(List::of);
+        }
+        if (!(value instanceof Yaml.Sequence sequence)) {
+            where.unexpected(value, expected);
+            return Optional.empty();
+        }
+        if (sequence.items().size() < least) {
+            where.error(sequence.place(), "the list is empty, expected " + expected);
+        }
+        List<T> decoded = new ArrayList<>();
+        for (int i = 0; i < sequence.items().size(); i++) {
+            item.decode(sequence.items().get(i), where.index(i)).ifPresent(decoded::add);
+        }
+        return Optional.of(List.copyOf(decoded));
+    }
+
+    /**
+     * A value without brackets counts as a list of one item, as in Compose. A text with spaces does not, because
+     * several items may be meant.
+     */
+    private static boolean isOne(Yaml value) {
+        return value instanceof Yaml.Mapping
+                || (value instanceof Yaml.Scalar scalar
+                        && scalar.type() != Yaml.Scalar.Type.NOTHING
+                        && scalar.type() != Yaml.Scalar.Type.VARIABLE
+                        && scalar.text().chars().noneMatch(Character::isWhitespace));
+    }
+
+    @Override
+    public ObjectNode schema() {
+        ObjectNode node = JsonNodeFactory.instance.objectNode().put("type", "array");
+        if (least > 0) {
+            node.put("minItems", least);
+        }
+        node.set("items", item.schema());
+        return node;
+    }
+}

@@ -1,0 +1,86 @@
+package org.bolabaden.outrider.config.registry.yaml;
+
+import java.util.Optional;
+import java.util.function.Predicate;
+import org.bolabaden.outrider.support.observe.SavedText;
+import org.snakeyaml.engine.v2.exceptions.Mark;
+import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
+import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
+import org.snakeyaml.engine.v2.schema.JsonSchema;
+
+/**
+ * Reads one YAML document into a {@link Yaml} tree. Whatever the bytes are, the outcome is a tree or at least one
+ * mistake: size, depth, aliases, encoding and the number of documents are bounded before anything is decoded.
+ *
+ * @param keys tests whether a word is a key of Outrider's files, which a message may quote
+ */
+public record YamlReader(Problems problems, Predicate<String> keys) {
+    /** Begins the message about a tag that is not YAML's own, such as Compose's {@code !reset}. */
+    public static final String FOREIGN_TAG = "a tag, which begins with !,";
+
+    /** The limit on values in a file, which is more than the largest registry has with a line for each backend. */
+    private static final int MOST_VALUES = 200_000;
+
+    /** Parses the file. Returns empty after reporting why it cannot be parsed, or that it has no value at all. */
+    public Optional<Yaml> read(SourceFile file) {
+        return file.text(problems).flatMap(text -> parse(file, text));
+    }
+
+    /** Whether the file holds nothing at all, not even a comment. */
+    public static boolean isEmpty(SourceFile file) {
+        return SavedText.ofAscii(file.bytes()).isBlank();
+    }
+
+    /** Whether the file holds nothing but space and comments. */
+    public static boolean isBlank(SourceFile file) {
+        return SavedText.ofAscii(file.bytes())
+                .lines()
+                .allMatch(line -> line.isBlank()
+                        || line.stripLeading().startsWith("#")
+                        || line.strip().equals("---"));
+    }
+
+    private Optional<Yaml> parse(SourceFile file, String text) {
+        // Mistakes in values are collected separately, and dropped if the file turns out not to be valid YAML.
+        Problems inValues = new Problems();
+        try {
+            Optional<Yaml> root = new YamlComposer<>(
+                            text, new JsonSchema(), MOST_VALUES, new TreeBuilder(file.path(), inValues))
+                    .document();
+            if (root.isEmpty()) {
+                problems.add(SourcePosition.startOf(file.path()), "the file is empty, expected a mapping");
+            }
+            problems.addAll(inValues);
+            return root.filter(tree -> !(tree instanceof Yaml.Refused));
+        } catch (YamlComposer.RefusedException refused) {
+            problems.add(place(file, refused.getProblemMark()), refused.getProblem());
+        } catch (MarkedYamlEngineException malformed) {
+            SourcePosition where = place(file, malformed.getProblemMark().or(malformed::getContextMark));
+            String remedy = new BrokenYaml(
+                            text.lines().limit(where.line()).toList(),
+                            where.column(),
+                            String.valueOf(malformed.getProblem()),
+                            place(file, malformed.getContextMark()).line(),
+                            String.valueOf(malformed.getContext()),
+                            keys)
+                    .remedy();
+            problems.add(where, "not valid YAML: " + (remedy.isEmpty() ? sentence(malformed) : remedy));
+        } catch (YamlEngineException malformed) {
+            problems.add(
+                    SourcePosition.startOf(file.path()),
+                    "not valid YAML: " + ParserMessages.of(String.valueOf(malformed.getMessage())));
+        }
+        return Optional.empty();
+    }
+
+    private static String sentence(MarkedYamlEngineException malformed) {
+        String context = malformed.getContext();
+        return ParserMessages.of(malformed.getProblem())
+                + (context == null || context.isEmpty() ? "" : ", " + ParserMessages.of(context));
+    }
+
+    private static SourcePosition place(SourceFile file, Optional<Mark> mark) {
+        return mark.map(m -> new SourcePosition(file.path(), m.getLine() + 1, m.getColumn() + 1))
+                .orElse(SourcePosition.startOf(file.path()));
+    }
+}

@@ -1,0 +1,34 @@
+package org.bolabaden.outrider.fleet.discovery;
+
+import io.micrometer.core.instrument.Tags;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.bolabaden.outrider.support.observe.SampledMeters;
+
+/** Discovery's meters, which have no series while discovery is off. */
+public final class DiscoveryMetrics {
+    private DiscoveryMetrics() {}
+
+    public static void register(Supplier<DiscoveryStatus> status, SampledMeters meters) {
+        meters.gauge(
+                "outrider.discovery.up",
+                "1 while this node's Traefik can be asked what containers' labels give it.",
+                () -> Optional.of(status.get())
+                        .filter(DiscoveryStatus::on)
+                        .map(now -> now.fault().isEmpty() ? 1 : 0));
+        meters.gauges(
+                "outrider.discovered.routes",
+                "Routes that the node's Traefik takes from all nodes, by the last that was heard of it.",
+                () -> routes(status.get()));
+    }
+
+    private static Map<Tags, Number> routes(DiscoveryStatus now) {
+        Map<Tags, Number> routes = new HashMap<>();
+        if (now.on()) {
+            now.offered().forEach((node, count) -> routes.put(Tags.of("node", node.value()), count));
+        }
+        return routes;
+    }
+}

@@ -1,0 +1,40 @@
+package org.bolabaden.outrider.fleet.discovery;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.bolabaden.outrider.config.registry.NodeName;
+
+/**
+ * Discovery's status for the operator, apart from the services that it makes. Immutable.
+ *
+ * @param on true if the settings switch discovery on
+ * @param home the routers of this node's Traefik that other nodes do not serve
+ * @param fault why this node's Traefik cannot be read now; empty if it can
+ * @param offered how many routes each node offered last
+ * @param advice the settings to change in this node's Traefik
+ * @param hops the hop that this node uses to each entry point of the other nodes
+ * @param unserved the routes of other nodes that this node refuses
+ * @param excused one sentence for each route of this node that may be unsafe on the hop by headers, and stays shared
+ *     only because an earlier release shared it
+ * @param refused why a node's offers are not accepted, one line for each such node
+ */
+public record DiscoveryStatus(
+        boolean on,
+        List<LocalOnlyRouter> home,
+        Optional<String> fault,
+        Map<NodeName, Integer> offered,
+        List<String> advice,
+        List<NodeHop> hops,
+        List<Unserved> unserved,
+        List<String> excused,
+        List<String> refused) {
+
+    /** The status of a node on which discovery is off. */
+    static final DiscoveryStatus OFF = new DiscoveryStatus(
+            false, List.of(), Optional.empty(), Map.of(), List.of(), List.of(), List.of(), List.of(), List.of());
+
+    public DiscoveryStatus {
+        home = List.copyOf(home);
+    }
+}

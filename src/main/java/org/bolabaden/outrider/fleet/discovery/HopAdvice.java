@@ -1,0 +1,165 @@
+package org.bolabaden.outrider.fleet.discovery;
+
+import java.util.List;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.EdgeScheme;
+import org.bolabaden.outrider.fleet.discovery.ways.NodeDoor;
+
+/**
+ * Explains what the hop by headers changes for this node's own containers, and what keeps this node from using the
+ * PROXY hop. Pure.
+ */
+record HopAdvice(HopChoices fleet) {
+
+    /** Returns the advice on hops for {@code lint}: one line for each finding, with the setting to add. */
+    Stream<String> lines(EdgeSettings edge) {
+        List<EdgeScheme> byHeaders = Stream.of(EdgeScheme.values())
+                .filter(scheme -> isUsed(scheme) && comesByHeaders(scheme))
+                .toList();
+        return Stream.of(
+                        byHeaders.stream().flatMap(this::proxyLine),
+                        Stream.of(EdgeScheme.values()).filter(this::isUsed).flatMap(this::trustedIps),
+                        byHeaders.stream()
+                                .limit(1)
+                                .flatMap(any -> Stream.concat(Stream.of(applications()), limits(edge))),
+                        fleet.doors().flatMap(this::ownWay),
+                        excused().map(route -> route + "; set up the PROXY hop"))
+                .flatMap(Function.identity())
+                .distinct();
+    }
+
+    /** This node's routes that nodes without the PROXY hop do not serve. */
+    Stream<LocalOnlyRouter> atHome() {
+        return ownRoutes()
+                .flatMap(route -> route.legs().entrySet().stream()
+                        .filter(leg -> !leg.getValue().needs().excused()
+                                && needsProxy(leg.getKey(), leg.getValue().needs()))
+                        .limit(1)
+                        .map(leg -> new LocalOnlyRouter(
+                                route.router(),
+                                route.rule(),
+                                leg.getValue().needs().cause() + ". Only nodes with the PROXY hop serve it: "
+                                        + remedy(leg.getKey())
+                                        + HeaderHopJudge.orHarmless(
+                                                leg.getValue().needs()),
+                                List.of(route.host()),
+                                List.of())));
+    }
+
+    /** This node's routes that are shared only because an earlier release shared them, each as a sentence. */
+    Stream<String> excused() {
+        return ownRoutes()
+                .flatMap(route -> route.legs().entrySet().stream()
+                        .filter(leg -> leg.getValue().needs().excused()
+                                && needsProxy(leg.getKey(), leg.getValue().needs()))
+                        .limit(1)
+                        .map(leg -> route.host() + " stays shared as before the upgrade, though "
+                                + leg.getValue().needs().cause()));
+    }
+
+    private Stream<OfferedRoute> ownRoutes() {
+        return fleet.own().stream()
+                .flatMap(said -> said.routes().stream())
+                .filter(route -> route.gone().isEmpty());
+    }
+
+    /**
+     * Returns true if a route with these conditions needs the PROXY hop while some peer still uses the hop by headers.
+     */
+    private boolean needsProxy(EdgeScheme scheme, HopNeeds needs) {
+        return comesByHeaders(scheme)
+                && (needs.level() == HopNeeds.Level.ADDRESS
+                        || fleet.doors()
+                                .filter(door -> door.scheme() == scheme)
+                                .anyMatch(door -> !fleet.settingsOf(door)
+                                        .orElse(EdgeFacts.Door.UNKNOWN)
+                                        .guards()
+                                        .containsAll(needs.repeated())));
+    }
+
+    /**
+     * Returns true if the entry point is in use. The one for HTTPS always counts, so that the advice comes before the
+     * first container.
+     */
+    private boolean isUsed(EdgeScheme scheme) {
+        return !fleet.ownEntryPoint(scheme).isEmpty()
+                && (scheme == EdgeScheme.HTTPS || fleet.hasRoutes(fleet.self(), scheme));
+    }
+
+    /**
+     * Returns true if the nodes' settings make at least one peer forward requests to this node without the PROXY
+     * protocol.
+     */
+    private boolean comesByHeaders(EdgeScheme scheme) {
+        return !fleet.nodes().peers().isEmpty()
+                && (!takesProxy(scheme) || !withoutHaproxy().isEmpty());
+    }
+
+    private boolean takesProxy(EdgeScheme scheme) {
+        return fleet.nodes().areAllIn(fleet.ownDoor(scheme).proxyTrusted());
+    }
+
+    private List<String> withoutHaproxy() {
+        return fleet.offers().entrySet().stream()
+                .filter(one -> !one.getKey().equals(fleet.self())
+                        && one.getValue().facts().filter(EdgeFacts::carries).isEmpty())
+                .map(one -> one.getKey().value())
+                .toList();
+    }
+
+    private String remedy(EdgeScheme scheme) {
+        return Stream.of(
+                        takesProxy(scheme)
+                                ? ""
+                                : "give this node's Traefik " + fleet.proxyLine(fleet.ownEntryPoint(scheme)),
+                        withoutHaproxy().isEmpty()
+                                ? ""
+                                : "run a HAProxy with builtin:haproxy-tcp and haproxy.socket on "
+                                        + String.join(", ", withoutHaproxy()))
+                .filter(step -> !step.isEmpty())
+                .collect(Collectors.joining(", and "));
+    }
+
+    private Stream<String> proxyLine(EdgeScheme scheme) {
+        return Stream.of("requests from other nodes arrive at " + fleet.ownEntryPoint(scheme)
+                + " with that node's address in place of the"
+                + " visitor's, so routes that may judge by address stay at home: " + remedy(scheme));
+    }
+
+    private Stream<String> trustedIps(EdgeScheme scheme) {
+        List<String> trusted = fleet.ownDoor(scheme).trusted();
+        String all = Stream.concat(trusted.stream(), fleet.nodes().ofAll().stream())
+                .distinct()
+                .collect(Collectors.joining(","));
+        if (fleet.nodes().peers().isEmpty() || fleet.nodes().areAllIn(trusted)) {
+            return Stream.empty();
+        }
+        return Stream.of((comesByHeaders(scheme) ? "" : "while another node's HAProxy is down, ")
+                + "applications see another node in place of the visitor who comes by it: give Traefik --entryPoints."
+                + fleet.ownEntryPoint(scheme) + ".forwardedHeaders.trustedIPs=" + all);
+    }
+
+    private String applications() {
+        return "an application with its own list of trusted proxies takes another node for the visitor who comes by it, and may spare"
+                + " him the login: add " + String.join(", ", fleet.nodes().ofAll()) + " to that list";
+    }
+
+    private static Stream<String> limits(EdgeSettings edge) {
+        return edge.limitsByAddress().stream()
+                .map(
+                        name -> "the rate limit " + name
+                                + " takes all visitors of another node for one: set up the PROXY hop, or give it"
+                                + " sourceCriterion.requestHeaderName with the header that has the visitor's address, such as X-Real-Ip");
+    }
+
+    private Stream<String> ownWay(NodeDoor door) {
+        NodeHop hop = fleet.to(door);
+        if (fleet.masquerades(door)) {
+            return Stream.of(fleet.masquerading(door));
+        }
+        return Stream.of("requests for " + door.node() + " go without the visitor's address: " + hop.reason())
+                .filter(any -> hop.way() != NodeHop.Way.PROXY && fleet.wantsProxy(door));
+    }
+}

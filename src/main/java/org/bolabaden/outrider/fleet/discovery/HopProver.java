@@ -1,0 +1,188 @@
+package org.bolabaden.outrider.fleet.discovery;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import org.bolabaden.outrider.config.registry.Configuration;
+import org.bolabaden.outrider.config.registry.DiscoverySettings;
+import org.bolabaden.outrider.config.registry.Endpoint;
+import org.bolabaden.outrider.config.registry.NodeName;
+import org.bolabaden.outrider.config.registry.NodeSettings;
+import org.bolabaden.outrider.fleet.discovery.ways.HopProof;
+import org.bolabaden.outrider.fleet.discovery.ways.HopsFile;
+import org.bolabaden.outrider.fleet.discovery.ways.KnownHops;
+import org.bolabaden.outrider.fleet.discovery.ways.ListenerProofs;
+import org.bolabaden.outrider.fleet.discovery.ways.NodeDoor;
+import org.bolabaden.outrider.fleet.discovery.ways.NodeNames;
+import org.bolabaden.outrider.fleet.discovery.ways.OwnerProofs;
+import org.bolabaden.outrider.fleet.traefik.HopRouters;
+import org.bolabaden.outrider.support.files.StateFile;
+import org.bolabaden.outrider.support.observe.Cadence;
+import org.bolabaden.outrider.support.observe.Event;
+import org.bolabaden.outrider.support.observe.EventSink;
+import org.bolabaden.outrider.support.observe.LastResult;
+import org.bolabaden.outrider.support.observe.Worker;
+
+/**
+ * Tests this node's connections to the other nodes, and saves the results as {@link KnownHops}. It has its own thread,
+ * because a test may wait for a dead node.
+ */
+final class HopProver implements AutoCloseable {
+    private static final Duration PACE = Duration.ofSeconds(1);
+    // The worker counts as stuck if one round takes longer. Testing a node or resolving a name may take seconds each.
+    private static final Duration LONGEST_TURN = Duration.ofMinutes(10);
+    private static final Duration BETWEEN_COMPARISONS = Duration.ofSeconds(10);
+    private static final int KEY_BYTES = 16;
+
+    private final Supplier<Configuration> files;
+    private final Supplier<Map<NodeName, NodeOffers>> offers;
+    private final Runnable changed;
+    private final HopsFile disk;
+    private final StateFile stateFile;
+    private final Worker worker;
+    private volatile KnownHops known;
+    private volatile Optional<String> fault = Optional.empty();
+
+    // The fields below are used only by the worker's thread.
+    private final String key;
+    private final NodeNames names;
+    private final OwnerProofs owners;
+    private final LastResult<Set<String>> hosts = new LastResult<>();
+    private final LastResult<Questions> questions = new LastResult<>();
+    private final LastResult<ListenerProofs.Question> ofListener = new LastResult<>();
+    private ListenerProofs listener;
+
+    private record Questions(HopChoices choices, Map<NodeDoor, OwnerProofs.Question> ofOwners) {}
+
+    /**
+     * Restores the saved results of the connection tests to other nodes. Runs no test until it is started.
+     *
+     * @param offers supplies the last offers of each node, including this one
+     * @param changed is run on the testing thread when the results have changed
+     */
+    HopProver(
+            Supplier<Configuration> files,
+            Supplier<Map<NodeName, NodeOffers>> offers,
+            Path stateDirectory,
+            Runnable changed,
+            EventSink events) {
+        this.files = files;
+        this.offers = offers;
+        this.changed = changed;
+        this.disk = HopsFile.in(stateDirectory);
+        this.stateFile =
+                new StateFile(events, "after a restart, the ways to the other nodes would have to be proven anew");
+        this.known = disk.read();
+        this.key = known.key().isEmpty() ? newKey() : known.key();
+        this.names = new NodeNames(known.resolved());
+        this.owners = new OwnerProofs(known.proofs());
+        this.listener = new ListenerProofs(known.through());
+        this.worker = new Worker(
+                "discovery-hops",
+                LONGEST_TURN,
+                PACE,
+                Duration.ZERO,
+                this::turn,
+                bug -> events.emit(Event.error("discovery_fault").reason(bug.toString())));
+    }
+
+    private static String newKey() {
+        byte[] random = new byte[KEY_BYTES];
+        new SecureRandom().nextBytes(random);
+        return HexFormat.of().formatHex(random);
+    }
+
+    KnownHops known() {
+        return known;
+    }
+
+    /**
+     * Returns why the file of Traefik routers with which other nodes test their connections to this node cannot be
+     * updated.
+     */
+    Optional<String> fault() {
+        return fault;
+    }
+
+    Worker worker() {
+        return worker;
+    }
+
+    private Duration turn() {
+        Configuration now = files.get();
+        Optional<DiscoverySettings> wanted = now.settings().discovery();
+        if (wanted.isEmpty()) {
+            keepRouters(now, Optional.empty());
+            return PACE;
+        }
+        Map<NodeName, NodeOffers> offersByNode = offers.get();
+        Map<String, List<InetAddress>> resolved = names.resolve(hosts.of(
+                List.of(now, offersByNode), () -> PeerEdges.names(now.settings(), now.registry(), offersByNode)));
+        publish(new KnownHops(key, resolved, known.proofs(), known.listener(), known.through(), known.faults()));
+        // This part of the cache key changes every ten seconds, or on every call after a failure. Each change has
+        // outrider-hop.yaml checked, and rewritten if necessary.
+        long round = System.nanoTime() / (fault.isEmpty() ? BETWEEN_COMPARISONS.toNanos() : 1);
+        Questions asked = questions.of(List.of(now, offersByNode, known, round), () -> {
+            HopChoices choices = HopChoices.of(now.settings(), now.registry(), offersByNode, known);
+            keepRouters(now, Optional.of(choices));
+            return new Questions(choices, choices.ownerQuestions());
+        });
+        Map<NodeDoor, HopProof> proofs = owners.prove(asked.ofOwners());
+        Endpoint bind = wanted.get().hopBind();
+        if (!bind.toString().equals(known.listener())) {
+            listener = new ListenerProofs(Set.of());
+        }
+        listener.prove(
+                ofListener.of(List.of(asked, proofs), () -> asked.choices().listenerQuestion(bind, proofs)));
+        publish(new KnownHops(key, resolved, proofs, bind.toString(), listener.through(), listener.faults()));
+        return Collections.min(List.of(Cadence.pause(PACE), owners.pause(), listener.pause()));
+    }
+
+    private void publish(KnownHops next) {
+        boolean other = !next.equals(known);
+        known = next;
+        if (other) {
+            changed.run();
+        }
+        if (other || stateFile.isBehind()) {
+            stateFile.write(() -> disk.write(next));
+        }
+    }
+
+    /** Writes or removes the hop routers. They are left as they are while this node's Traefik has not been read. */
+    private void keepRouters(Configuration now, Optional<HopChoices> choices) {
+        List<NodeSettings.Template> templates = now.settings().templates();
+        try {
+            if (choices.filter(fleet -> !fleet.nodes().peers().isEmpty()).isEmpty()) {
+                HopRouters.remove(templates);
+            } else if (!choices.get().ownEntryPoints().isEmpty()) {
+                HopRouters.write(
+                        templates,
+                        choices.get().ownEntryPoints(),
+                        choices.get().nodes().ofAll(),
+                        now.settings()
+                                .discovery()
+                                .filter(any -> choices.get().carries())
+                                .map(DiscoverySettings::hopBind));
+            }
+            fault = Optional.empty();
+        } catch (IOException failed) {
+            fault = Optional.of("the other nodes cannot prove their way to this one: " + failed.getMessage()
+                    + "; let Outrider write into Traefik's directory");
+        }
+    }
+
+    @Override
+    public void close() {
+        worker.close();
+    }
+}

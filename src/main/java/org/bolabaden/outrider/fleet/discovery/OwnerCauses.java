@@ -1,0 +1,105 @@
+package org.bolabaden.outrider.fleet.discovery;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.Copies;
+import org.bolabaden.outrider.config.registry.DiscoveredRoute;
+import org.bolabaden.outrider.config.registry.NodeName;
+import org.bolabaden.outrider.config.registry.RouteLeg;
+import org.bolabaden.outrider.config.registry.Service;
+import org.bolabaden.outrider.fleet.ownership.Claim;
+import org.bolabaden.outrider.fleet.ownership.Refusal;
+import org.bolabaden.outrider.report.overview.Cause;
+
+/**
+ * Finds the names whose visitors reach different containers depending on the node, against what labels or services.yaml
+ * ask for. Pure.
+ */
+record OwnerCauses(NodeName self, DiscoveredState state, Instant now) {
+    Stream<Cause> all() {
+        return Stream.of(
+                        state.shared().refused().stream().flatMap(refusal -> ofRefusal(refusal).stream()),
+                        state.shared().routes().stream()
+                                .filter(route -> route.copies() == Copies.ONE_AT_A_TIME
+                                        && route.owners().size() > 1)
+                                .flatMap(route -> ofTurns(route).stream()),
+                        UnlikeGuards.among(state.shared().routes()).map(copies -> copies.cause(now)))
+                .flatMap(Function.identity())
+                .distinct();
+    }
+
+    private Optional<Cause> ofRefusal(Refusal refusal) {
+        Claim claim = refusal.claim();
+        boolean own = claim.node().equals(self);
+        boolean shown =
+                switch (refusal.kind()) {
+                    case CONTESTED -> !state.known().nodes().isDead(claim.node());
+                    case NODE_NAME -> own;
+                    case NOT_LISTED -> own && !isPassedOver(claim);
+                    case WRITTEN, REPLACED -> false;
+                };
+        return Optional.of(Cause.ofConfiguration(
+                        "owner",
+                        claim.host() + " " + claim.node(),
+                        "only the visitors of " + claim.node() + " get its container for " + claim.host(),
+                        refusal.reason(),
+                        "'outrider discovered' shows which nodes serve the name.",
+                        now))
+                .filter(any -> shown);
+    }
+
+    /** Returns true if Outrider's routers on this node rank above the label that made the claim. */
+    private boolean isPassedOver(Claim claim) {
+        return state.shared().routes().stream()
+                .filter(route -> route.route().host().equals(claim.host())
+                        && route.route().rule().equals(claim.requests().rule()))
+                .anyMatch(this::canPassOver);
+    }
+
+    private boolean canPassOver(SharedRoute route) {
+        return legs(route).allMatch(leg -> leg.above().isPresent());
+    }
+
+    private Optional<Cause> ofTurns(SharedRoute route) {
+        return whyNotInTurn(route)
+                .map(why -> Cause.ofService(
+                        "copies",
+                        route.name().value(),
+                        route.route().host() + " may be served by two copies at a time",
+                        why,
+                        "Mend that, or stop one of the copies.",
+                        now));
+    }
+
+    private Optional<String> whyNotInTurn(SharedRoute route) {
+        if (legs(route)
+                .anyMatch(leg -> route.nodes().stream()
+                        .anyMatch(node -> !node.equals(self) && !leg.edges().containsKey(node)))) {
+            return Optional.of(
+                    "this node cannot pass its requests on to every copy: 'outrider discovered' shows the hops");
+        }
+        if (route.nodes().indexOf(self) > 0 && !canPassOver(route)) {
+            return Optional.of("another router has the priority just above that of "
+                    + route.route().router()
+                    + ", so this node cannot pass its own copy over; leave a gap between the priorities");
+        }
+        return state.known().offers().entrySet().stream()
+                .filter(node -> node.getValue().facts().isEmpty())
+                .map(node -> node.getKey() + " runs an earlier release, which takes the copies for a pool")
+                .findFirst();
+    }
+
+    private Stream<RouteLeg> legs(SharedRoute route) {
+        return state
+                .running()
+                .registry()
+                .service(route.name())
+                .flatMap(Service::route)
+                .map(DiscoveredRoute::legs)
+                .stream()
+                .flatMap(List::stream);
+    }
+}

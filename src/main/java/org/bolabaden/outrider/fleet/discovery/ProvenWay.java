@@ -1,0 +1,102 @@
+package org.bolabaden.outrider.fleet.discovery;
+
+import java.net.InetAddress;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.Endpoint;
+import org.bolabaden.outrider.config.registry.NodeName;
+import org.bolabaden.outrider.fleet.discovery.ways.HopProof;
+import org.bolabaden.outrider.fleet.discovery.ways.KnownHops;
+import org.bolabaden.outrider.fleet.discovery.ways.NodeDoor;
+import org.bolabaden.outrider.support.names.HostResolver;
+
+/**
+ * How this node reaches another one at one moment: that node's name, its edge, and the results of the test connections
+ * to it. Immutable and pure.
+ *
+ * @param addresses the addresses of its edge
+ * @param through the entry points that this node reaches through its HAProxy
+ */
+record ProvenWay(
+        NodeName node,
+        NodeOffers said,
+        List<InetAddress> addresses,
+        Map<NodeDoor, HopProof> proofs,
+        Set<NodeDoor> through) {
+    /**
+     * Records how a node is reached now: the addresses of its Traefik, and the results of the connection tests to these
+     * addresses.
+     */
+    static ProvenWay of(NodeName node, NodeOffers said, KnownHops hops) {
+        List<InetAddress> addresses = NodeAddresses.addresses(Stream.of(host(said)), hops.resolved());
+        Set<String> texts = addresses.stream().map(HostResolver::text).collect(Collectors.toSet());
+        Map<NodeDoor, HopProof> proofs = new TreeMap<>(hops.proofs());
+        proofs.entrySet()
+                .removeIf(proof -> !proof.getKey().node().equals(node)
+                        || !texts.contains(proof.getValue().address().host()));
+        Set<NodeDoor> through = new HashSet<>(hops.through());
+        through.retainAll(proofs.keySet());
+        return new ProvenWay(node, said, addresses, proofs, through);
+    }
+
+    private static String host(NodeOffers said) {
+        return Endpoint.of(said.edge()).host();
+    }
+
+    boolean leadsToTheSamePlaceAs(ProvenWay other) {
+        return said.edge().equals(other.said.edge()) && Set.copyOf(addresses).equals(Set.copyOf(other.addresses));
+    }
+
+    /**
+     * Falls back on the earlier results of the connection tests if there are none now. {@link HopProver} may drop its
+     * results a moment before the node's new name or address is seen here.
+     */
+    ProvenWay orProvenAs(ProvenWay earlier) {
+        return proofs.isEmpty() ? new ProvenWay(node, said, addresses, earlier.proofs, earlier.through) : this;
+    }
+
+    /**
+     * Returns true if requests can switch from the node's old name or address to this one: it has been tested, and
+     * works through HAProxy if the requests are to go through HAProxy.
+     */
+    boolean canReplace(ProvenWay old) {
+        return !addresses.isEmpty()
+                && old.proofs.keySet().stream()
+                        .filter(door -> said.edge(door.scheme()).isPresent())
+                        .allMatch(door -> isReady(new NodeDoor(node, door.scheme()), old.through.contains(door)));
+    }
+
+    private boolean isReady(NodeDoor door, boolean byHaproxy) {
+        return Optional.ofNullable(proofs.get(door))
+                .filter(proof -> !byHaproxy || !proof.carries() || through.contains(door))
+                .isPresent();
+    }
+
+    /** Returns the node's latest offers, with its Traefik's URLs replaced by those recorded here. */
+    NodeOffers carrying(NodeOffers latest) {
+        return latest.at(said.edge(), said.plainEdge());
+    }
+
+    /**
+     * Returns a copy of {@code hops} with the addresses and connection test results that are recorded here for one
+     * node. {@link PeerEdges} then accepts the node's Traefik at these addresses, even if the node has moved.
+     */
+    KnownHops in(KnownHops hops) {
+        Map<String, List<InetAddress>> resolved = new TreeMap<>(hops.resolved());
+        resolved.put(node.value(), addresses);
+        resolved.put(host(said), addresses);
+        Map<NodeDoor, HopProof> allProofs = new TreeMap<>(hops.proofs());
+        allProofs.keySet().removeIf(door -> door.node().equals(node));
+        allProofs.putAll(proofs);
+        Set<NodeDoor> allThrough = new HashSet<>(hops.through());
+        allThrough.removeIf(door -> door.node().equals(node));
+        allThrough.addAll(through);
+        return new KnownHops(hops.key(), resolved, allProofs, hops.listener(), allThrough, hops.faults());
+    }
+}

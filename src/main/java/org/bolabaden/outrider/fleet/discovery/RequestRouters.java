@@ -1,0 +1,159 @@
+package org.bolabaden.outrider.fleet.discovery;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.EdgeScheme;
+import org.bolabaden.outrider.config.registry.Forwarding;
+import org.bolabaden.outrider.config.registry.NodeName;
+import org.bolabaden.outrider.fleet.discovery.RequestTaker.OfService;
+import org.bolabaden.outrider.fleet.discovery.RequestTaker.OtherRouter;
+import org.bolabaden.outrider.fleet.traefik.model.Rule;
+import org.bolabaden.outrider.support.observe.ShownRule;
+
+/**
+ * Finds the router that gets a request at this node, as Traefik does: the one with the highest priority whose rule takes it. Pure.
+ *
+ * @param home this node's routers that are not shared
+ */
+record RequestRouters(DiscoveredState state, List<LocalOnlyRouter> home, AskedRequest request) {
+    /**
+     * Orders routers by priority, the highest first. Among equals, this node's label comes first and a catch-all last.
+     */
+    private static final Comparator<Candidate> ORDER =
+            Comparator.comparingInt(Candidate::priority).reversed().thenComparing(Candidate::kind);
+
+    /**
+     * A router that may get the request, with the priority that it would have if all containers ran behind one Traefik.
+     */
+    record Candidate(Rule rule, int priority, Rival.Kind kind, boolean login, RequestTaker taker) {}
+
+    /**
+     * Returns the service or router that gets the request; empty if no router takes it. A router that takes it only
+     * from some addresses is named if no other takes it from all.
+     */
+    Optional<RequestTaker> taker() {
+        Optional<Candidate> first = Stream.of(Rule.Answer.YES, Rule.Answer.PERHAPS)
+                .flatMap(wanted -> request.schemes().stream()
+                        .flatMap(scheme -> candidates(scheme)
+                                .filter(one -> request.by(one.rule()) == wanted)
+                                .sorted(ORDER)))
+                .findFirst();
+        return WrittenClaim.of(state.files().registry(), request)
+                .filter(written -> first.filter(written::losesTo).isEmpty())
+                .<RequestTaker>map(written -> new OfService(written.service().name()))
+                .or(() -> first.map(Candidate::taker));
+    }
+
+    private Stream<Candidate> candidates(EdgeScheme scheme) {
+        return Stream.of(ownLabels(scheme), ofOtherNodes(scheme), refused(scheme), atHome(scheme), wide(scheme))
+                .flatMap(Function.identity());
+    }
+
+    private Stream<Candidate> ownLabels(EdgeScheme scheme) {
+        return own().stream()
+                .flatMap(said -> said.routes().stream())
+                .filter(label ->
+                        label.host().equals(request.host()) && label.gone().isEmpty())
+                .flatMap(label -> label.leg(scheme).stream()
+                        .map(leg -> new Candidate(
+                                Rule.asWritten(label.rule()),
+                                leg.priority(),
+                                Rival.Kind.LABEL,
+                                label.login(),
+                                takerOf(label))));
+    }
+
+    private RequestTaker takerOf(OfferedRoute label) {
+        // A shared route may have only some of the label's schemes, as at a node that redirects plain HTTP.
+        return shared().filter(
+                        route -> Stream.ofNullable(route.asTwin(self()).owners().get(self()))
+                                .anyMatch(own -> own.key().equals(label.key())))
+                .<RequestTaker>map(route -> new OfService(route.name()))
+                .findFirst()
+                .orElseGet(() ->
+                        yours(label.router(), Rule.asWritten(label.rule()), "which serves this node's visitors alone"));
+    }
+
+    private Stream<Candidate> ofOtherNodes(EdgeScheme scheme) {
+        return shared().filter(route -> !route.owners().containsKey(self()) || route.isGone())
+                .flatMap(route -> route.owners().values().stream()
+                        .flatMap(owner -> owner.leg(scheme).stream())
+                        .map(OfferedLeg::priority)
+                        .min(Comparator.naturalOrder())
+                        .map(priority -> new Candidate(
+                                Rule.asWritten(route.route().rule()),
+                                priority,
+                                Rival.Kind.STAND_IN,
+                                route.route().login(),
+                                new OfService(route.name())))
+                        .stream());
+    }
+
+    private Stream<Candidate> refused(EdgeScheme scheme) {
+        return state.shared().registry().forwarding().closed().stream()
+                .filter(closed -> closed.host().equals(request.host()) && closed.scheme() == scheme)
+                .map(closed -> new Candidate(
+                        Rule.asWritten(closed.rule()),
+                        closed.priority(),
+                        Rival.Kind.STAND_IN,
+                        true,
+                        new OtherRouter("is refused here: " + ShownRule.of(closed.rule()) + " " + why(closed))));
+    }
+
+    private String why(Forwarding.Closed closed) {
+        return state.shared().unserved().stream()
+                .filter(one -> one.requests().equals(closed))
+                .map(one -> "is served by " + one.node() + " alone: " + one.reason())
+                .findFirst()
+                .orElse("stays at home on another node; 'outrider discovered' there says why");
+    }
+
+    private Stream<Candidate> atHome(EdgeScheme scheme) {
+        return home.stream()
+                .flatMap(router -> router.atDoors().stream()
+                        .filter(door -> door.host().equals(request.host())
+                                && door.schemes().contains(scheme))
+                        .map(door -> {
+                            Rule rule = Rule.readOrGuess(router.rule());
+                            return new Candidate(
+                                    rule,
+                                    door.priority(),
+                                    rule.takesUnnamedHosts() ? Rival.Kind.WIDE : Rival.Kind.HOME,
+                                    false,
+                                    yours(router.router(), rule, "which stays at home: " + router.reason()));
+                        }));
+    }
+
+    private Stream<Candidate> wide(EdgeScheme scheme) {
+        return own().flatMap(NodeOffers::facts).stream()
+                .flatMap(facts -> facts.wide().stream())
+                .filter(router -> router.scheme() == scheme)
+                .flatMap(router -> router.rule().stream()
+                        .map(rule -> new Candidate(
+                                rule,
+                                router.priority(),
+                                Rival.Kind.WIDE,
+                                false,
+                                yours(router.router(), rule, "which takes hosts that it does not name"))));
+    }
+
+    private static RequestTaker yours(String router, Rule rule, String why) {
+        return new OtherRouter("goes to your router '" + router + "' by " + ShownRule.of(rule.text()) + ", " + why);
+    }
+
+    private Stream<SharedRoute> shared() {
+        return state.shared().routes().stream()
+                .filter(route -> route.route().host().equals(request.host()));
+    }
+
+    private Optional<NodeOffers> own() {
+        return Optional.ofNullable(state.known().offers().get(self()));
+    }
+
+    private NodeName self() {
+        return state.files().registry().nameOf(state.files().settings().node());
+    }
+}

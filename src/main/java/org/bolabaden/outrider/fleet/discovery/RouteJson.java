@@ -1,0 +1,237 @@
+package org.bolabaden.outrider.fleet.discovery;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.time.DateTimeException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.bolabaden.outrider.config.registry.Copies;
+import org.bolabaden.outrider.config.registry.EdgeScheme;
+import org.bolabaden.outrider.config.registry.RouteGuard;
+import org.bolabaden.outrider.fleet.ownership.NamedGuard;
+import org.bolabaden.outrider.support.files.JsonKeys;
+import org.bolabaden.outrider.support.observe.PrintableText;
+
+/**
+ * Writes and reads an {@link OfferedRoute} as JSON. The flat fields are for the release that knows only the hop by
+ * headers. {@code legs} repeats them for each scheme, with its {@link HopNeeds}.
+ */
+final class RouteJson {
+    private static final int LONGEST_CAUSE = 2_000;
+    private static final Set<String> OF_ROUTE = Set.of(
+            "host router service port rule whole path priority secure plain login http2 sticky since allowed gone conditional legs"
+                    .split(" "));
+    private static final Set<String> OF_LEG =
+            Set.of("priority highest tls_options needs door cause certain excused allowed repeated".split(" "));
+    private static final Set<String> LEVELS = Set.of("nothing", "forwarded", "address", "unknown");
+
+    private static final String BEFORE_REDIRECT = "before_redirect";
+
+    private static final String GUARDS = "guards";
+    private static final int MOST_GUARDS = 100;
+    private static final int LONGEST_NAME = 300;
+
+    private RouteJson() {}
+
+    static void write(OfferedRoute route, ObjectNode into) {
+        into.put("host", route.host())
+                .put("router", route.router())
+                .put("service", route.service())
+                .put("port", route.port())
+                .put("rule", route.rule())
+                .put("whole", route.whole())
+                .put("path", route.path().orElse("/"))
+                .put(
+                        "priority",
+                        route.legs().values().stream()
+                                .mapToInt(OfferedLeg::priority)
+                                .min()
+                                .orElseThrow())
+                .put("secure", route.leg(EdgeScheme.HTTPS).isPresent())
+                .put("plain", route.leg(EdgeScheme.HTTP).isPresent())
+                .put("login", route.login())
+                .put("http2", route.http2())
+                .put("sticky", route.sticky())
+                .put("since", route.since().toString());
+        route.allowed().forEach(into.putArray("allowed")::add);
+        route.gone().ifPresent(gone -> into.put("gone", gone.toString()));
+        if (route.path().isEmpty()) {
+            into.put("conditional", true);
+        }
+        if (route.copies() != Copies.UNSAID) {
+            into.withObjectProperty("notes").put("copies", route.copies().word());
+        }
+        if (route.guard() == RouteGuard.LOGIN) {
+            into.withObjectProperty("notes").put("guard", route.guard().word());
+        }
+        if (route.leg(EdgeScheme.HTTP).filter(OfferedLeg::beforeRedirect).isPresent()) {
+            into.withObjectProperty("notes").put(BEFORE_REDIRECT, true);
+        }
+        route.protection()
+                .named()
+                .forEach(guard -> into.withObjectProperty("notes")
+                        .withArrayProperty(GUARDS)
+                        .addObject()
+                        .put("kind", guard.kind())
+                        .put("name", guard.name()));
+        ObjectNode legs = into.putObject("legs");
+        route.legs().forEach((scheme, leg) -> write(leg, legs.putObject(scheme.word())));
+    }
+
+    /**
+     * Writes a route's settings for one scheme as JSON. Default values are left out, because a node may have thousands
+     * of routes.
+     */
+    private static void write(OfferedLeg leg, ObjectNode into) {
+        HopNeeds needs = leg.needs();
+        into.put("priority", leg.priority());
+        if (leg.highest() != leg.priority()) {
+            into.put("highest", leg.highest());
+        }
+        if (!leg.tlsOptions().isEmpty()) {
+            into.put("tls_options", leg.tlsOptions());
+        }
+        if (!needs.equals(HopNeeds.NONE)) {
+            into.put("needs", needs.level().name().toLowerCase(Locale.ROOT))
+                    .put("door", needs.door())
+                    .put("cause", needs.cause())
+                    .put("certain", needs.certain())
+                    .put("excused", needs.excused());
+            needs.allowed().forEach(into.putArray("allowed")::add);
+            needs.repeated().forEach(into.putArray("repeated")::add);
+        }
+    }
+
+    /** Reads a route; empty if the JSON describes none that is safe to put into a proxy's configuration. */
+    static Optional<OfferedRoute> read(JsonNode from) {
+        try {
+            OfferedRoute route = new OfferedRoute(
+                    from.path("router").asText(),
+                    from.path("service").asText(),
+                    from.path("port").asInt(),
+                    from.path("rule").asText(),
+                    from.path("host").asText(),
+                    from.path("whole").asBoolean(),
+                    Optional.of(from.path("path").asText("/"))
+                            .filter(path -> !from.path("conditional").asBoolean()),
+                    guard(from),
+                    from.path("http2").asBoolean(),
+                    from.path("sticky").asBoolean(),
+                    legs(from),
+                    Instant.parse(from.path("since").asText()),
+                    from.has("gone")
+                            ? Optional.of(Instant.parse(from.path("gone").asText()))
+                            : Optional.empty());
+            return Optional.of(route.with(copies(from.path("notes").path("copies"))))
+                    .filter(OfferLimits::canBe);
+        } catch (IllegalArgumentException | DateTimeException nonsense) {
+            return Optional.empty();
+        }
+    }
+
+    private static RouteGuard guard(JsonNode route) {
+        if (!route.path("login").asBoolean()) {
+            return RouteGuard.NONE;
+        }
+        return route.at("/notes/guard").asText().equals(RouteGuard.LOGIN.word()) ? RouteGuard.LOGIN : RouteGuard.OTHER;
+    }
+
+    /**
+     * Reads a route's {@code X-Outrider-Copies} setting. An unknown value from a later release counts as
+     * {@code one-at-a-time}, the strictest that a shared route can have.
+     */
+    private static Copies copies(JsonNode word) {
+        if (word.isMissingNode()) {
+            return Copies.UNSAID;
+        }
+        return word.asText().equals(Copies.POOL.word()) ? Copies.POOL : Copies.ONE_AT_A_TIME;
+    }
+
+    private static Map<EdgeScheme, OfferedLeg> legs(JsonNode route) {
+        Map<EdgeScheme, OfferedLeg> legs = new EnumMap<>(EdgeScheme.class);
+        int priority = route.path("priority").asInt();
+        for (EdgeScheme scheme : EdgeScheme.values()) {
+            if (route.path("legs").has(scheme.word())) {
+                legs.put(scheme, leg(route.path("legs").path(scheme.word())));
+            } else if (!route.has("legs")
+                    && route.path(scheme == EdgeScheme.HTTPS ? "secure" : "plain")
+                            .asBoolean()) {
+                legs.put(
+                        scheme,
+                        new OfferedLeg(
+                                priority, priority, "", HopNeeds.unjudged(OffersJson.texts(route.path("allowed")))));
+            }
+        }
+        if (route.path("notes").path(BEFORE_REDIRECT).asBoolean()) {
+            legs.computeIfPresent(EdgeScheme.HTTP, (_, leg) -> leg.asBeforeRedirect());
+        }
+        legs.keySet().stream()
+                .findFirst()
+                .ifPresent(main -> legs.computeIfPresent(main, (_, leg) -> leg.guardedBy(namedGuards(route))));
+        legs.replaceAll(
+                (scheme, leg) -> closedIfUnknown(leg, route, route.path("legs").path(scheme.word())));
+        return legs;
+    }
+
+    private static List<NamedGuard> namedGuards(JsonNode route) {
+        return route.path("notes")
+                .path(GUARDS)
+                .valueStream()
+                .limit(MOST_GUARDS)
+                .map(one -> new NamedGuard(
+                        PrintableText.line(one.path("kind").asText(), LONGEST_NAME),
+                        PrintableText.line(one.path("name").asText(), LONGEST_NAME)))
+                .toList();
+    }
+
+    private static OfferedLeg closedIfUnknown(OfferedLeg leg, JsonNode route, JsonNode from) {
+        List<String> unknown = new ArrayList<>(JsonKeys.beyond(route, OF_ROUTE));
+        unknown.addAll(JsonKeys.beyond(from, OF_LEG));
+        if (!LEVELS.contains(from.path("needs").asText("nothing"))) {
+            unknown.add("the value of needs");
+        }
+        String cause =
+                "its offer has what this release does not know (" + String.join(", ", unknown) + "); upgrade this node";
+        return unknown.isEmpty()
+                ? leg
+                : leg.with(
+                        HopNeeds.of(HopNeeds.Level.UNKNOWN, cause, true)
+                                .allowing(leg.needs().allowed()),
+                        leg.highest());
+    }
+
+    private static OfferedLeg leg(JsonNode from) {
+        int priority = from.path("priority").asInt();
+        return new OfferedLeg(
+                priority,
+                from.path("highest").asInt(priority),
+                from.path("tls_options").asText(),
+                new HopNeeds(
+                        level(from.path("needs").asText("nothing")),
+                        OffersJson.texts(from.path("allowed")),
+                        OffersJson.texts(from.path("repeated")),
+                        from.path("door").asBoolean(),
+                        PrintableText.line(from.path("cause").asText(), LONGEST_CAUSE),
+                        from.path("certain").asBoolean(),
+                        from.path("excused").asBoolean()));
+    }
+
+    /**
+     * Parses how a route depends on the visitor's address. An unknown word from a later release gives {@code UNKNOWN},
+     * for which no hop is safe.
+     */
+    private static HopNeeds.Level level(String word) {
+        return switch (word) {
+            case "nothing" -> HopNeeds.Level.NOTHING;
+            case "forwarded" -> HopNeeds.Level.FORWARDED;
+            case "address" -> HopNeeds.Level.ADDRESS;
+            default -> HopNeeds.Level.UNKNOWN;
+        };
+    }
+}

@@ -1,0 +1,32 @@
+package org.bolabaden.outrider.fleet.discovery.passthrough;
+
+import java.util.Comparator;
+import java.util.Optional;
+import org.bolabaden.outrider.config.registry.Endpoint;
+import org.bolabaden.outrider.config.registry.NodeName;
+import org.bolabaden.outrider.fleet.discovery.ways.PortProofs;
+
+/** Another node that has routers for a name. */
+record Claimant(NodeName node, PassFleet.Peer peer, NameClaim claim) {
+    /**
+     * Orders the nodes that have routers for a server name as Traefik would order those routers on one host. Among
+     * equals the oldest comes first, so that a new twin changes nothing.
+     */
+    static final Comparator<Claimant> FIRST = Comparator.comparing(
+                    (Claimant one) -> one.claim().kind())
+            .thenComparing(one -> one.claim().priority(), Comparator.reverseOrder())
+            .thenComparing(one -> one.claim().since())
+            .thenComparing(Claimant::node);
+
+    /** Returns the address to which connections for this claimant go; empty while the node's name is not resolved. */
+    Optional<PortProofs.Way> way() {
+        int port = claim.name().port();
+        return peer.edge()
+                .map(edge ->
+                        new PortProofs.Way(port == SniName.VISITORS ? edge : new Endpoint(edge.host(), port), port));
+    }
+
+    boolean is(NameClaim.Standing standing) {
+        return claim.standing() == standing;
+    }
+}

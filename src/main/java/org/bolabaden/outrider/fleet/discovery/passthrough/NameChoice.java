@@ -1,0 +1,123 @@
+package org.bolabaden.outrider.fleet.discovery.passthrough;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Decides what this node does with the connections for one name. Pure.
+ *
+ * <p>A node that has the name serves it. Any other node sends all connections to one owner, and to the next one when
+ * that fails. They are never spread, since twins behind a TCP router are often databases.
+ *
+ * @param others the other nodes that claim the name, in the order of preference
+ */
+record NameChoice(SniName name, Optional<NameClaim> own, List<Claimant> others, OwnNames local, PassFleet fleet) {
+    /**
+     * Chooses among the claimants that may stand in for the name's owner: this node if it has the name, and else the first
+     * claimant. A guarded owner that is down or out of reach is not replaced by a container that lets in other clients.
+     */
+    static NameChoice among(
+            SniName name, Optional<NameClaim> own, List<Claimant> all, OwnNames local, PassFleet fleet) {
+        Optional<NameClaim> owner = fleet.isRefused(fleet.self(), name) || own.isEmpty()
+                ? all.stream().findFirst().map(Claimant::claim)
+                : own;
+        List<Claimant> twins = all.stream()
+                .filter(other -> owner.orElseThrow().mayBeReplacedBy(other.claim()))
+                .toList();
+        return new NameChoice(name, own, twins, local, fleet);
+    }
+
+    /**
+     * Returns true if a local container gets the connections for this TLS server name. With a TCP router, a serving
+     * twin gets them instead if the container is down or the name is assigned to other nodes. A host with client
+     * certificates is always served by its local container.
+     */
+    boolean isServedHere() {
+        return own.filter(claim -> !(claim.standing() == NameClaim.Standing.DOWN || fleet.isRefused(fleet.self(), name))
+                        || claim.kind() == NameClaim.Kind.CLIENT_CERTIFICATE
+                        || others.stream().noneMatch(other -> other.is(NameClaim.Standing.SERVING)))
+                .isPresent();
+    }
+
+    /**
+     * Returns the entry point for the TCP router that passes this server name through; empty if this node must not have
+     * such a router.
+     */
+    Optional<PassEntryPoint> entryPoint() {
+        return local.entryPoint(name.port()).filter(any -> whyNoRouter().isEmpty());
+    }
+
+    private Optional<String> whyNoRouter() {
+        Optional<PassEntryPoint> at = local.entryPoint(name.port());
+        if (!local.writesRouters()) {
+            return Optional.of("this node lacks builtin:traefik-http among its templates");
+        }
+        if (at.isEmpty()) {
+            return Optional.of("this node's Traefik has no entry point at port " + name.port()
+                    + " that is the only one there and is not bound to the loopback");
+        }
+        if (at.get().speaksFirst()) {
+            return Optional.of("this node's entry point " + at.get().name()
+                    + " has only TCP routers without TLS, whose clients would be kept waiting by a router with TLS");
+        }
+        return own.isPresent() ? Optional.empty() : httpRouter(at.get());
+    }
+
+    private Optional<String> httpRouter(PassEntryPoint at) {
+        boolean overTcp = name.port() == SniName.VISITORS
+                && others.stream().allMatch(other -> other.claim().kind() == NameClaim.Kind.TCP);
+        return Stream.concat(
+                        at.httpsTaking(name.host()).stream().map(router -> "this node's router " + router.shortName()),
+                        fleet.peers().entrySet().stream()
+                                .filter(peer ->
+                                        overTcp && peer.getValue().httpsHosts().contains(name.host()))
+                                .map(peer -> "a router of " + peer.getKey()))
+                .findFirst()
+                .map(router -> router + " takes the same name for HTTPS, and gets its connections");
+    }
+
+    /**
+     * Returns the owners to which this node would pass the TLS server name's connections, in order of preference. Each
+     * is asked for its permission (a lease).
+     */
+    List<Claimant> wanted() {
+        if (isServedHere() || whyNotPassed().isPresent()) {
+            return List.of();
+        }
+        List<Claimant> serving =
+                shared().filter(other -> other.is(NameClaim.Standing.SERVING)).toList();
+        return serving.isEmpty() ? shared().toList() : serving;
+    }
+
+    /**
+     * Returns why this node cannot pass the TLS server name's connections through at all, even to an owner that is
+     * reachable and agrees.
+     */
+    Optional<String> whyNotPassed() {
+        return whyNoRouter().or(() -> entryPoint().flatMap(this::refusal));
+    }
+
+    private Optional<String> refusal(PassEntryPoint at) {
+        if (at.settings().proxyProtocol().insecure()) {
+            return Optional.of(
+                    "this node's entry point " + at.name()
+                            + " has proxyProtocol.insecure, so a visitor could choose his address; use proxyProtocol.trustedIPs");
+        }
+        return others.stream()
+                .findFirst()
+                .filter(any -> shared().findAny().isEmpty())
+                .map(first -> first.claim().isShared()
+                        ? "the entry point of " + first.node() + " is bound to a private address, and this node's "
+                                + at.name() + " is not"
+                        : first.node() + " keeps it at home; 'outrider discovered' on " + first.node() + " says why");
+    }
+
+    private Stream<Claimant> shared() {
+        boolean internal =
+                local.entryPoint(name.port()).filter(PassEntryPoint::isInternal).isPresent();
+        return others.stream()
+                .filter(other ->
+                        other.claim().isShared() && (internal || !other.claim().internal()));
+    }
+}

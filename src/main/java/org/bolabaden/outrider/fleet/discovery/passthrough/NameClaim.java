@@ -1,0 +1,78 @@
+package org.bolabaden.outrider.fleet.discovery.passthrough;
+
+import java.time.Instant;
+import java.util.List;
+import org.bolabaden.outrider.fleet.traefik.model.Rule;
+
+/**
+ * A node's statement that its Traefik has routers for a server name.
+ *
+ * @param router the name of the highest of these routers
+ * @param condition what their rules ask besides the name, such as {@code ALPN(`h2`)}; empty if they ask nothing else
+ * @param entryPoint the node's name for the entry point
+ * @param internal whether that entry point is bound to a private address, and is not the one for visitors
+ * @param guards the address lists and other guards of these routers as a sorted list of texts; equal for twins
+ */
+public record NameClaim(
+        SniName name,
+        Kind kind,
+        Standing standing,
+        String router,
+        String condition,
+        int priority,
+        String entryPoint,
+        boolean internal,
+        Instant since,
+        List<String> guards) {
+    public NameClaim {
+        guards = List.copyOf(guards);
+    }
+
+    /** The kinds of router that can have a server name. If a name has both, Traefik takes the first kind. */
+    public enum Kind {
+        /** HTTP routers whose TLS options no other node can apply in the owner's place. */
+        CLIENT_CERTIFICATE,
+        TCP
+    }
+
+    /** How the other nodes treat connections for a TLS server name that this node has a router for. */
+    public enum Standing {
+        /** The other nodes pass the name's connections through to this node. */
+        SERVING,
+        /** The name's container does not answer, so the other nodes prefer a twin. */
+        DOWN,
+        /** The name is not shared, and the other nodes close its connections. */
+        KEPT,
+        /** The TLS server name is for this node alone, and the other nodes act as if it had no router for it. */
+        OWN
+    }
+
+    /** Returns true if {@code other} may stand in for this claim: this claim has no guard, or both have the same guards. */
+    boolean mayBeReplacedBy(NameClaim other) {
+        boolean byAddress = !condition.isEmpty() && Rule.readOrGuess(rule()).usesClientIp();
+        boolean guarded = kind == Kind.CLIENT_CERTIFICATE || !guards.isEmpty() || byAddress;
+        return !guarded
+                || (kind == other.kind
+                        && guards.equals(other.guards)
+                        && (!byAddress || condition.equals(other.condition)));
+    }
+
+    boolean isShared() {
+        return standing == Standing.SERVING || standing == Standing.DOWN;
+    }
+
+    /**
+     * Returns the Traefik TCP rule for this server name: {@code HostSNI}, and the further condition if there is one.
+     */
+    String rule() {
+        return rule(name) + (condition.isEmpty() ? "" : " && (" + condition + ")");
+    }
+
+    static String rule(SniName name) {
+        return "HostSNI(`" + name.host() + "`)";
+    }
+
+    public NameClaim with(Standing other, Instant first) {
+        return new NameClaim(name, kind, other, router, condition, priority, entryPoint, internal, first, guards);
+    }
+}

@@ -1,0 +1,161 @@
+package org.bolabaden.outrider.fleet.discovery.passthrough;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.NodeName;
+import org.bolabaden.outrider.fleet.discovery.ways.PortProofs;
+import org.bolabaden.outrider.fleet.traefik.PassedRouters;
+
+/**
+ * Makes the pass-through routers for one TLS server name. They lead only to an owner that has passed the connection
+ * test and granted a lease. Pure.
+ *
+ * @param granted the owners whose lease this node has
+ */
+record NameRouting(NameChoice choice, Leases leases, Set<NodeName> granted, PortProofs.Known ways) {
+
+    /**
+     * Returns the owner that gets the connections: the first one that answers. If none does, the first is kept, since
+     * it may be back before the next check.
+     */
+    private Optional<Claimant> target() {
+        List<Claimant> usable = choice.wanted().stream()
+                .filter(owner -> granted.contains(owner.node()) && isIn(ways.proven(), owner))
+                .toList();
+        return usable.stream()
+                .filter(owner -> !isIn(ways.silent(), owner))
+                .findFirst()
+                .or(() -> usable.stream().findFirst());
+    }
+
+    private static boolean isIn(Set<PortProofs.Way> set, Claimant owner) {
+        return owner.way().filter(set::contains).isPresent();
+    }
+
+    /**
+     * Returns the other node whose rule this node's TCP router for the server name copies. If a local container has the
+     * name, even one that seems down, it is empty until a twin can take the connections.
+     */
+    private Optional<Claimant> foreign() {
+        return choice.own().isPresent()
+                ? target()
+                : target().or(() -> choice.others().stream().findFirst());
+    }
+
+    /**
+     * Returns the TCP router for the name. If the name is not passed on, the router closes its connections, so that no
+     * other container gets them. The owner has such a router too, below its own: when its container stops, a passed
+     * connection must not reach its HTTP routers, which may be for this node alone.
+     */
+    Optional<PassedRouters.Tcp> router() {
+        String host = choice.name().host();
+        return choice.entryPoint()
+                .flatMap(at -> foreign()
+                        .map(Claimant::claim)
+                        .map(claim -> router(at, claim, at.standingIn(host, rank(claim))))
+                        .or(() -> choice.own()
+                                .filter(NameClaim::isShared)
+                                .map(claim -> router(at, claim, at.belowOwn(host)))));
+    }
+
+    private PassedRouters.Tcp router(PassEntryPoint at, NameClaim claim, int priority) {
+        return new PassedRouters.Tcp(
+                claim.name().toString(),
+                claim.rule(),
+                priority,
+                at.name(),
+                target().flatMap(Claimant::way).map(PortProofs.Way::address));
+    }
+
+    /**
+     * Returns a priority limit: the pass-through router must outrank the local TCP routers below it. That is normally
+     * the owner's priority. There is no limit if the owner's router is an HTTP router, which Traefik prefers to TCP
+     * routers, or if a twin takes over from the local container.
+     */
+    private int rank(NameClaim claim) {
+        return claim.kind() == NameClaim.Kind.CLIENT_CERTIFICATE || choice.own().isPresent()
+                ? Integer.MAX_VALUE
+                : claim.priority();
+    }
+
+    /**
+     * Returns the router that answers 421 for the host, since a browser may ask for it over a connection to another
+     * host with the same certificate.
+     */
+    Optional<PassedRouters.Misdirected> misdirected() {
+        String host = choice.name().host();
+        return foreign()
+                .map(Claimant::claim)
+                .or(() -> choice.own().filter(NameRouting::isSharedBesideSites))
+                .filter(claim -> claim.condition().isEmpty())
+                .flatMap(claim -> claim.kind() == NameClaim.Kind.TCP ? choice.entryPoint() : forCertificate())
+                .map(at ->
+                        new PassedRouters.Misdirected(choice.name().toString(), host, at.aboveHttps(host), at.name()));
+    }
+
+    /** Returns true for a TCP router of this node at the entry point where browsers have connections to its other hosts. */
+    private static boolean isSharedBesideSites(NameClaim own) {
+        return own.isShared() && own.kind() == NameClaim.Kind.TCP && own.name().port() == SniName.VISITORS;
+    }
+
+    /**
+     * Returns the entry point for the router that answers 421 for a host that demands a client certificate. That router
+     * is needed even if a wildcard router keeps the host from being passed through, because the wildcard must not serve
+     * it without the certificate.
+     */
+    private Optional<PassEntryPoint> forCertificate() {
+        return choice.local()
+                .entryPoint(choice.name().port())
+                .filter(at -> !at.speaksFirst()
+                        && at.httpsNaming(choice.name().host()).isEmpty());
+    }
+
+    Optional<PassedName> shown() {
+        NodeName self = choice.fleet().self();
+        List<NodeName> nodes = Stream.concat(
+                        choice.own().map(any -> self).stream(),
+                        choice.others().stream().map(Claimant::node))
+                .toList();
+        if (foreign().isEmpty()) {
+            return choice.own()
+                    .filter(claim -> claim.isShared() || !choice.others().isEmpty())
+                    .map(claim ->
+                            new PassedName(claim.name(), claim.kind(), claim.rule(), nodes, Optional.of(self), ""));
+        }
+        return foreign()
+                .map(owner -> new PassedName(
+                        choice.name(),
+                        owner.claim().kind(),
+                        owner.claim().rule(),
+                        nodes,
+                        target().map(Claimant::node),
+                        target().isPresent() ? "" : choice.whyNotPassed().orElseGet(this::lacking)));
+    }
+
+    private String lacking() {
+        Claimant owner = choice.wanted().getFirst();
+        if (!isIn(ways.proven(), owner)) {
+            return unproven(owner);
+        }
+        List<NodeName> blocking = leases.blocking(choice.name());
+        return blocking.isEmpty()
+                ? "the Outrider of " + owner.node()
+                        + " has not agreed to it yet; it must be running, and hear this node"
+                : blocking.getFirst()
+                        + " may still pass other nodes' connections for it to this node, and a connection passes"
+                        + " three nodes at the most; start its Outrider, or remove it from services.yaml";
+    }
+
+    private String unproven(Claimant owner) {
+        String address = owner.way().map(way -> way.address().toString()).orElse("its address");
+        return isIn(ways.silent(), owner)
+                ? owner.node() + " does not answer at " + address
+                        + ", and a passed connection needs a direct link: it goes by way of no third node"
+                : "it is not proven that " + owner.node() + " takes the visitor's address from this node at " + address
+                        + "; that address must lead to its entry point without masquerading, and its Traefik needs --entryPoints."
+                        + owner.claim().entryPoint() + ".proxyProtocol.trustedIPs="
+                        + String.join(",", choice.fleet().addresses());
+    }
+}

@@ -1,0 +1,186 @@
+package org.bolabaden.outrider.fleet.discovery.passthrough;
+
+import java.time.Instant;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.Endpoint;
+import org.bolabaden.outrider.fleet.traefik.model.ChainResolver;
+import org.bolabaden.outrider.fleet.traefik.model.EntryPoint;
+import org.bolabaden.outrider.fleet.traefik.model.Protocol;
+import org.bolabaden.outrider.fleet.traefik.model.Router;
+import org.bolabaden.outrider.fleet.traefik.model.Rule;
+import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
+
+/** Sorts this node's TCP routers, and its hosts with client certificates, into claims and unshared routers. Pure. */
+public final class OwnNames {
+    private final Map<Integer, PassEntryPoint> entryPoints;
+    private final SharingPolicy policy;
+    private final RouterFaults faults;
+    private final boolean oldRules;
+    private final boolean udp;
+    private final Map<SniName, NameClaim> claims = new TreeMap<>();
+    private final Map<SniName, List<Endpoint>> containers = new HashMap<>();
+    private final Set<KeptRouter> kept = new LinkedHashSet<>();
+    private final Set<String> judgedHttp = new HashSet<>();
+
+    /**
+     * Finds the TLS server names in this node's Traefik that other nodes may pass through to it. The time since which
+     * it has had each name is added later.
+     *
+     * @param visitors the entry point for HTTPS visitors
+     */
+    public OwnNames(TraefikConfig config, Optional<String> visitors, SharingPolicy policy) {
+        this.entryPoints = PassEntryPoint.all(config, visitors);
+        this.policy = policy;
+        this.faults = new RouterFaults(config, new ChainResolver(config), visitors);
+        this.oldRules = config.oldRules().orElse(false);
+        this.udp = config.entryPoints().values().stream().anyMatch(EntryPoint::udp);
+        config.tcp()
+                .routers()
+                .values()
+                .forEach(router -> faults.unclaimed(router).forEach(why -> kept.add(KeptRouter.of(router, why))));
+        // The entry point for visitors is judged first, so that a name which it passes through is not reported for the
+        // other entry points.
+        entryPoints.values().stream()
+                .sorted(Comparator.comparing(at -> at.port() != SniName.VISITORS))
+                .forEach(this::judge);
+    }
+
+    private void judge(PassEntryPoint at) {
+        hosts(at.https().stream().filter(policy::needsOwnersTls))
+                .forEach(host -> claim(at, host, NameClaim.Kind.CLIENT_CERTIFICATE, at.httpsNaming(host)));
+        hosts(at.tcp().stream().filter(router -> router.tlsOptions().isPresent()))
+                .forEach(host -> at.httpsTaking(host)
+                        .ifPresentOrElse(
+                                http -> keep(
+                                        at.tcpNaming(host),
+                                        "Traefik gives " + host + " to the HTTP router " + http.shortName()),
+                                () -> claim(at, host, NameClaim.Kind.TCP, at.tcpNaming(host))));
+    }
+
+    private static Stream<String> hosts(Stream<Router> routers) {
+        return routers.flatMap(router -> PassEntryPoint.hosts(router).stream()).distinct();
+    }
+
+    private void claim(PassEntryPoint at, String host, NameClaim.Kind kind, List<Router> routers) {
+        if (routers.isEmpty() || !SniConditions.isHost(host)) {
+            keep(routers, host + " is no full host name");
+            return;
+        }
+        SniName name = new SniName(host, at.port());
+        String condition = kind == NameClaim.Kind.TCP ? SniConditions.of(routers, host) : "";
+        Router highest = Collections.max(routers, Comparator.comparingInt(Router::priority));
+        claims.put(
+                name,
+                new NameClaim(
+                        name,
+                        kind,
+                        standing(at, host, routers, condition),
+                        highest.shortName(),
+                        SniConditions.canBe(condition) ? condition : "",
+                        highest.priority(),
+                        at.name(),
+                        at.isInternal(),
+                        Instant.EPOCH,
+                        routers.stream()
+                                .flatMap(faults::guards)
+                                .distinct()
+                                .sorted()
+                                .toList()));
+        containers.put(
+                name, routers.stream().flatMap(faults::containers).distinct().toList());
+        routers.stream()
+                .filter(router -> kind == NameClaim.Kind.CLIENT_CERTIFICATE
+                        && router.rule().filter(Rule::takesUnnamedHosts).isEmpty())
+                .forEach(router -> judgedHttp.add(router.shortName()));
+    }
+
+    private NameClaim.Standing standing(PassEntryPoint at, String host, List<Router> routers, String condition) {
+        Optional<String> own = policy.whyOwn(host);
+        if (own.isPresent()) {
+            keep(routers, own.get());
+            return NameClaim.Standing.OWN;
+        }
+        EntryPoint.Trust trust = at.settings().proxyProtocol();
+        boolean trustsNone = !trust.insecure() && trust.trustedIps().isEmpty();
+        if (trustsNone && at.port() != SniName.VISITORS) {
+            // This entry point trusts no sender of PROXY headers and may be internal, so do not share the name
+            // here. Report that only if the visitors' entry point lacks the name, since routers without entryPoints
+            // listen everywhere.
+            if (!claims.containsKey(new SniName(host, SniName.VISITORS))) {
+                policy.whyUntrusted(at.settings()).ifPresent(why -> keep(routers, why));
+            }
+            return NameClaim.Standing.OWN;
+        }
+        Optional<String> fault = fault(host, routers, condition);
+        fault.or(() -> policy.whyUntrusted(at.settings())).ifPresent(why -> keep(routers, why));
+        if (fault.isPresent() || trustsNone) {
+            return NameClaim.Standing.KEPT;
+        }
+        return routers.stream().allMatch(faults::isDown) ? NameClaim.Standing.DOWN : NameClaim.Standing.SERVING;
+    }
+
+    private Optional<String> fault(String host, List<Router> routers, String condition) {
+        if (!policy.writesRouters()) {
+            return Optional.of(
+                    "it can only be passed through, which needs builtin:traefik-http among this node's templates");
+        }
+        if (!SniConditions.canBe(condition)) {
+            return Optional.of("other nodes cannot take over its rule, expected HostSNI with ClientIP and ALPN");
+        }
+        boolean conflict = routers.getFirst().protocol() == Protocol.HTTP
+                && routers.stream().map(Router::tlsOptions).distinct().count() > 1;
+        return Optional.of("the routers for " + host + " have different TLS options, so Traefik applies none of them")
+                .filter(any -> conflict)
+                .or(() -> routers.stream()
+                        .flatMap(router -> faults.kept(router).stream())
+                        .findFirst());
+    }
+
+    private void keep(List<Router> routers, String why) {
+        routers.forEach(router -> kept.add(KeptRouter.of(router, why)));
+    }
+
+    Collection<NameClaim> claims() {
+        return claims.values();
+    }
+
+    List<Endpoint> containers(SniName name) {
+        return containers.getOrDefault(name, List.of());
+    }
+
+    List<KeptRouter> kept() {
+        return List.copyOf(kept);
+    }
+
+    /** Returns true if that HTTP router is passed through, or else is listed in {@link #kept} with the reason. */
+    boolean hasJudged(String httpRouter) {
+        return judgedHttp.contains(httpRouter);
+    }
+
+    Optional<PassEntryPoint> entryPoint(int port) {
+        return Optional.ofNullable(entryPoints.get(port));
+    }
+
+    boolean writesRouters() {
+        return policy.writesRouters();
+    }
+
+    boolean oldRules() {
+        return oldRules;
+    }
+
+    boolean listensForUdp() {
+        return udp;
+    }
+}

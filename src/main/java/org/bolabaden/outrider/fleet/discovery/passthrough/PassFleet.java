@@ -1,0 +1,60 @@
+package org.bolabaden.outrider.fleet.discovery.passthrough;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.bolabaden.outrider.config.registry.Endpoint;
+import org.bolabaden.outrider.config.registry.NodeName;
+
+/**
+ * This node's knowledge of the other nodes, as far as passing connections through needs it.
+ *
+ * @param members all other nodes of the fleet, heard or not
+ * @param peers the nodes that were heard
+ * @param refused for each node, including this one, the hosts that it claims but that services.yaml or a node's name
+ *     gives to others
+ * @param addresses the addresses of all nodes
+ */
+public record PassFleet(
+        NodeName self,
+        Set<NodeName> members,
+        Map<NodeName, Peer> peers,
+        Map<NodeName, Set<String>> refused,
+        List<String> addresses) {
+
+    /**
+     * Another node, with the TLS server names that it offers for passing through.
+     *
+     * @param edge the IP address and port of its entry point for visitors; empty while its name is not resolved
+     * @param httpsHosts the claimed hosts for which it has an HTTPS router, shared or not
+     * @param settings a text that changes with the settings of its entry points for visitors
+     * @param quiet whether its Traefik logs nothing for a test connection
+     */
+    public record Peer(
+            Optional<Endpoint> edge, PassedOffers offers, Set<String> httpsHosts, String settings, boolean quiet) {}
+
+    boolean isRefused(NodeName node, SniName name) {
+        return refused.getOrDefault(node, Set.of()).contains(name.host());
+    }
+
+    Map<NodeName, Leases> leases() {
+        Map<NodeName, Leases> all = new TreeMap<>();
+        members.forEach(node -> all.put(node, Leases.NONE));
+        peers.forEach((node, peer) -> all.put(node, peer.offers().leases()));
+        return all;
+    }
+
+    /** Returns for each TLS server name the other nodes that have a router for it, in order of preference. */
+    Map<SniName, List<Claimant>> claimants() {
+        return peers.entrySet().stream()
+                .flatMap(peer -> peer.getValue().offers().claims().stream()
+                        .filter(claim ->
+                                claim.standing() != NameClaim.Standing.OWN && !isRefused(peer.getKey(), claim.name()))
+                        .map(claim -> new Claimant(peer.getKey(), peer.getValue(), claim)))
+                .sorted(Claimant.FIRST)
+                .collect(Collectors.groupingBy(claimant -> claimant.claim().name()));
+    }
+}

@@ -1,0 +1,118 @@
+package org.bolabaden.outrider.fleet.discovery.passthrough;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.Endpoint;
+import org.bolabaden.outrider.config.registry.NodeName;
+import org.bolabaden.outrider.fleet.discovery.ways.PortProofs;
+import org.bolabaden.outrider.fleet.traefik.PassedRouters;
+
+/**
+ * Decides where this node passes the connections for each TLS server name, and makes the Traefik routers for that.
+ * Pure.
+ */
+final class PassPlan {
+    private final OwnNames local;
+    private final PassFleet fleet;
+    private final List<NameChoice> choices;
+
+    /** The pass-through routers for Traefik, and the state of each TLS server name as shown to the operator. */
+    record Outcome(PassedRouters routers, List<PassedName> names) {}
+
+    PassPlan(OwnNames local, List<NameClaim> claims, PassFleet fleet) {
+        this.local = local;
+        this.fleet = fleet;
+        Map<SniName, NameClaim> own = claims.stream().collect(Collectors.toMap(NameClaim::name, claim -> claim));
+        Map<SniName, List<Claimant>> others = fleet.claimants();
+        this.choices = Stream.concat(own.keySet().stream(), others.keySet().stream())
+                .distinct()
+                .sorted()
+                .map(name -> NameChoice.among(
+                        name, Optional.ofNullable(own.get(name)), others.getOrDefault(name, List.of()), local, fleet))
+                .toList();
+    }
+
+    Leases.Input input(long loaded) {
+        Map<SniName, List<NodeName>> wanted = new HashMap<>();
+        choices.forEach(choice -> wanted.put(
+                choice.name(), choice.wanted().stream().map(Claimant::node).toList()));
+        Set<SniName> claimed = sharedHere().map(NameChoice::name).collect(Collectors.toSet());
+        return new Leases.Input(fleet.self(), wanted, claimed, fleet.leases(), loaded);
+    }
+
+    boolean hasPeers() {
+        return !fleet.members().isEmpty();
+    }
+
+    private Stream<NameChoice> sharedHere() {
+        return choices.stream()
+                .filter(choice -> choice.own().filter(NameClaim::isShared).isPresent());
+    }
+
+    /**
+     * Returns the other nodes' entry points to test. Nodes with a twin of a local container are included, so that they
+     * can take over at once when it stops.
+     */
+    Map<PortProofs.Way, PortProofs.Question> questions() {
+        Map<PortProofs.Way, PortProofs.Question> questions = new HashMap<>();
+        choices.stream()
+                .filter(choice -> choice.entryPoint().isPresent())
+                .forEach(choice -> choice.others().stream()
+                        .filter(other -> other.claim().isShared())
+                        .forEach(other -> other.way()
+                                .ifPresent(way -> questions.merge(
+                                        way,
+                                        new PortProofs.Question(
+                                                other.peer().settings(),
+                                                other.peer().quiet(),
+                                                choice.wanted().size() > 1),
+                                        (one, more) -> one.watched() ? one : more))));
+        return questions;
+    }
+
+    /** This node's containers that have a twin. */
+    Set<Endpoint> watchedContainers() {
+        return sharedHere()
+                .filter(choice -> !choice.others().isEmpty())
+                .flatMap(choice -> local.containers(choice.name()).stream())
+                .collect(Collectors.toSet());
+    }
+
+    Outcome outcome(Leases leases, PortProofs.Known ways) {
+        Map<SniName, Set<NodeName>> usable = leases.usable(fleet.self(), fleet.leases());
+        Map<SniName, PassedRouters.Tcp> tcp = new TreeMap<>();
+        List<PassedRouters.Misdirected> misdirected = new ArrayList<>();
+        List<PassedName> names = new ArrayList<>();
+        for (NameChoice choice : choices) {
+            NameRouting routing = new NameRouting(choice, leases, usable.getOrDefault(choice.name(), Set.of()), ways);
+            routing.router().ifPresent(router -> tcp.put(choice.name(), router));
+            routing.misdirected().ifPresent(misdirected::add);
+            routing.shown().ifPresent(names::add);
+        }
+        leases.granted()
+                .forEach(grant -> closing(grant.name()).ifPresent(router -> tcp.putIfAbsent(grant.name(), router)));
+        Map<Integer, String> proofs = new TreeMap<>();
+        sharedHere().forEach(choice -> choice.entryPoint().ifPresent(at -> proofs.put(at.port(), at.name())));
+        return new Outcome(
+                new PassedRouters(List.copyOf(tcp.values()), misdirected, proofs, leases.retired(), local.oldRules()),
+                names);
+    }
+
+    /**
+     * Returns a router that closes the connections for a name that another node may still pass here. They must not fall
+     * to this node's HTTP routers.
+     */
+    private Optional<PassedRouters.Tcp> closing(SniName name) {
+        return local.entryPoint(name.port())
+                .filter(at -> !at.speaksFirst())
+                .map(at -> new PassedRouters.Tcp(
+                        name.toString(), NameClaim.rule(name), at.belowOwn(name.host()), at.name(), Optional.empty()));
+    }
+}

@@ -1,0 +1,147 @@
+package org.bolabaden.outrider.fleet.discovery.passthrough;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.time.Instant;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.HostName;
+import org.bolabaden.outrider.config.registry.NodeName;
+
+/**
+ * Writes and reads {@link PassedOffers} as JSON. An invalid entry is left out, and a claim that is not understood
+ * counts as not shared.
+ */
+public final class PassedJson {
+    private static final int MOST = 50_000;
+    private static final int HIGHEST_PORT = 65_535;
+    private static final Set<String> CLAIM_KEYS = Set.of(
+            "host",
+            "port",
+            "kind",
+            "standing",
+            "router",
+            "condition",
+            "priority",
+            "entry_point",
+            "internal",
+            "since",
+            "notes");
+
+    private PassedJson() {}
+
+    public static void write(PassedOffers offers, ObjectNode into) {
+        ArrayNode claims = into.putArray("claims");
+        offers.claims().forEach(claim -> write(claim, write(claim.name(), claims)));
+        write(offers.leases(), into);
+    }
+
+    private static void write(NameClaim claim, ObjectNode into) {
+        into.put("kind", word(claim.kind()))
+                .put("standing", word(claim.standing()))
+                .put("router", claim.router())
+                .put("condition", claim.condition())
+                .put("priority", claim.priority())
+                .put("entry_point", claim.entryPoint())
+                .put("internal", claim.internal())
+                .put("since", claim.since().toEpochMilli());
+        claim.guards()
+                .forEach(guard -> into.withObjectProperty("notes")
+                        .withArrayProperty("guards")
+                        .add(guard));
+    }
+
+    static void write(Leases leases, ObjectNode into) {
+        into.put("serial", leases.serial()).put("retired", leases.retired());
+        write(leases.asked(), into.putArray("asked"));
+        write(leases.ending(), into.putArray("ending"));
+        write(leases.granted(), into.putArray("granted"));
+    }
+
+    private static void write(List<Lease> leases, ArrayNode into) {
+        leases.forEach(lease -> write(lease.name(), into)
+                .put("node", lease.node().value())
+                .put("id", lease.id())
+                .put("depth", lease.depth()));
+    }
+
+    private static ObjectNode write(SniName name, ArrayNode into) {
+        return into.addObject().put("host", name.host()).put("port", name.port());
+    }
+
+    public static PassedOffers read(JsonNode from) {
+        return new PassedOffers(
+                named(from.path("claims")).map(PassedJson::claim).toList(), leases(from));
+    }
+
+    static Leases leases(JsonNode from) {
+        return new Leases(
+                from.path("serial").asLong(),
+                list(from.path("asked")),
+                list(from.path("ending")),
+                list(from.path("granted")),
+                from.path("retired").asLong());
+    }
+
+    private static List<Lease> list(JsonNode list) {
+        return named(list)
+                .filter(one -> HostName.isValid(one.path("node").asText()))
+                .map(one -> new Lease(
+                        name(one),
+                        new NodeName(one.path("node").asText()),
+                        one.path("id").asLong(),
+                        Math.clamp(one.path("depth").asLong(), 0, 2)))
+                .toList();
+    }
+
+    private static NameClaim claim(JsonNode from) {
+        Optional<NameClaim.Kind> kind = constant(from.path("kind"), NameClaim.Kind.values());
+        String condition = from.path("condition").asText();
+        boolean understood = kind.isPresent()
+                && SniConditions.canBe(condition)
+                && from.propertyStream().allMatch(field -> CLAIM_KEYS.contains(field.getKey()));
+        return new NameClaim(
+                name(from),
+                kind.orElse(NameClaim.Kind.TCP),
+                constant(from.path("standing"), NameClaim.Standing.values())
+                        .filter(standing -> understood || standing == NameClaim.Standing.OWN)
+                        .orElse(NameClaim.Standing.KEPT),
+                printable(from.path("router")),
+                understood ? condition : "",
+                from.path("priority").asInt(),
+                printable(from.path("entry_point")),
+                from.path("internal").asBoolean(),
+                Instant.ofEpochMilli(from.path("since").asLong()),
+                from.at("/notes/guards")
+                        .valueStream()
+                        .map(PassedJson::printable)
+                        .toList());
+    }
+
+    private static Stream<JsonNode> named(JsonNode list) {
+        return list.valueStream()
+                .filter(one -> SniConditions.isHost(one.path("host").asText()))
+                .filter(one -> one.path("port").asInt() > 0 && one.path("port").asInt() <= HIGHEST_PORT)
+                .limit(MOST);
+    }
+
+    private static SniName name(JsonNode from) {
+        return new SniName(from.path("host").asText(), from.path("port").asInt());
+    }
+
+    private static String printable(JsonNode text) {
+        return text.asText().replaceAll("[^\\x20-\\x7e]", "?");
+    }
+
+    private static <E extends Enum<E>> Optional<E> constant(JsonNode text, E[] all) {
+        return Stream.of(all).filter(one -> word(one).equals(text.asText())).findFirst();
+    }
+
+    private static String word(Enum<?> constant) {
+        return constant.name().toLowerCase(Locale.ROOT);
+    }
+}

@@ -1,0 +1,18 @@
+/**
+ * Passes through the TLS connections that another node cannot terminate: those for TCP routers by {@code HostSNI}, and
+ * hosts that ask for a client certificate.
+ *
+ * <p>In come this node's Traefik and what the other nodes claim. Out go this node's own claims, and a file of TCP
+ * routers that hand a connection to the owner with the visitor's address. No connection is passed to a node that is not
+ * proven to believe that address, and none without that node's {@linkplain Leases lease}, which rules out loops.
+ *
+ * <ul>
+ *   <li>As an owner, {@code OwnNames} sorts the routers into claims and unshared routers.
+ *   <li>As the visitor's node, {@code NameChoice} picks the owner of each name, and {@code PassPlan} makes the routers.
+ *   <li>{@code PassThrough} has the threads' state, and writes the files.
+ * </ul>
+ */
+@NullMarked
+package org.bolabaden.outrider.fleet.discovery.passthrough;
+
+import org.jspecify.annotations.NullMarked;

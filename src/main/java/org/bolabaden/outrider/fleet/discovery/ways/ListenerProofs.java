@@ -1,0 +1,189 @@
+package org.bolabaden.outrider.fleet.discovery.ways;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.Endpoint;
+import org.bolabaden.outrider.config.registry.HopNames;
+
+/**
+ * Finds out which entry points this node's Traefik really reaches through its HAProxy: HAProxy has the backend, Traefik
+ * reaches the listener, and the owner answers a request that went that way. It blocks, and is not thread-safe.
+ */
+public final class ListenerProofs {
+    private static final int NO_CONTENT = 204;
+    private static final int NAMES_TRIED = 3;
+    // HAProxy may be silent this long before this node stops forwarding through it. A restart takes less, and should
+    // not change Traefik's file twice.
+    private static final Duration SILENCE = Duration.ofSeconds(3);
+    // Just under a second, so that HAProxy is pinged in each of the worker's one-second rounds, even if one starts
+    // early.
+    private static final Duration BETWEEN_PINGS = Duration.ofMillis(900);
+    private static final Duration BETWEEN_TRAEFIK_LOOKS = Duration.ofMinutes(5);
+    private static final Duration QUICKLY = Duration.ofMillis(200);
+    // A connection test must fail this long before it is reported, since HAProxy and Traefik need a moment to load new
+    // files.
+    private static final Duration SETTLING = Duration.ofSeconds(10);
+    private static final Duration SLOWLY = Duration.ofSeconds(10);
+
+    private final Set<NodeDoor> through;
+    private final Map<NodeDoor, String> faults = new TreeMap<>();
+    private final Map<NodeDoor, Retry> retries = new TreeMap<>();
+    private long pinged = System.nanoTime() - BETWEEN_PINGS.toNanos();
+    private long answered = System.nanoTime();
+    private long traefikSeen = System.nanoTime() - BETWEEN_TRAEFIK_LOOKS.toNanos();
+
+    /**
+     * What to test: the other nodes' entry points that this node's Traefik should reach through its HAProxy.
+     *
+     * @param ownEdges where this node's Traefik may be reached
+     * @param hosts for each entry point that takes the PROXY protocol, the names that its node offers there
+     */
+    public record Question(Endpoint listener, String key, List<Endpoint> ownEdges, Map<NodeDoor, List<String>> hosts) {}
+
+    private record Retry(long failingSince, long due) {}
+
+    /** Starts with the peers' entry points that an earlier process reached through this node's HAProxy. */
+    public ListenerProofs(Set<NodeDoor> known) {
+        this.through = new TreeSet<>(known);
+    }
+
+    public Set<NodeDoor> through() {
+        return Set.copyOf(through);
+    }
+
+    public Map<NodeDoor, String> faults() {
+        return Map.copyOf(faults);
+    }
+
+    /** Returns the time until a failed connection test through HAProxy is next repeated. */
+    public Duration pause() {
+        return Duration.ofNanos(retries.values().stream()
+                .mapToLong(retry -> retry.due() - System.nanoTime())
+                .min()
+                .orElse(Long.MAX_VALUE));
+    }
+
+    /** Runs the due tests of whether this node's Traefik reaches the peers' entry points through its HAProxy. */
+    public void prove(Question question) {
+        Stream.of(through, faults.keySet(), retries.keySet())
+                .forEach(doors -> doors.retainAll(question.hosts().keySet()));
+        lost(question).ifPresent(why -> {
+            through.forEach(door -> faults.put(door, why));
+            through.clear();
+        });
+        question.hosts().keySet().stream()
+                .filter(door -> !through.contains(door) && isDue(door))
+                .forEach(door -> fault(question, door).ifPresentOrElse(why -> failed(door, why), () -> passed(door)));
+    }
+
+    /**
+     * Checks that this node's HAProxy still answers and that Traefik still reaches it. Returns the fault that voids all
+     * earlier test results, if there is one.
+     */
+    private Optional<String> lost(Question question) {
+        long now = System.nanoTime();
+        if (through.isEmpty() || now - pinged < BETWEEN_PINGS.toNanos()) {
+            return Optional.empty();
+        }
+        pinged = now;
+        Optional<String> silent = pingFault(question, through.iterator().next());
+        if (silent.isPresent()) {
+            return silent.filter(any -> now - answered > SILENCE.toNanos());
+        }
+        answered = now;
+        return now - traefikSeen < BETWEEN_TRAEFIK_LOOKS.toNanos() ? Optional.empty() : traefikFault(question, false);
+    }
+
+    private boolean isDue(NodeDoor door) {
+        return Optional.ofNullable(retries.get(door))
+                .filter(retry -> retry.due() - System.nanoTime() > 0)
+                .isEmpty();
+    }
+
+    /**
+     * Records a failed connection test, and schedules the next after a tenth of the time for which it has been failing.
+     */
+    private void failed(NodeDoor door, String why) {
+        long now = System.nanoTime();
+        long since =
+                Optional.ofNullable(retries.get(door)).map(Retry::failingSince).orElse(now);
+        retries.put(door, new Retry(since, now + Math.clamp((now - since) / 10, QUICKLY.toNanos(), SLOWLY.toNanos())));
+        if (faults.containsKey(door) || now - since > SETTLING.toNanos()) {
+            faults.put(door, why);
+        }
+    }
+
+    private void passed(NodeDoor door) {
+        answered = System.nanoTime();
+        through.add(door);
+        faults.remove(door);
+        retries.remove(door);
+    }
+
+    private Optional<String> fault(Question question, NodeDoor door) {
+        return pingFault(question, door).or(() -> traefikFault(question, true)).or(() -> ownerFault(question, door));
+    }
+
+    private static Optional<String> pingFault(Question question, NodeDoor door) {
+        int status = Knock.status(question.listener(), request(question, door, "ping"));
+        if (status == NO_CONTENT) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                status == 0
+                        ? "HAProxy does not answer at " + question.listener()
+                                + "; start it with the file of builtin:haproxy-tcp, or"
+                                + " give discovery.hop_bind a free address of this machine"
+                        : "what answers at " + question.listener()
+                                + " does not run the present file of builtin:haproxy-tcp;"
+                                + " reload HAProxy, or give discovery.hop_bind another port");
+    }
+
+    /**
+     * Tests whether this node's Traefik hands a connection to HAProxy, and returns the fault if not.
+     *
+     * @param strict true if a Traefik that does not answer is a fault too
+     */
+    private Optional<String> traefikFault(Question question, boolean strict) {
+        traefikSeen = System.nanoTime();
+        Knock.Reply reply = OwnTraefik.greetListener(question.ownEdges());
+        if (reply == Knock.Reply.HTTP || (reply == Knock.Reply.NONE && !strict)) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                reply == Knock.Reply.NONE
+                        ? "this node's Traefik does not answer at "
+                                + question.ownEdges().getFirst()
+                        : "this node's Traefik does not reach HAProxy at " + question.listener()
+                                + "; for a Traefik in a bridge"
+                                + " network, set discovery.hop_bind to an address of the host that its container reaches");
+    }
+
+    /**
+     * Tests whether the owner answers through HAProxy. HAProxy verifies the owner's certificate, so the test needs the
+     * name of one of its routes.
+     */
+    private static Optional<String> ownerFault(Question question, NodeDoor door) {
+        List<String> hosts = question.hosts().getOrDefault(door, List.of());
+        boolean answers = hosts.isEmpty()
+                || hosts.stream()
+                        .limit(NAMES_TRIED)
+                        .anyMatch(host -> Knock.status(question.listener(), request(question, door, "proof/" + host))
+                                == NO_CONTENT);
+        return answers
+                ? Optional.empty()
+                : Optional.of(
+                        "HAProxy gets no answer from " + door.node() + " for " + hosts.getFirst()
+                                + "; it must reach that node, and trust its certificate by discovery.ca_file or the system's authorities");
+    }
+
+    private static String request(Question question, NodeDoor door, String what) {
+        return HopNames.request(question.key(), HopNames.ofNode(door.node(), door.scheme(), false), what);
+    }
+}

@@ -1,0 +1,48 @@
+package org.bolabaden.outrider.fleet.discovery.ways;
+
+import java.util.Iterator;
+import java.util.List;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.Endpoint;
+import org.bolabaden.outrider.config.registry.MachineAddresses;
+import org.bolabaden.outrider.fleet.traefik.HopRouters;
+
+/**
+ * Tests whether this node's Traefik hands a connection to HAProxy. Only the entry points for visitors have the router
+ * for that. If the node's private address leads to an internal entry point, they are at another address of this
+ * machine.
+ */
+final class OwnTraefik {
+    private OwnTraefik() {}
+
+    /**
+     * Sends a test connection through Traefik to HAProxy. Returns HTTP if HAProxy answered, NONE if Traefik answered at
+     * no address, and else CLOSED. Blocks.
+     */
+    static Knock.Reply greetListener(List<Endpoint> edges) {
+        Knock.Reply found = Knock.Reply.NONE;
+        Iterator<Endpoint> places = Stream.concat(
+                        edges.stream(), edges.stream().limit(1).flatMap(OwnTraefik::atEveryAddress))
+                .distinct()
+                .iterator();
+        while (places.hasNext()) {
+            Endpoint place = places.next();
+            if (Knock.greet(place, HopRouters.SOURCE) == Knock.Reply.TLS) {
+                Knock.Reply reply = Knock.greet(place, HopRouters.LISTENER);
+                if (reply != Knock.Reply.TLS) {
+                    return reply == Knock.Reply.HTTP ? reply : Knock.Reply.CLOSED;
+                }
+                found = Knock.Reply.CLOSED;
+            }
+        }
+        return found;
+    }
+
+    private static Stream<Endpoint> atEveryAddress(Endpoint edge) {
+        return MachineAddresses.read().all().stream()
+                .filter(address -> !address.isLinkLocalAddress() && !address.isLoopbackAddress())
+                .map(address -> address.getHostAddress().replaceFirst("%.*", ""))
+                .sorted()
+                .map(host -> new Endpoint(host, edge.port()));
+    }
+}

@@ -1,0 +1,69 @@
+package org.bolabaden.outrider.fleet.discovery.ways;
+
+import java.time.Duration;
+import java.util.Optional;
+
+/**
+ * Decides which result ("proof") of the test connections to another node is used, and when the next test is due. Pure.
+ *
+ * <p>A better result counts at once. A worse one has to repeat itself, since a Traefik that starts has none of
+ * Outrider's routers for a moment. A node that does not answer changes nothing: its containers are judged by their
+ * checks.
+ *
+ * @param proof the proof that counts; empty if there is none yet
+ * @param doubts how many results in a row were worse than that
+ * @param misses how many tries in a row had no answer or an incomplete proof
+ */
+record ProofSchedule(Optional<HopProof> proof, int doubts, int misses) {
+    // How many worse results in a row it takes to discard a good connection test result. Few are enough if Outrider's
+    // test routers responded. If they did not, Traefik may not have loaded them yet, which can take 2 s.
+    private static final int CLEAR_DOUBTS = 2;
+    private static final int UNCLEAR_DOUBTS = 10;
+    private static final int QUICK_TRIES = 12;
+    private static final Duration QUICKLY = Duration.ofMillis(250);
+    private static final Duration DOUBTING = Duration.ofMillis(500);
+    private static final Duration WHILE_LACKING = Duration.ofSeconds(30);
+    private static final Duration WHILE_WELL = Duration.ofSeconds(10);
+    private static final Duration WHILE_LOGGED = Duration.ofMinutes(5);
+
+    static ProofSchedule of(Optional<HopProof> proof) {
+        return new ProofSchedule(proof, 0, 0);
+    }
+
+    /**
+     * Returns the schedule after one more connection test.
+     *
+     * @param found the result; empty if the node did not answer
+     * @param wantsProxy whether both nodes are set up for the PROXY hop
+     */
+    ProofSchedule after(Optional<HopProof> found, boolean wantsProxy) {
+        if (found.isEmpty()) {
+            return new ProofSchedule(proof, 0, misses + 1);
+        }
+        HopProof seen = found.get();
+        boolean doubted = proof.filter(seen::isWorseThan).isPresent()
+                && doubts + 1 < (seen.door() ? CLEAR_DOUBTS : UNCLEAR_DOUBTS);
+        if (doubted) {
+            return new ProofSchedule(proof, doubts + 1, misses);
+        }
+        boolean well = seen.door() && seen.asNode() && (seen.carries() || !wantsProxy);
+        return new ProofSchedule(found, 0, well ? 0 : misses + 1);
+    }
+
+    /**
+     * Returns the time until the next connection test. While tests fail, it doubles up to a limit after some quick
+     * retries.
+     *
+     * @param quiet whether the other node's Traefik logs nothing for a test
+     */
+    Duration pause(boolean quiet) {
+        if (doubts > 0) {
+            return DOUBTING;
+        }
+        if (misses == 0) {
+            return quiet ? WHILE_WELL : WHILE_LOGGED;
+        }
+        Duration grown = QUICKLY.multipliedBy(1L << Math.clamp(misses - QUICK_TRIES, 0, QUICK_TRIES));
+        return grown.compareTo(WHILE_LACKING) < 0 ? grown : WHILE_LACKING;
+    }
+}

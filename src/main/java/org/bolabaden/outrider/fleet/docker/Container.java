@@ -1,0 +1,77 @@
+package org.bolabaden.outrider.fleet.docker;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The facts about a container that are needed to reach it.
+ *
+ * @param name its service's name in Compose, else its own name
+ * @param place where it was found
+ * @param labels by name
+ * @param ports the ports that it publishes or exposes
+ * @param onHost whether it uses the host's network
+ * @param unclear the part of its definition that could not be understood, with the remedy
+ * @param traefik how it is started, if it is a Traefik
+ */
+public record Container(
+        String name,
+        String place,
+        String image,
+        Map<String, String> labels,
+        List<Port> ports,
+        boolean onHost,
+        Optional<String> unclear,
+        Optional<TraefikLaunch> traefik) {
+    public Container {
+        labels = Map.copyOf(labels);
+        ports = List.copyOf(ports);
+    }
+
+    /** Creates a container that is no Traefik. */
+    public Container(
+            String name,
+            String place,
+            String image,
+            Map<String, String> labels,
+            List<Port> ports,
+            boolean onHost,
+            Optional<String> unclear) {
+        this(name, place, image, labels, ports, onHost, unclear, Optional.empty());
+    }
+
+    /**
+     * A port of a container.
+     *
+     * @param inside the port inside the container
+     * @param published the port on the host; 0 if it is not published
+     * @param address the host's address at which it is published; empty for all
+     */
+    public record Port(int inside, int published, String address, boolean udp) {
+        public boolean isForThisHostAlone() {
+            return address.startsWith("127.") || address.equals("::1") || address.equals("localhost");
+        }
+    }
+
+    /** Returns a label's value, ignoring the case of its name as Traefik does. */
+    public Optional<String> label(String name) {
+        return labels.entrySet().stream()
+                .filter(label -> label.getKey().equalsIgnoreCase(name))
+                .map(Map.Entry::getValue)
+                .findFirst();
+    }
+
+    /** The image's name without registry, path and version. */
+    public String program() {
+        return program(image);
+    }
+
+    static String program(String image) {
+        return image.replaceFirst("@.*", "")
+                .replaceFirst(".*/", "")
+                .replaceFirst(":.*", "")
+                .toLowerCase(Locale.ROOT);
+    }
+}

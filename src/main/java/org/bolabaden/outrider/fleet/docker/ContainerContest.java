@@ -1,0 +1,126 @@
+package org.bolabaden.outrider.fleet.docker;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.NodeName;
+import org.bolabaden.outrider.config.registry.Registry;
+import org.bolabaden.outrider.config.registry.Section;
+import org.bolabaden.outrider.config.registry.ServiceName;
+import org.bolabaden.outrider.fleet.docker.NodeContainers.NotReached;
+import org.bolabaden.outrider.fleet.ownership.Claim;
+import org.bolabaden.outrider.fleet.ownership.HeardClaims;
+import org.bolabaden.outrider.fleet.ownership.NameOwners;
+import org.bolabaden.outrider.fleet.ownership.Refusal;
+
+/**
+ * Settles conflicts over service names and ports between pools, which are the copies of one container across the nodes.
+ * A service of services.yaml wins, then the older pool, so a new container takes nothing from one that serves. The
+ * loser of a name gets a longer one, such as {@code PROJECT-NAME}; the loser of a port is not served.
+ * {@link NameOwners} decides who gets a host name. Pure.
+ */
+final class ContainerContest {
+    private final Registry registry;
+    private final Set<String> hosts;
+    private final List<Refusal> lost = new ArrayList<>();
+    private final Map<Integer, String> ports = new HashMap<>();
+    private final SortedMap<String, ContainerPool> named = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+    private final List<NotReached> refused = new ArrayList<>();
+
+    private ContainerContest(Registry registry, HeardClaims traefik) {
+        this.registry = registry;
+        this.hosts = traefik.claims().stream().map(Claim::host).collect(Collectors.toSet());
+        registry.services()
+                .values()
+                .forEach(service ->
+                        service.port().ifPresent(port -> ports.put(port, service.name() + " of services.yaml")));
+    }
+
+    static ContainerContest of(Registry registry, Map<NodeName, List<PublishedService>> offers, HeardClaims traefik) {
+        ContainerContest contest = new ContainerContest(registry, traefik);
+        PublishedHosts owned = PublishedHosts.of(registry, offers, traefik);
+        contest.lost.addAll(owned.contested());
+        contest.refused.addAll(owned.refused());
+        List<ContainerPool> pools = ContainerPool.of(owned.offers());
+        // Name the HTTP services first: their name is their host name, while a TCP service can be renamed in a
+        // conflict.
+        pools.stream()
+                .flatMap(pool -> pool.inItsPlace(pools, traefik.nodes()).stream())
+                .distinct()
+                .sorted(Comparator.comparing(pool -> pool.offer().section() == Section.TCP))
+                .forEach(contest::enter);
+        return contest;
+    }
+
+    /** Returns the claims that lost a host name in a conflict between Traefik's labels and {@code outrider.http}. */
+    List<Refusal> contested() {
+        return List.copyOf(lost);
+    }
+
+    /** Returns the groups of containers that become services, by service name: HTTP before TCP, each sorted by name. */
+    Map<ServiceName, ContainerPool> served() {
+        Map<ServiceName, ContainerPool> served = new LinkedHashMap<>();
+        named.entrySet().stream()
+                .sorted(Comparator.comparing(one -> one.getValue().offer().section() == Section.TCP))
+                .forEach(one -> served.put(new ServiceName(one.getKey()), one.getValue()));
+        return served;
+    }
+
+    /** Returns the containers that become no service, with the reasons. */
+    List<NotReached> refused() {
+        return List.copyOf(refused);
+    }
+
+    private void enter(ContainerPool pool) {
+        PublishedService offer = pool.offer();
+        if (offer.section() == Section.HTTP) {
+            if (!isWritten(offer.name())) {
+                named.put(offer.name(), pool);
+            }
+        } else if (isWritten(offer.name())) {
+            refuse(pool, "services.yaml has a service of that name; expected another name, or no label");
+        } else if (ports.containsKey(offer.port())) {
+            refuse(
+                    pool,
+                    ports.get(offer.port()) + " has that port; expected another one before the colon of outrider.tcp");
+        } else {
+            freeName(offer)
+                    .ifPresentOrElse(
+                            name -> {
+                                named.put(name, pool);
+                                ports.put(offer.port(), pool.description());
+                            },
+                            () -> refuse(pool, "other containers have its name; expected another name"));
+        }
+    }
+
+    private Optional<String> freeName(PublishedService offer) {
+        return Stream.of(
+                        offer.name(),
+                        offer.project().orElse("") + "-" + offer.name(),
+                        offer.name() + "-" + offer.port())
+                .filter(name -> PublishedService.isName(name)
+                        && !named.containsKey(name)
+                        && !isWritten(name)
+                        && !hosts.contains(name.toLowerCase(Locale.ROOT)))
+                .findFirst();
+    }
+
+    private boolean isWritten(String name) {
+        return registry.services().values().stream().anyMatch(service -> service.isCalled(name));
+    }
+
+    private void refuse(ContainerPool pool, String reason) {
+        refused.add(new NotReached(pool.description(), "port " + pool.offer().port(), reason));
+    }
+}

@@ -1,0 +1,100 @@
+package org.bolabaden.outrider.fleet.docker;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
+import org.bolabaden.outrider.config.registry.Backend;
+import org.bolabaden.outrider.config.registry.BackendId;
+import org.bolabaden.outrider.config.registry.Balance;
+import org.bolabaden.outrider.config.registry.Check;
+import org.bolabaden.outrider.config.registry.Endpoint;
+import org.bolabaden.outrider.config.registry.HttpVersion;
+import org.bolabaden.outrider.config.registry.Node;
+import org.bolabaden.outrider.config.registry.NodeName;
+import org.bolabaden.outrider.config.registry.Registry;
+import org.bolabaden.outrider.config.registry.Section;
+import org.bolabaden.outrider.config.registry.Service;
+import org.bolabaden.outrider.config.registry.ServiceName;
+import org.bolabaden.outrider.config.registry.StatusRanges;
+import org.bolabaden.outrider.config.registry.UpstreamTls;
+import org.bolabaden.outrider.config.registry.Weight;
+import org.bolabaden.outrider.fleet.ownership.HeardClaims;
+
+/**
+ * Adds to the registry the services that containers publish by {@code outrider.tcp} or {@code outrider.http}, except
+ * those that {@link ContainerContest} refuses because their name or port is taken. Pure.
+ *
+ * @param self this node, as the registry calls it
+ * @param ports the ports that are free on this node; HAProxy listens at no other
+ */
+record ContainerServices(Registry registry, NodeName self, Set<Integer> ports) {
+    /** Returns the registry with the containers' services added; unchanged if there are none. */
+    Registry with(Map<NodeName, List<PublishedService>> offers, HeardClaims traefik) {
+        Map<ServiceName, Service> all = new LinkedHashMap<>(registry.services());
+        StringBuilder mark = new StringBuilder();
+        ContainerContest.of(registry, offers, traefik).served().forEach((name, pool) -> {
+            Service service = service(name, pool);
+            all.put(name, service);
+            mark.append(name).append(service.port()).append(service.backends()).append(service.ownBinds());
+        });
+        return mark.isEmpty()
+                ? registry
+                : registry.with(all, Integer.toHexString(mark.toString().hashCode()));
+    }
+
+    private Service service(ServiceName name, ContainerPool pool) {
+        PublishedService first = pool.offer();
+        List<Backend> backends =
+                pool.members().stream().map(member -> backend(name, member)).toList();
+        boolean bound = first.port() == 0 || ports.contains(first.port());
+        return new Service(
+                name,
+                first.section(),
+                List.of(),
+                first.port() == 0 ? OptionalInt.empty() : OptionalInt.of(first.port()),
+                Balance.ROUNDROBIN,
+                Optional.empty(),
+                Optional.empty(),
+                List.of(),
+                List.of(),
+                backends,
+                Optional.empty(),
+                bound ? List.of() : backends.stream().map(Backend::id).toList(),
+                Optional.empty(),
+                Optional.empty());
+    }
+
+    private Backend backend(ServiceName service, ContainerPool.Member member) {
+        String host = member.node().value();
+        int port = member.offer().published();
+        String address = Optional.ofNullable(registry.nodes().get(member.node()))
+                .flatMap(Node::address)
+                .orElse(host);
+        return new Backend(
+                new BackendId(service, new Endpoint(host, port)),
+                member.node(),
+                new Endpoint(address, port),
+                member.node().equals(self),
+                Weight.DEFAULT,
+                Optional.empty(),
+                UpstreamTls.DEFAULT,
+                check(member.offer().section()));
+    }
+
+    private Check check(Section section) {
+        Check.Schedule schedule = registry.discovery().schedule();
+        return switch (section) {
+            case TCP -> new Check.Tcp(schedule);
+            case HTTP ->
+                new Check.Http(
+                        new Check.Common(schedule),
+                        new Check.Http.Request("GET", "/", Optional.empty(), Map.of()),
+                        Check.Http.Expectation.of(StatusRanges.ANY_ANSWER, Optional.empty()),
+                        Optional.empty(),
+                        HttpVersion.HTTP_1_1);
+        };
+    }
+}

@@ -1,0 +1,171 @@
+package org.bolabaden.outrider.fleet.docker;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.netty.handler.codec.http.HttpMethod;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.bolabaden.outrider.support.http.HttpExchange;
+import org.bolabaden.outrider.support.http.UnixConnection;
+import org.bolabaden.outrider.support.observe.PrintableText;
+
+/**
+ * Asks Docker for its running containers and its events, over its socket and in the API version that Docker offers. No
+ * request changes anything, or shows a container's environment.
+ */
+public record DockerApi(Path socket) {
+    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final int TIMEOUT_MILLIS = 5_000;
+    private static final Duration WHOLE = Duration.ofSeconds(10);
+    // The largest answer has room for some 10,000 containers.
+    private static final int MOST = 32 << 20;
+    private static final int LONGEST_EVENT = 1 << 20;
+    private static final int PIECE = 16_384;
+    private static final int OK = 200;
+    private static final int LONGEST_FAULT = 300;
+    private static final String WANTED = "{\"type\":[\"container\"],\"event\":[\"start\",\"kill\",\"die\",\"rename\"]}";
+
+    /** An action that runs once the event stream is subscribed. */
+    interface Step {
+        void run() throws IOException;
+    }
+
+    /** Receives Docker's events. */
+    interface Listener {
+        void heard(JsonNode event) throws IOException;
+    }
+
+    /**
+     * Returns the running containers, sorted by name.
+     *
+     * @throws IOException when Docker does not answer, or not as Docker does; the message says what to do
+     */
+    public List<Container> containers() throws IOException {
+        return containers(version());
+    }
+
+    List<Container> containers(String version) throws IOException {
+        return RunningContainers.read(list(version));
+    }
+
+    /**
+     * The running containers whose own health check does not pass, or has not passed yet.
+     *
+     * @throws IOException as {@link #containers()} does
+     */
+    public List<UnreadyContainer> unready() throws IOException {
+        return UnreadyContainer.read(list(version()));
+    }
+
+    JsonNode list(String version) throws IOException {
+        try (HttpExchange answer = ask(version + "/containers/json", TIMEOUT_MILLIS)) {
+            JsonNode list = JSON.readTree(whole(answer));
+            return answer.header("Libpod-Api-Version").isPresent()
+                    ? PodmanList.completed(list, () -> namespaces(version))
+                    : list;
+        } catch (JsonProcessingException other) {
+            throw new IOException(socket + " answers no JSON, so that it is not Docker's", other);
+        }
+    }
+
+    /** Podman's own list, which names each container's namespaces; missing if it is refused, as by a proxy before the socket. */
+    private JsonNode namespaces(String version) {
+        try (HttpExchange answer = ask(version + "/libpod/containers/json?namespace=true", TIMEOUT_MILLIS)) {
+            return JSON.readTree(whole(answer));
+        } catch (IOException refused) {
+            return JSON.missingNode();
+        }
+    }
+
+    /**
+     * Returns the prefix of the API's paths for Docker's own version. A daemon refuses versions that it does not know,
+     * both newer and old ones.
+     */
+    String version() throws IOException {
+        try (HttpExchange answer = ask("/_ping", TIMEOUT_MILLIS)) {
+            return answer.header("Api-Version")
+                    .filter(version -> version.matches("[0-9]{1,3}\\.[0-9]{1,3}"))
+                    .map(version -> "/v" + version)
+                    .orElse("");
+        }
+    }
+
+    /**
+     * Passes Docker's container events to the listener, until Docker ends the connection or is silent for that time.
+     *
+     * @param subscribed is run once the subscription stands, so that no later event is missed
+     * @throws IOException when Docker does not answer, or the connection breaks
+     */
+    void follow(String version, Duration silence, Step subscribed, Listener event) throws IOException {
+        String path = version + "/events?filters=" + URLEncoder.encode(WANTED, StandardCharsets.UTF_8);
+        try (HttpExchange answer = ask(path, Math.toIntExact(silence.toMillis()))) {
+            subscribed.run();
+            ByteArrayOutputStream line = new ByteArrayOutputStream();
+            for (int octet = answer.read(); octet >= 0; octet = answer.read()) {
+                if (octet != '\n') {
+                    line.write(octet);
+                } else if (line.size() > 0) {
+                    event.heard(JSON.readTree(line.toByteArray()));
+                    line.reset();
+                }
+                if (line.size() > LONGEST_EVENT) {
+                    throw new IOException(socket + " tells of an event without end");
+                }
+            }
+        }
+    }
+
+    private HttpExchange ask(String path, int timeoutMillis) throws IOException {
+        HttpExchange exchange = new HttpExchange(connect(timeoutMillis));
+        try {
+            int status = exchange.ask(HttpMethod.GET, path, Map.of("Host", "docker"), new byte[0]);
+            if (status != OK) {
+                throw new IOException(socket + " answered " + status + ": "
+                        + PrintableText.line(
+                                new String(exchange.readNBytes(PIECE), StandardCharsets.UTF_8), LONGEST_FAULT));
+            }
+            return exchange;
+        } catch (IOException | RuntimeException failed) {
+            exchange.close();
+            throw failed;
+        }
+    }
+
+    UnixConnection connect(int timeoutMillis) throws IOException {
+        try {
+            return UnixConnection.open(socket, timeoutMillis);
+        } catch (IOException refused) {
+            boolean denied = refused instanceof AccessDeniedException
+                    || String.valueOf(refused.getMessage()).contains("ermission denied");
+            throw new IOException(
+                    "Docker does not answer at " + socket + " (" + refused.getMessage() + ")"
+                            + (denied ? ": expected a user in the socket's group" : ""),
+                    refused);
+        }
+    }
+
+    byte[] whole(InputStream answer) throws IOException {
+        long end = System.nanoTime() + WHOLE.toNanos();
+        ByteArrayOutputStream all = new ByteArrayOutputStream();
+        byte[] piece = new byte[PIECE];
+        for (int read = answer.read(piece); read >= 0; read = answer.read(piece)) {
+            all.write(piece, 0, read);
+            if (all.size() > MOST) {
+                throw new IOException(socket + " lists more than " + MOST + " bytes");
+            }
+            if (System.nanoTime() - end > 0) {
+                throw new IOException(socket + " takes longer than " + WHOLE.toSeconds() + " s for its list");
+            }
+        }
+        return all.toByteArray();
+    }
+}

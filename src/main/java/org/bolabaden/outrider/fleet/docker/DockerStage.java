@@ -1,0 +1,180 @@
+package org.bolabaden.outrider.fleet.docker;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.net.SocketTimeoutException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.Configuration;
+import org.bolabaden.outrider.config.registry.DiscoverySettings;
+import org.bolabaden.outrider.config.registry.Stage;
+import org.bolabaden.outrider.support.observe.Event;
+import org.bolabaden.outrider.support.observe.EventSink;
+import org.bolabaden.outrider.support.observe.Heartbeat;
+import org.bolabaden.outrider.support.observe.Worker;
+
+/**
+ * Follows the containers that Docker runs on this node, on a thread of its own. It subscribes to events first and lists
+ * the containers then, so that nothing is missed in between. While Docker does not answer, its last list counts.
+ */
+public final class DockerStage implements Stage {
+    /**
+     * After this time without an event Docker is asked anew, because an idle Docker and a hung one are equally silent.
+     */
+    private static final Duration SILENCE = Duration.ofSeconds(30);
+
+    private static final Duration AFTER_FAULT = Duration.ofSeconds(1);
+    private static final Duration LONGEST_TURN = Duration.ofMinutes(10);
+    private static final int REPORTED_AT = 3;
+    /** A container that got a signal to stop counts as gone for this time. If it still runs then, it counts again. */
+    private static final Duration LEAVING = Duration.ofSeconds(60);
+    /** The signals that stop a container. Other signals usually make a program reread its files. */
+    private static final Set<String> ENDING = Set.of("2", "3", "9", "15", "SIGINT", "SIGQUIT", "SIGKILL", "SIGTERM");
+
+    private final Runnable changed;
+    private final Supplier<List<PublishedService>> earlier;
+    private final EventSink events;
+    private final InstantSource clock;
+    private final Worker worker;
+    private volatile Optional<Path> socket = Optional.empty();
+    private volatile Optional<NodeContainers> seen = Optional.empty();
+    private boolean working;
+    // The fields below are used only by the worker's thread.
+    private final Map<String, Instant> leaving = new HashMap<>();
+    private List<Container> running = List.of();
+    private Instant listedAt = Instant.EPOCH;
+    private int failures;
+
+    /**
+     * Creates the stage, which does not ask Docker yet.
+     *
+     * @param changed is run when a container starts, ends, or is about to end
+     * @param earlier supplies the services that this node offered before this process began
+     */
+    public DockerStage(
+            Runnable changed, Supplier<List<PublishedService>> earlier, EventSink events, InstantSource clock) {
+        this.earlier = earlier;
+        this.changed = changed;
+        this.events = events;
+        this.clock = clock;
+        this.worker = new Worker(
+                "docker",
+                LONGEST_TURN,
+                AFTER_FAULT,
+                Duration.ZERO,
+                this::turn,
+                bug -> events.emit(Event.error("discovery_fault").reason(bug.toString())));
+    }
+
+    /**
+     * Returns the services that this node's container labels publish; empty if Docker was not asked or never answered.
+     */
+    public Optional<NodeContainers> seen() {
+        return seen;
+    }
+
+    @Override
+    public synchronized void configure(Configuration now) {
+        socket = now.settings().discovery().flatMap(DiscoverySettings::docker);
+        if (!working && socket.isPresent()) {
+            working = true;
+            worker.start();
+        }
+    }
+
+    private Duration turn() {
+        Optional<Path> wanted = socket;
+        if (wanted.isEmpty()) {
+            seen = Optional.empty();
+            return SILENCE;
+        }
+        DockerApi api = new DockerApi(wanted.get());
+        Instant begun = clock.instant();
+        try {
+            String version = api.version();
+            api.follow(version, SILENCE, () -> list(api, version), event -> heard(event, api, version));
+            return AFTER_FAULT;
+        } catch (IOException gone) {
+            // A silent event stream is no fault yet. A hung Docker will not answer the next request either, while an
+            // idle one will.
+            if (gone instanceof SocketTimeoutException && failures == 0 && !listedAt.isBefore(begun)) {
+                return Duration.ZERO;
+            }
+            if (++failures == REPORTED_AT) {
+                events.emit(Event.warn("docker_failed")
+                        .reason(gone.getMessage()
+                                + "; what it ran last counts; expected discovery.docker to be its socket"));
+            }
+            return AFTER_FAULT;
+        }
+    }
+
+    private void list(DockerApi api, String version) throws IOException {
+        Instant now = clock.instant();
+        running = api.containers(version);
+        listedAt = now;
+        if (failures >= REPORTED_AT) {
+            events.emit(Event.info("docker_recovered").reason(api.socket() + " answers"));
+        }
+        failures = 0;
+        take();
+    }
+
+    private void heard(JsonNode event, DockerApi api, String version) throws IOException {
+        String action =
+                event.path("Action").asText(event.path("status").asText()).replaceFirst(":.*", "");
+        JsonNode about = event.path("Actor").path("Attributes");
+        String container = about.path("name").asText();
+        if (action.equals("kill")) {
+            if (ENDING.contains(about.path("signal").asText("15"))) {
+                leaving.put(container, clock.instant());
+                take();
+            }
+            return;
+        }
+        leaving.remove(container);
+        // List the containers again only if the event is newer than the last listing, so that forty containers that
+        // start at once cause only a few requests to Docker.
+        if (time(event).isAfter(listedAt)) {
+            list(api, version);
+        }
+    }
+
+    private static Instant time(JsonNode event) {
+        long nanos = event.path("timeNano").asLong();
+        return nanos == 0 ? Instant.MAX : Instant.EPOCH.plusNanos(nanos);
+    }
+
+    private void take() {
+        Instant now = clock.instant();
+        leaving.values().removeIf(since -> since.plus(LEAVING).isBefore(now));
+        NodeContainers next = OutriderLabels.read(running.stream()
+                        .filter(container -> !leaving.containsKey(container.place()))
+                        .toList())
+                .after(seen.map(NodeContainers::offers).orElseGet(earlier), now);
+        seen = Optional.of(next);
+        changed.run();
+    }
+
+    @Override
+    public void start() {}
+
+    @Override
+    public Stream<Heartbeat> heartbeats() {
+        return Stream.of(worker.heartbeat());
+    }
+
+    @Override
+    public void close() {
+        worker.close();
+    }
+}

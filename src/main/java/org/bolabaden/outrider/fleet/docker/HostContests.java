@@ -1,0 +1,45 @@
+package org.bolabaden.outrider.fleet.docker;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.fleet.ownership.Refusal;
+import org.bolabaden.outrider.report.overview.Cause;
+import org.bolabaden.outrider.support.observe.Event;
+
+/**
+ * The host names in conflict because both a Traefik label and an {@code outrider.http} label ask for them. Pure.
+ *
+ * @param reasons for each host name, why the losing label was refused
+ */
+record HostContests(Map<String, String> reasons) {
+    static HostContests of(List<Refusal> lost) {
+        return new HostContests(lost.stream()
+                .collect(Collectors.toMap(refusal -> refusal.claim().host(), Refusal::reason, (first, _) -> first)));
+    }
+
+    Stream<Event> since(HostContests before) {
+        return Stream.concat(
+                reasons.keySet().stream()
+                        .filter(host -> !before.reasons.containsKey(host))
+                        .map(host ->
+                                Event.warn("route_contested").service(host).reason(reasons.getOrDefault(host, ""))),
+                before.reasons.keySet().stream()
+                        .filter(host -> !reasons.containsKey(host))
+                        .map(host -> Event.info("route_settled").service(host).reason("one kind of label has it now")));
+    }
+
+    List<Cause> causes(Instant now) {
+        return reasons.entrySet().stream()
+                .map(host -> Cause.ofConfiguration(
+                        "owner",
+                        host.getKey(),
+                        "both Traefik's labels and outrider.http claim " + host.getKey(),
+                        host.getValue(),
+                        "Remove one of the labels.",
+                        now))
+                .toList();
+    }
+}

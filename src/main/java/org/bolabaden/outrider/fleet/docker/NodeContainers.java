@@ -1,0 +1,49 @@
+package org.bolabaden.outrider.fleet.docker;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * The services that this node's containers publish by Outrider's own labels.
+ *
+ * @param offers the containers that the other nodes reach at published ports
+ * @param home the containers that they cannot reach, with the reasons
+ * @param withheld the host names, and routers with their provider, that this node does not share
+ */
+public record NodeContainers(List<PublishedService> offers, List<NotReached> home, Set<String> withheld) {
+    /** How long a service is remembered after its last container has gone. */
+    private static final Duration KEPT = Duration.ofMinutes(10);
+
+    /** A container whose label gives no working service, and the reason. */
+    public record NotReached(String container, String label, String reason) {}
+
+    public NodeContainers {
+        offers = List.copyOf(offers);
+        home = List.copyOf(home);
+        withheld = Set.copyOf(withheld);
+    }
+
+    /**
+     * Returns these containers plus those that went less than ten minutes ago, whose services stay known and refuse
+     * their clients. A service that was there before keeps its age.
+     */
+    public NodeContainers after(List<PublishedService> before, Instant now) {
+        List<PublishedService> all = new ArrayList<>();
+        offers.forEach(offer -> all.add(offer.since(before.stream()
+                .filter(offer::isSameAs)
+                .map(PublishedService::since)
+                .min(Instant::compareTo)
+                .orElse(now))));
+        before.stream()
+                .filter(old ->
+                        offers.stream().noneMatch(offer -> offer.isSameAs(old) && offer.published() == old.published()))
+                .map(old -> old.gone(now))
+                .filter(old ->
+                        old.gone().filter(gone -> gone.plus(KEPT).isBefore(now)).isEmpty())
+                .forEach(all::add);
+        return new NodeContainers(all, home, withheld);
+    }
+}

@@ -1,0 +1,205 @@
+package org.bolabaden.outrider.fleet.docker;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.bolabaden.outrider.config.registry.Section;
+import org.bolabaden.outrider.fleet.docker.Container.Port;
+import org.bolabaden.outrider.fleet.traefik.model.LabelAdapter;
+import org.bolabaden.outrider.fleet.traefik.model.Router;
+import org.bolabaden.outrider.fleet.traefik.model.Rule;
+
+/**
+ * Reads Outrider's own container labels. A wrong label affects only its container. Pure.
+ *
+ * <ul>
+ *   <li>{@code outrider.tcp=6379}: clients reach its port 6379 at that port of every node; {@code 16379:6379} at
+ *       another one
+ *   <li>{@code outrider.http=shop.example.org}, or with its port behind a colon
+ *   <li>{@code outrider.enable=false}: no other node serves anything of it
+ * </ul>
+ *
+ * <p>Any other label with that prefix may be meant to keep clients out, so no other node serves its container either.
+ */
+final class OutriderLabels {
+    private static final String TCP = "outrider.tcp";
+    private static final String HTTP = "outrider.http";
+    private static final String ENABLE = "outrider.enable";
+    private static final String PROJECT = "com.docker.compose.project";
+    private static final Pattern PORTS = Pattern.compile("(?:([0-9]{1,5}):)?([0-9]{1,5})");
+    private static final Pattern HOST = Pattern.compile("([A-Za-z0-9.-]+)(?::([0-9]{1,5}))?");
+
+    private final List<PublishedService> offers = new ArrayList<>();
+    private final List<NodeContainers.NotReached> home = new ArrayList<>();
+    private final Set<String> withheld = new HashSet<>();
+
+    private OutriderLabels() {}
+
+    static NodeContainers read(List<Container> containers) {
+        OutriderLabels labels = new OutriderLabels();
+        for (Container container : containers) {
+            if (container.label(ENABLE).orElse("true").equalsIgnoreCase("false") || !labels.understands(container)) {
+                labels.withhold(container);
+            } else {
+                container.label(TCP).ifPresent(value -> labels.tcp(container, value));
+                container.label(HTTP).ifPresent(value -> labels.http(container, value));
+            }
+        }
+        return new NodeContainers(labels.offers, labels.home, labels.withheld);
+    }
+
+    /** Lists each label that is not understood, and returns true if there is none. */
+    private boolean understands(Container container) {
+        List<String> unknown = container.labels().entrySet().stream()
+                .filter(label -> !isUnderstood(label.getKey().toLowerCase(Locale.ROOT), label.getValue()))
+                .map(Map.Entry::getKey)
+                .sorted()
+                .toList();
+        // The label is reported without its value, which may be a password.
+        unknown.forEach(label -> home.add(new NodeContainers.NotReached(
+                container.name(),
+                label,
+                "Outrider does not understand this label, so no other node serves the container; expected outrider.tcp,"
+                        + " outrider.http, or outrider.enable with true or false")));
+        return unknown.isEmpty();
+    }
+
+    private static boolean isUnderstood(String label, String value) {
+        return !label.startsWith("outrider.")
+                || label.equals(TCP)
+                || label.equals(HTTP)
+                || (label.equals(ENABLE) && value.equalsIgnoreCase("true"));
+    }
+
+    private void withhold(Container container) {
+        Map<String, Router> routers =
+                LabelAdapter.read(container.labels()).http().routers();
+        routers.values()
+                .forEach(router ->
+                        withheld.addAll(Rule.readOrGuess(router.ruleText()).hosts()));
+        // Only Traefik knows the hosts of a router that gets its default rule.
+        routers.values().stream()
+                .filter(router -> router.ruleText().isEmpty())
+                .forEach(router -> withheld.add(router.shortName()));
+        if (routers.isEmpty()) {
+            withheld.add(defaultRouter(container));
+        }
+    }
+
+    /** The name that Traefik gives the router of a container without labels for one. */
+    private static String defaultRouter(Container container) {
+        String name = container.name()
+                + container.label(PROJECT).map(project -> "_" + project).orElse("");
+        return name.replaceAll("[^\\p{L}\\p{N}]+", " ").strip().replace(' ', '-') + "@" + LabelAdapter.PROVIDER;
+    }
+
+    private void tcp(Container container, String value) {
+        for (String one : value.split(",", -1)) {
+            Matcher ports = PORTS.matcher(one.strip());
+            if (!ports.matches()) {
+                refuse(
+                        container,
+                        TCP,
+                        value,
+                        "expected a port such as 6379, or 16379:6379 for another one of the nodes");
+                continue;
+            }
+            int inside = Integer.parseInt(ports.group(2));
+            int clients = ports.group(1) == null ? inside : Integer.parseInt(ports.group(1));
+            Optional<Port> published = published(container, inside);
+            if (published.isEmpty()) {
+                refuse(container, TCP, value, unpublished(inside));
+            } else if (published.get().published() == clients) {
+                refuse(
+                        container,
+                        TCP,
+                        value,
+                        "HAProxy listens at port " + clients
+                                + " of each node, where Docker publishes it already; expected"
+                                + " another published port");
+            } else {
+                String name = value.indexOf(',') < 0 ? container.name() : container.name() + "-" + inside;
+                offer(
+                        container,
+                        TCP,
+                        value,
+                        new PublishedService(
+                                Section.TCP,
+                                PublishedService.asName(name),
+                                clients,
+                                published.get().published(),
+                                Optional.empty(),
+                                Optional.of(container.label(PROJECT).orElse("")),
+                                Instant.EPOCH));
+            }
+        }
+    }
+
+    private void http(Container container, String value) {
+        Matcher host = HOST.matcher(value.strip());
+        if (!host.matches() || !PublishedService.isHost(host.group(1))) {
+            refuse(container, HTTP, value, "expected a host name such as shop.example.org, or shop.example.org:3000");
+            return;
+        }
+        Optional<Integer> inside = Optional.ofNullable(host.group(2))
+                .map(Integer::valueOf)
+                .or(() -> container.ports().stream()
+                        .filter(port -> port.published() > 0 && !port.udp())
+                        .map(Port::inside)
+                        .min(Integer::compareTo));
+        Optional<Port> published = inside.flatMap(port -> published(container, port));
+        if (published.isEmpty()) {
+            refuse(container, HTTP, value, unpublished(inside.orElse(0)));
+            return;
+        }
+        offer(
+                container,
+                HTTP,
+                value,
+                new PublishedService(
+                        Section.HTTP,
+                        host.group(1).toLowerCase(Locale.ROOT),
+                        0,
+                        published.get().published(),
+                        Optional.empty()));
+    }
+
+    /** Offers the service, unless a registry would refuse its name or port. That fault affects only this container. */
+    private void offer(Container container, String label, String value, PublishedService service) {
+        if (PublishedService.canBe(service)) {
+            offers.add(service);
+        } else {
+            refuse(
+                    container,
+                    label,
+                    value,
+                    "no service can be made of it; expected a name of at most 200 characters that begins with a"
+                            + " letter or a digit, and a port from 1 to 65535");
+        }
+    }
+
+    private static Optional<Port> published(Container container, int inside) {
+        return container.onHost()
+                ? Optional.of(new Port(inside, inside, "", false))
+                : container.ports().stream()
+                        .filter(port -> port.inside() == inside && port.published() > 0)
+                        .filter(port -> !port.udp() && !port.isForThisHostAlone())
+                        .findFirst();
+    }
+
+    private static String unpublished(int port) {
+        return (port == 0 ? "no port of it" : "its port " + port)
+                + " is published where other nodes reach it; expected one at the node's private address";
+    }
+
+    private void refuse(Container container, String label, String value, String reason) {
+        home.add(new NodeContainers.NotReached(container.name(), label + "=" + value, reason));
+    }
+}

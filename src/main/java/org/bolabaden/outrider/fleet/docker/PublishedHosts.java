@@ -1,0 +1,71 @@
+package org.bolabaden.outrider.fleet.docker;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.bolabaden.outrider.config.registry.NodeName;
+import org.bolabaden.outrider.config.registry.Registry;
+import org.bolabaden.outrider.config.registry.Section;
+import org.bolabaden.outrider.fleet.docker.NodeContainers.NotReached;
+import org.bolabaden.outrider.fleet.ownership.Claim;
+import org.bolabaden.outrider.fleet.ownership.HeardClaims;
+import org.bolabaden.outrider.fleet.ownership.NameOwners;
+import org.bolabaden.outrider.fleet.ownership.Ownership;
+import org.bolabaden.outrider.fleet.ownership.Refusal;
+
+/**
+ * Which containers get the host name in their {@code outrider.http} label. {@link NameOwners} decides that, also
+ * against Traefik labels that ask for the same name. Pure.
+ *
+ * @param offers each node's containers, without those that were refused their host name
+ * @param refusals the refused requests for these host names, from either kind of label
+ */
+record PublishedHosts(Map<NodeName, List<PublishedService>> offers, List<Refusal> refusals) {
+    static PublishedHosts of(Registry registry, Map<NodeName, List<PublishedService>> offers, HeardClaims traefik) {
+        List<Claim> claims = new ArrayList<>();
+        offers.forEach((node, services) ->
+                services.stream().filter(PublishedHosts::isHost).forEach(offer -> claims.add(claim(node, offer))));
+        Set<String> hosts = claims.stream().map(Claim::host).collect(Collectors.toSet());
+        traefik.claims().stream().filter(claim -> hosts.contains(claim.host())).forEach(claims::add);
+        Ownership ownership = new NameOwners(registry, traefik.nodes()).of(claims);
+        Set<Claim> served = ownership.served().stream().flatMap(List::stream).collect(Collectors.toSet());
+        Map<NodeName, List<PublishedService>> owned = new TreeMap<>(offers);
+        owned.replaceAll((node, services) -> services.stream()
+                .filter(offer -> !isHost(offer) || served.contains(claim(node, offer)))
+                .toList());
+        return new PublishedHosts(owned, ownership.refused());
+    }
+
+    /** Returns the claims that lost a host name in a conflict between Traefik's labels and {@code outrider.http}. */
+    List<Refusal> contested() {
+        return refusals.stream()
+                .filter(refusal -> refusal.kind() == Refusal.Kind.CONTESTED)
+                .filter(refusal -> refusal.holder().orElseThrow().source()
+                        != refusal.claim().source())
+                .toList();
+    }
+
+    /** Returns the containers that were refused their host, for {@code outrider discovered}. */
+    List<NotReached> refused() {
+        List<Refusal> contested = contested();
+        return refusals.stream()
+                .filter(refusal -> contested.contains(refusal)
+                        || (refusal.claim().source() == Claim.Source.OUTRIDER
+                                && refusal.kind() != Refusal.Kind.WRITTEN))
+                .map(refusal -> new NotReached(
+                        refusal.claim().description(), refusal.claim().host(), refusal.reason()))
+                .toList();
+    }
+
+    private static boolean isHost(PublishedService offer) {
+        return offer.section() == Section.HTTP;
+    }
+
+    private static Claim claim(NodeName node, PublishedService offer) {
+        return Claim.published(offer.name().toLowerCase(Locale.ROOT), node, offer.since(), offer.gone());
+    }
+}

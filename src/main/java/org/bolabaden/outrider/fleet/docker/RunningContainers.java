@@ -1,0 +1,68 @@
+package org.bolabaden.outrider.fleet.docker;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.bolabaden.outrider.fleet.docker.Container.Port;
+
+/** Parses Docker's list of containers. A missing or malformed field affects only its container. Pure. */
+final class RunningContainers {
+    private static final String SERVICE = "com.docker.compose.service";
+
+    private RunningContainers() {}
+
+    /**
+     * Returns the running containers, sorted by name.
+     *
+     * @throws IOException when the JSON is no list
+     */
+    static List<Container> read(JsonNode list) throws IOException {
+        if (!list.isArray()) {
+            throw new IOException("Docker answers no list of containers");
+        }
+        List<Container> all = new ArrayList<>();
+        list.forEach(one -> all.add(container(one)));
+        all.sort(Comparator.comparing(Container::name).thenComparing(Container::place));
+        return all;
+    }
+
+    static Container container(JsonNode one) {
+        Map<String, String> labels = new LinkedHashMap<>();
+        one.path("Labels")
+                .properties()
+                .forEach(label -> labels.put(label.getKey(), label.getValue().asText()));
+        String own = one.path("Names").path(0).asText(one.path("Id").asText()).replaceFirst("^/", "");
+        List<Port> ports = new ArrayList<>();
+        for (JsonNode port : one.path("Ports")) {
+            Port read = new Port(
+                    port.path("PrivatePort").asInt(),
+                    port.path("PublicPort").asInt(),
+                    all(port.path("IP").asText("")),
+                    !port.path("Type").asText("tcp").equals("tcp"));
+            // Docker lists a published port twice, once for IPv4 and once for IPv6.
+            if (!ports.contains(read)) {
+                ports.add(read);
+            }
+        }
+        return new Container(
+                Optional.ofNullable(labels.get(SERVICE))
+                        .filter(name -> !name.isEmpty())
+                        .orElse(own),
+                own,
+                one.path("Image").asText(),
+                labels,
+                ports,
+                one.path("HostConfig").path("NetworkMode").asText().equals("host"),
+                Optional.empty(),
+                TraefikLaunch.ofRunning(one));
+    }
+
+    private static String all(String address) {
+        return address.equals("0.0.0.0") || address.equals("::") ? "" : address;
+    }
+}

@@ -1,0 +1,187 @@
+package org.bolabaden.outrider.fleet.ownership;
+
+import java.time.Instant;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.bolabaden.outrider.config.registry.Copies;
+import org.bolabaden.outrider.config.registry.EdgeScheme;
+import org.bolabaden.outrider.config.registry.NodeName;
+import org.bolabaden.outrider.config.registry.RouteGuard;
+
+/**
+ * A node's statement that one of its containers serves a host.
+ *
+ * @param application the labels' names for the container, for the user; twins have the same
+ * @param since when its node first had the container
+ * @param gone when the container went; empty while it runs
+ */
+public record Claim(
+        String host,
+        NodeName node,
+        Source source,
+        Requests requests,
+        String application,
+        Guard guard,
+        Copies copies,
+        Instant since,
+        Optional<Instant> gone) {
+    public static final Comparator<Claim> OLDEST_FIRST = Comparator.comparing(Claim::since)
+            .thenComparing(Claim::node)
+            .thenComparing(Claim::application)
+            .thenComparing(claim -> claim.requests().rule());
+
+    /** The kind of label that makes a claim. */
+    public enum Source {
+        TRAEFIK,
+        OUTRIDER
+    }
+
+    /**
+     * Which requests for a host a container asks to serve.
+     *
+     * @param all whether the rule takes every request for the host
+     * @param priorities its router's priority for each scheme that it serves
+     */
+    public record Requests(String rule, boolean all, Map<EdgeScheme, Integer> priorities) {}
+
+    /**
+     * The login and address restrictions in front of a container that claims a host.
+     *
+     * @param allowed the address ranges that it lets in; empty for all
+     * @param middleware its login, or a middleware that may be one
+     * @param byAddress whether its answer may depend on the visitor's address
+     * @param named its guards other than address lists; empty too if its node's release does not name them
+     */
+    public record Guard(List<String> allowed, RouteGuard middleware, boolean byAddress, List<NamedGuard> named) {
+        public static final Guard NONE = new Guard(List.of(), RouteGuard.NONE, false);
+
+        /** Creates the guard of a container whose node does not name its middlewares. */
+        public Guard(List<String> allowed, RouteGuard middleware, boolean byAddress) {
+            this(allowed, middleware, byAddress, List.of());
+        }
+
+        /** Describes the guard for the user, as a suffix: {@code , with a login, behind staff (basicauth), for 10.0.0.0/8}. */
+        public String description() {
+            String names = named.stream()
+                    .filter(guard -> !guard.equals(NamedGuard.BYPASSED_BY_PLAIN_HTTP))
+                    .map(NamedGuard::toString)
+                    .collect(Collectors.joining(" and "));
+            return (middleware == RouteGuard.LOGIN ? ", with a login" : "")
+                    + (names.isEmpty() ? "" : ", behind " + names)
+                    + (allowed.isEmpty() ? "" : ", for " + String.join(", ", allowed))
+                    + (named.contains(NamedGuard.BYPASSED_BY_PLAIN_HTTP) ? ", but not so by plain HTTP" : "");
+        }
+
+        /** Returns false if the guards differ in their address lists, or in the kinds and numbers of their middlewares. */
+        public boolean letsInLike(Guard other) {
+            boolean bothNamed = isNamed() && other.isNamed();
+            boolean sameKinds = bothNamed
+                    ? NamedGuard.kinds(named).equals(NamedGuard.kinds(other.named))
+                    : !middleware.contradicts(other.middleware);
+            return allowed.equals(other.allowed) && sameKinds;
+        }
+
+        /** Returns false if the container has guards that its node's release does not name. */
+        public boolean isNamed() {
+            return middleware == RouteGuard.NONE || !named.isEmpty();
+        }
+    }
+
+    /** The claim of a container with the label {@code outrider.http}. */
+    public static Claim published(String host, NodeName node, Instant since, Optional<Instant> gone) {
+        Requests all = new Requests("", true, Map.of());
+        return new Claim(
+                host, node, Source.OUTRIDER, all, "the label outrider.http", Guard.NONE, Copies.UNSAID, since, gone);
+    }
+
+    /** Returns the part of this claim that is about that scheme. */
+    public Claim at(EdgeScheme scheme) {
+        Map<EdgeScheme, Integer> priorities = new EnumMap<>(EdgeScheme.class);
+        Optional.ofNullable(requests.priorities().get(scheme)).ifPresent(priority -> priorities.put(scheme, priority));
+        Requests part = new Requests(requests.rule(), requests.all(), priorities);
+        return new Claim(host, node, source, part, application, guard, copies, since, gone);
+    }
+
+    boolean serves(EdgeScheme scheme) {
+        return requests.priorities().containsKey(scheme);
+    }
+
+    /** Returns true if one of the claims is for HTTPS alone, and the other for plain HTTP alone. */
+    boolean isAtOtherSchemeThan(Claim other) {
+        Set<EdgeScheme> own = requests.priorities().keySet();
+        return !own.isEmpty()
+                && Collections.disjoint(own, other.requests.priorities().keySet());
+    }
+
+    public boolean isGuarded() {
+        return !guard.equals(Guard.NONE);
+    }
+
+    public boolean runs() {
+        return gone.isEmpty();
+    }
+
+    /**
+     * Returns true if both claims are for copies of one application. If both are labelled {@code one-at-a-time}, their
+     * application names may differ.
+     */
+    boolean isTwinOf(Claim other) {
+        boolean inTurn = copies == Copies.ONE_AT_A_TIME && other.copies == copies && isGuarded() == other.isGuarded();
+        return hasRuleOf(other) && letsInLike(other) && (application.equals(other.application) || inTurn);
+    }
+
+    public boolean hasRuleOf(Claim other) {
+        return source == other.source && requests.rule().equals(other.requests.rule());
+    }
+
+    boolean letsInLike(Claim other) {
+        return guard.letsInLike(other.guard);
+    }
+
+    /**
+     * Returns true if both containers want the same requests for the host. One with Traefik's labels always competes
+     * with one labelled {@code outrider.http}, since the two kinds never share a host.
+     */
+    boolean competesWith(Claim other) {
+        return source != other.source || hasRuleOf(other) || (requests.all() && other.requests.all());
+    }
+
+    /**
+     * Returns true if the routers of both claims have the same priority, so that Traefik could not choose between them.
+     * If both serve HTTPS, only that priority counts: the plain HTTP router with the same rule may belong to another
+     * container, such as one that redirects to HTTPS.
+     */
+    boolean ranksLike(Claim other) {
+        Map<EdgeScheme, Integer> own = requests.priorities();
+        Map<EdgeScheme, Integer> others = other.requests.priorities();
+        EdgeScheme deciding = own.containsKey(EdgeScheme.HTTPS) && others.containsKey(EdgeScheme.HTTPS)
+                ? EdgeScheme.HTTPS
+                : EdgeScheme.HTTP;
+        return own.containsKey(deciding) && own.get(deciding).equals(others.get(deciding));
+    }
+
+    /**
+     * Returns true if this container loses requests to the other, a different application that wants them too: by a
+     * lower priority, or by being younger where priorities do not decide.
+     */
+    boolean yieldsTo(Claim other) {
+        boolean younger = OLDEST_FIRST.compare(this, other) > 0;
+        boolean lower = requests.priorities().entrySet().stream()
+                .anyMatch(own ->
+                        own.getValue() < other.requests.priorities().getOrDefault(own.getKey(), Integer.MIN_VALUE));
+        return competesWith(other)
+                && !isTwinOf(other)
+                && (lower || (younger && (source != other.source || ranksLike(other))));
+    }
+
+    /** Describes the claim for the user: {@code node1 (router shop@docker, service shop, port 80)}. */
+    public String description() {
+        return node + " (" + application + guard.description() + ")";
+    }
+}

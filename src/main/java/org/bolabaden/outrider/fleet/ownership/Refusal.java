@@ -1,0 +1,69 @@
+package org.bolabaden.outrider.fleet.ownership;
+
+import java.util.Optional;
+import org.bolabaden.outrider.config.registry.EdgeScheme;
+
+/**
+ * A container's claim to a host name that was refused, so that other nodes send it no visitors.
+ *
+ * @param holder the claim that gets them instead; empty: services.yaml or the host's name decides
+ * @param reason the cause and the remedy, for the user
+ */
+public record Refusal(Claim claim, Kind kind, Optional<Claim> holder, String reason) {
+    /** The rule by which a claim is refused. */
+    public enum Kind {
+        /** services.yaml gives the host backends, or leaves it to each node. */
+        WRITTEN,
+        /** The container's node is not in the host's {@code nodes} list in services.yaml. */
+        NOT_LISTED,
+        /** The host has another node's name in it. */
+        NODE_NAME,
+        /** The claim's node is dead, and a living node has the host. */
+        REPLACED,
+        /** Another application had the host first. */
+        CONTESTED
+    }
+
+    static Refusal of(Claim claim, Kind kind, String reason) {
+        return new Refusal(claim, kind, Optional.empty(), reason);
+    }
+
+    static Refusal replaced(Claim dead, Claim heir) {
+        return new Refusal(
+                dead,
+                Kind.REPLACED,
+                Optional.of(heir),
+                dead.node() + " is dead, so " + heir.description() + " serves " + dead.host());
+    }
+
+    static Refusal contested(Claim claim, Claim holder, NodeStates nodes) {
+        String remedy = nodes.isDead(holder.node())
+                ? ". " + holder.node()
+                        + " is dead, but a name with a guard does not pass to a container that was there before."
+                        + " To hand it over, write into services.yaml: " + owner(claim)
+                : ": give one of them another host name, or say in services.yaml whose it is: " + owner(holder);
+        return new Refusal(
+                claim,
+                Kind.CONTESTED,
+                Optional.of(holder),
+                claim.description() + " has another application at " + claim.host() + " than " + holder.description()
+                        + ", which keeps the name" + remedy);
+    }
+
+    /** Refuses the part of a claim that is about plain HTTP. */
+    static Refusal contestedForPlainHttp(Claim claim, Claim holder) {
+        return new Refusal(
+                claim.at(EdgeScheme.HTTP),
+                Kind.CONTESTED,
+                Optional.of(holder),
+                claim.node() + " has a router for plain HTTP at " + claim.host() + ", and so has "
+                        + holder.description()
+                        + ", which keeps plain HTTP. HTTPS is not affected. If both lead to one application, run it on"
+                        + " the same nodes as the one for HTTPS; if not, remove one of the routers");
+    }
+
+    /** Returns the line that the user can add to services.yaml to give the host to this container's node. */
+    static String owner(Claim claim) {
+        return "http: {" + claim.host() + ": {nodes: [" + claim.node() + "]}}";
+    }
+}

@@ -1,0 +1,166 @@
+package org.bolabaden.outrider.fleet.peers;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import java.net.URI;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.bolabaden.outrider.config.registry.NodeName;
+import org.bolabaden.outrider.config.registry.PeerStore;
+import org.bolabaden.outrider.report.api.Listener;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Exchanges the nodes' reports through etcd. Each node has one key, {@code nodes/NAME}, with its report, on a lease of
+ * three intervals. A watch on all these keys delivers changes and expiries. When the watch ends for any reason, all
+ * keys are read and a new watch begins.
+ */
+public final class EtcdPeerStore extends PeerStoreClient {
+    private final PeerStore.Etcd settings;
+    private final NodeName self;
+    private final Etcd etcd;
+    private final Set<NodeName> present = new HashSet<>();
+    private Set<NodeName> peers = Set.of();
+    private @Nullable String published;
+    private @Nullable String lease;
+    private boolean watching;
+    private int watches;
+    private int member;
+
+    /** Creates the client, which connects to etcd in its first round. */
+    public EtcdPeerStore(Vertx vertx, PeerStore.Etcd settings, Duration interval, NodeName self, Listener listener) {
+        super(vertx, interval, listener);
+        this.settings = settings;
+        this.self = self;
+        this.etcd = new Etcd(vertx, settings);
+        post(this::now);
+    }
+
+    @Override
+    public void follow(Set<NodeName> wanted) {
+        post(() -> {
+            peers = Set.copyOf(wanted);
+            watching = false;
+        });
+    }
+
+    @Override
+    void hangUp() {
+        etcd.hangUp();
+        watching = false;
+        watches++;
+        lease = null;
+        published = null;
+        // Connect to the next etcd endpoint next time, if there are several.
+        member++;
+    }
+
+    private URI endpoint() {
+        return settings.endpoints()
+                .get(Math.floorMod(member, settings.endpoints().size()));
+    }
+
+    @Override
+    Future<Void> round() {
+        URI at = endpoint();
+        return etcd.begin(at)
+                .compose(begun -> publishOwn(at))
+                .compose(said -> watching ? present() : read(at))
+                .recover(failure -> Future.failedFuture("etcd at " + at + ": " + failure.getMessage()));
+    }
+
+    private Future<Void> publishOwn(URI at) {
+        OwnStoredState report = word();
+        if (report == null) {
+            // With no report to publish, read a key anyway, to notice when etcd is down.
+            return etcd.get(at, settings.prefix() + "nodes/" + self).mapEmpty();
+        }
+        return lease(at).compose(alive -> {
+            boolean news = !alive.equals(lease) || !report.tag().equals(published);
+            lease = alive;
+            return news
+                    ? etcd.put(at, settings.prefix() + "nodes/" + self, report.text(), alive)
+                            .onSuccess(done -> published = report.tag())
+                    : Future.succeededFuture();
+        });
+    }
+
+    private Future<String> lease(URI at) {
+        String held = lease;
+        Future<Boolean> kept = held == null ? Future.succeededFuture(false) : etcd.keepAlive(at, held);
+        return kept.compose(alive -> alive && held != null
+                ? Future.succeededFuture(held)
+                : etcd.grant(
+                        at,
+                        Math.max(1, interval.multipliedBy(LIVES).plusMillis(999).toSeconds())));
+    }
+
+    /** Reports which peers are present without asking etcd, since the watch delivers every change. */
+    private Future<Void> present() {
+        Map<NodeName, StoredPeerState> states = new HashMap<>();
+        peers.forEach(peer ->
+                states.put(peer, present.contains(peer) ? new StoredPeerState.Same() : new StoredPeerState.Absent()));
+        tell(states);
+        return Future.succeededFuture();
+    }
+
+    private Future<Void> read(URI at) {
+        String prefix = settings.prefix() + "nodes/";
+        return etcd.range(at, prefix).compose(all -> {
+            Map<NodeName, StoredPeerState> states = new HashMap<>();
+            present.clear();
+            peers.forEach(peer -> states.put(peer, new StoredPeerState.Absent()));
+            all.path("kvs").forEach(pair -> found(pair).forEach(states::put));
+            tell(states);
+            int number = ++watches;
+            watching = true;
+            return etcd.watch(
+                    at,
+                    prefix,
+                    all.path("header").path("revision").asLong() + 1,
+                    event -> post(() -> watched(number, event)),
+                    end -> post(() -> {
+                        if (number == watches) {
+                            watching = false;
+                            now();
+                        }
+                    }));
+        });
+    }
+
+    private Map<NodeName, StoredPeerState> found(JsonNode pair) {
+        return peer(pair)
+                .map(peer -> {
+                    present.add(peer);
+                    return understood(peer, Etcd.text(pair.path("value")))
+                            .<Map<NodeName, StoredPeerState>>map(view -> Map.of(peer, new StoredPeerState.News(view)))
+                            .orElse(Map.of());
+                })
+                .orElse(Map.of());
+    }
+
+    /** Returns the peer that a key belongs to; empty if it is not the key of a followed peer. */
+    private Optional<NodeName> peer(JsonNode pair) {
+        String key = Etcd.text(pair.path("key"));
+        String prefix = settings.prefix() + "nodes/";
+        return key.startsWith(prefix) ? node(key.substring(prefix.length())).filter(peers::contains) : Optional.empty();
+    }
+
+    private void watched(int number, JsonNode event) {
+        if (number != watches) {
+            return;
+        }
+        if ("DELETE".equals(event.path("type").asText())) {
+            peer(event.path("kv"))
+                    .filter(present::remove)
+                    .ifPresent(gone -> tell(Map.of(gone, new StoredPeerState.Absent())));
+        } else {
+            tell(found(event.path("kv")));
+        }
+    }
+}

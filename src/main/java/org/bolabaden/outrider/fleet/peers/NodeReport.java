@@ -1,0 +1,215 @@
+package org.bolabaden.outrider.fleet.peers;
+
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.bolabaden.outrider.apply.certificates.CertificateReport;
+import org.bolabaden.outrider.config.registry.BackendId;
+import org.bolabaden.outrider.config.registry.Edition;
+import org.bolabaden.outrider.config.registry.NodeName;
+import org.bolabaden.outrider.config.registry.Registry;
+import org.bolabaden.outrider.fleet.discovery.NodeOffers;
+import org.bolabaden.outrider.fleet.docker.PublishedService;
+import org.bolabaden.outrider.health.drain.DrainId;
+import org.bolabaden.outrider.health.drain.LocalDrains;
+import org.bolabaden.outrider.health.drain.RemainingSessions;
+import org.bolabaden.outrider.health.verdicts.BackendHealth;
+import org.bolabaden.outrider.health.verdicts.Verdict;
+
+/**
+ * What a node tells its peers about itself. Immutable.
+ *
+ * @param node the node's name
+ * @param software its version of Outrider
+ * @param registry the version of the registry that it serves
+ * @param loaded when it loaded that registry
+ * @param isolated why the node seems cut off from all others; empty if it does not
+ * @param backends the number of backends that it checks
+ * @param notUp the status of each backend that it does not judge up
+ * @param drains the drains that operators made on this node
+ * @param left the sessions that remain on this node for each drain in force, made here or elsewhere
+ * @param sees whether it reaches each of its peers
+ * @param offers the routes that its Traefik offers to the peers; empty if it sends none
+ * @param containers the services that peers reach at ports which its containers publish
+ * @param deadProxies for each of its proxies that it considers dead, the reason
+ * @param vouched the keys of its routes whose containers it checks and finds healthy
+ * @param certificates the certificates that it holds; empty without {@code certificates:}
+ * @param edition the registry that it offers to its peers; empty unless distribution.yaml has {@code method: peers}
+ */
+public record NodeReport(
+        NodeName node,
+        String software,
+        String registry,
+        Instant loaded,
+        Optional<String> isolated,
+        int backends,
+        Map<BackendId, Verdict.Status> notUp,
+        LocalDrains drains,
+        Map<DrainId, RemainingSessions> left,
+        Map<NodeName, Boolean> sees,
+        Optional<NodeOffers> offers,
+        List<PublishedService> containers,
+        Map<String, String> deadProxies,
+        Set<String> vouched,
+        Optional<CertificateReport> certificates,
+        Optional<Edition> edition) {
+    public NodeReport {
+        containers = List.copyOf(containers);
+        notUp = Map.copyOf(notUp);
+        left = Map.copyOf(left);
+        sees = Map.copyOf(sees);
+    }
+
+    /**
+     * Creates a node's report without offered routes, containers, dead proxies, certificates or a registry for the
+     * peers.
+     */
+    public NodeReport(
+            NodeName node,
+            String software,
+            String registry,
+            Instant loaded,
+            Optional<String> isolated,
+            int backends,
+            Map<BackendId, Verdict.Status> notUp,
+            LocalDrains drains,
+            Map<DrainId, RemainingSessions> left,
+            Map<NodeName, Boolean> sees) {
+        this(
+                node,
+                software,
+                registry,
+                loaded,
+                isolated,
+                backends,
+                notUp,
+                drains,
+                left,
+                sees,
+                Optional.empty(),
+                List.of(),
+                Map.of(),
+                Set.of(),
+                Optional.empty(),
+                Optional.empty());
+    }
+
+    /**
+     * Returns true if the node serves the given registry. With another registry it may not know a backend at all. A node can also
+     * have the same files and lack a discovered backend, so the numbers of backends are compared too.
+     */
+    boolean isOf(Registry other) {
+        return registry.equals(other.files())
+                && (!other.isDiscovered() || backends == other.backends().size());
+    }
+
+    /** Returns a copy with these offers, published services and dead proxies. */
+    public NodeReport offering(Optional<NodeOffers> now, List<PublishedService> published, Map<String, String> dead) {
+        return NodeReportCopy.of(this, copy -> {
+            copy.offers = now;
+            copy.containers = published;
+            copy.deadProxies = dead;
+        });
+    }
+
+    /** Returns a copy with these certificates. */
+    public NodeReport holding(Optional<CertificateReport> held) {
+        return NodeReportCopy.of(this, copy -> copy.certificates = held);
+    }
+
+    /** Returns a copy of the report that offers this version of the registry to the peers. */
+    public NodeReport publishing(Optional<Edition> offered) {
+        return NodeReportCopy.of(this, copy -> copy.edition = offered);
+    }
+
+    /** Returns a copy that reports the containers of these routes as healthy. */
+    public NodeReport vouching(Set<String> routes) {
+        return NodeReportCopy.of(this, copy -> copy.vouched = routes);
+    }
+
+    /**
+     * Makes this node's report.
+     *
+     * @param loaded when the node loaded the registry
+     * @param health the health of each backend; a backend that is missing here is reported as unverified
+     */
+    public static NodeReport of(
+            NodeName node,
+            String software,
+            Registry registry,
+            Instant loaded,
+            Optional<String> isolated,
+            Map<BackendId, BackendHealth> health,
+            LocalDrains drains,
+            Map<DrainId, RemainingSessions> left,
+            Peers fleet) {
+        Map<BackendId, Verdict.Status> notUp = new HashMap<>();
+        registry.backends().forEach(backend -> {
+            BackendHealth known = health.get(backend.id());
+            if (known == null) {
+                notUp.put(backend.id(), Verdict.Status.UNVERIFIED);
+            } else if (!known.verdict().up()) {
+                notUp.put(backend.id(), known.verdict().status());
+            }
+        });
+        Map<NodeName, Boolean> sees = new HashMap<>();
+        fleet.members().stream()
+                .filter(member -> member.contact() != Peer.Contact.UNKNOWN)
+                .forEach(member -> sees.put(
+                        member.node(), member.up() && member.heardOnlyBy().isEmpty()));
+        return new NodeReport(
+                node,
+                software,
+                registry.files(),
+                loaded,
+                isolated,
+                registry.backends().size(),
+                notUp,
+                drains,
+                left,
+                sees);
+    }
+
+    /**
+     * Returns this report reduced for the peers' store (Redis or etcd), so that it changes seldom. It has only the
+     * backends that this node is assigned to check, and rounded numbers of sessions. It omits which peers are reached,
+     * since the store shows that itself.
+     */
+    public NodeReport forMany(CheckAssignment duties) {
+        Map<BackendId, Verdict.Status> observed = new HashMap<>(notUp);
+        observed.keySet().removeIf(backend -> !duties.observes(backend));
+        Map<DrainId, RemainingSessions> rounded = new HashMap<>();
+        left.forEach((drain, one) -> rounded.put(drain, one.rounded()));
+        return NodeReportCopy.of(this, copy -> {
+            copy.notUp = observed;
+            copy.left = rounded;
+            copy.sees = Map.of();
+        });
+    }
+
+    /**
+     * Returns a copy of a peer's report in which the drains end by this node's clock.
+     *
+     * @param earlier this method's result for the peer's previous report
+     */
+    NodeReport heardAt(Instant now, Optional<NodeReport> earlier) {
+        return with(drains.heardAt(now, earlier.map(NodeReport::drains).orElse(LocalDrains.NONE)));
+    }
+
+    /** Returns a copy to send on. It carries this node's time, so that the receiver can convert the ends of the drains. */
+    public NodeReport toldAt(Instant now) {
+        return with(drains.toldAt(now));
+    }
+
+    private NodeReport with(LocalDrains other) {
+        return NodeReportCopy.of(this, copy -> copy.drains = other);
+    }
+
+    /** Returns a copy under the name that this node's registry gives the peer. */
+    NodeReport of(NodeName known) {
+        return NodeReportCopy.of(this, copy -> copy.node = known);
+    }
+}

@@ -1,0 +1,69 @@
+package org.bolabaden.outrider.fleet.peers;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import org.bolabaden.outrider.apply.certificates.CertificateReport;
+import org.bolabaden.outrider.config.registry.BackendId;
+import org.bolabaden.outrider.config.registry.Edition;
+import org.bolabaden.outrider.config.registry.NodeName;
+import org.bolabaden.outrider.fleet.discovery.NodeOffers;
+import org.bolabaden.outrider.fleet.docker.PublishedService;
+import org.bolabaden.outrider.health.drain.DrainId;
+import org.bolabaden.outrider.health.drain.LocalDrains;
+import org.bolabaden.outrider.health.drain.RemainingSessions;
+import org.bolabaden.outrider.health.verdicts.Verdict;
+
+/** The parts of a {@link NodeReport} that a copy may change. */
+final class NodeReportCopy {
+    NodeName node;
+    Map<BackendId, Verdict.Status> notUp;
+    LocalDrains drains;
+    Map<DrainId, RemainingSessions> left;
+    Map<NodeName, Boolean> sees;
+    Optional<NodeOffers> offers;
+    List<PublishedService> containers;
+    Map<String, String> deadProxies;
+    Set<String> vouched;
+    Optional<CertificateReport> certificates;
+    Optional<Edition> edition;
+
+    private NodeReportCopy(NodeReport original) {
+        node = original.node();
+        notUp = original.notUp();
+        drains = original.drains();
+        left = original.left();
+        sees = original.sees();
+        offers = original.offers();
+        containers = original.containers();
+        deadProxies = original.deadProxies();
+        vouched = original.vouched();
+        certificates = original.certificates();
+        edition = original.edition();
+    }
+
+    /** Returns a copy of the report, with the parts that {@code change} assigns. */
+    static NodeReport of(NodeReport original, Consumer<NodeReportCopy> change) {
+        NodeReportCopy copy = new NodeReportCopy(original);
+        change.accept(copy);
+        return new NodeReport(
+                copy.node,
+                original.software(),
+                original.registry(),
+                original.loaded(),
+                original.isolated(),
+                original.backends(),
+                copy.notUp,
+                copy.drains,
+                copy.left,
+                copy.sees,
+                copy.offers,
+                copy.containers,
+                copy.deadProxies,
+                copy.vouched,
+                copy.certificates,
+                copy.edition);
+    }
+}

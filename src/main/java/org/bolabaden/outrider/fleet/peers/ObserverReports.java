@@ -1,0 +1,63 @@
+package org.bolabaden.outrider.fleet.peers;
+
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import org.bolabaden.outrider.config.registry.BackendId;
+import org.bolabaden.outrider.health.verdicts.Verdict;
+
+/**
+ * The backends for which an observer has just reported another status than this node has. That triggers a check here,
+ * and is never a verdict. Immutable and pure.
+ *
+ * @param down backends that an observer has taken down, and that are not down here
+ * @param up backends that an observer has brought up, and that are down here
+ */
+public record ObserverReports(Set<BackendId> down, Set<BackendId> up) {
+    public ObserverReports {
+        down = Set.copyOf(down);
+        up = Set.copyOf(up);
+    }
+
+    /**
+     * Finds the new differences between two snapshots of the peers.
+     *
+     * @param own gives this node's status of a backend; empty if this node does not have the backend
+     */
+    public static ObserverReports between(
+            Peers before, Peers after, CheckAssignment assignment, Function<BackendId, Optional<Verdict.Status>> own) {
+        Set<BackendId> down = new HashSet<>();
+        Set<BackendId> up = new HashSet<>();
+        for (Peer member : after.members()) {
+            Map<BackendId, Verdict.Status> was = notUp(before.of(member.node()));
+            Map<BackendId, Verdict.Status> is = notUp(Optional.of(member));
+            if (was == is || !member.up()) {
+                continue;
+            }
+            is.forEach((backend, status) -> {
+                boolean news = status == Verdict.Status.DOWN && was.get(backend) != Verdict.Status.DOWN;
+                if (news && assignment.observes(member.node(), backend) && isHeld(own, backend, false)) {
+                    down.add(backend);
+                }
+            });
+            was.keySet().stream()
+                    .filter(backend -> !is.containsKey(backend))
+                    .filter(backend -> assignment.observes(member.node(), backend) && isHeld(own, backend, true))
+                    .forEach(up::add);
+        }
+        return new ObserverReports(down, up);
+    }
+
+    private static Map<BackendId, Verdict.Status> notUp(Optional<Peer> member) {
+        return member.flatMap(Peer::view).map(NodeReport::notUp).orElse(Map.of());
+    }
+
+    private static boolean isHeld(
+            Function<BackendId, Optional<Verdict.Status>> own, BackendId backend, boolean asDown) {
+        return own.apply(backend)
+                .filter(status -> (status == Verdict.Status.DOWN) == asDown)
+                .isPresent();
+    }
+}

@@ -1,0 +1,178 @@
+package org.bolabaden.outrider.fleet.peers;
+
+import java.net.URI;
+import java.time.Instant;
+import java.util.Optional;
+import org.bolabaden.outrider.config.registry.NodeName;
+import org.bolabaden.outrider.support.observe.Worded;
+
+/**
+ * Another node's sidecar, as this node sees it. Immutable; times are by this machine's clock.
+ *
+ * @param url where the peer is asked
+ * @param contact whether it answers
+ * @param since when {@code contact} last changed; at first, when this node began to ask
+ * @param failures how many requests in a row had no good answer
+ * @param heard when the last good answer came; empty if none came since this process began
+ * @param fault why the last request had no good answer; empty if it had one, or none was sent
+ * @param view its last report, even one that an earlier process received; empty if there is none yet
+ * @param sentToken true if it is sent the token of {@code peers.token_file} itself, as earlier releases require
+ * @param relay the peer that passes its reports on while it does not answer this node's own requests
+ * @param mistaken true if the last request had a wrong answer, such as another node's. That is no broken link, so no
+ *     relay hides it
+ */
+public record Peer(
+        NodeName node,
+        URI url,
+        Contact contact,
+        Instant since,
+        int failures,
+        Optional<Instant> heard,
+        Optional<String> fault,
+        Optional<NodeReport> view,
+        boolean sentToken,
+        Optional<NodeName> relay,
+        boolean mistaken) {
+    // A peer counts as down after three failures in a row, like a backend, so that one lost packet or a restart is not
+    // reported.
+    static final int FALL = 3;
+    // A peer counts as down when its key is missing twice. After a store was emptied, all keys are back within one
+    // interval.
+    static final int FALL_OF_KEYS = 2;
+    // A peer that has not answered yet is allowed more failures, because a whole fleet takes some seconds to start.
+    static final int FALL_AT_FIRST = 6;
+
+    /** Whether a peer answers. */
+    public enum Contact implements Worded {
+        /** The peer has not been asked often enough to tell whether it is up. */
+        UNKNOWN,
+        UP,
+        DOWN
+    }
+
+    static Peer first(NodeName node, URI url, Instant now, Optional<NodeReport> remembered) {
+        return new Peer(
+                node,
+                url,
+                Contact.UNKNOWN,
+                now,
+                0,
+                Optional.empty(),
+                Optional.empty(),
+                remembered,
+                false,
+                Optional.empty(),
+                false);
+    }
+
+    /** Returns true if the peer answers, directly or through a relay. */
+    public boolean up() {
+        return contact == Contact.UP;
+    }
+
+    Peer at(URI other) {
+        return new Peer(node, other, contact, since, failures, heard, fault, view, sentToken, relay, mistaken);
+    }
+
+    Peer sentToken(boolean itself) {
+        return new Peer(node, url, contact, since, failures, heard, fault, view, itself, relay, mistaken);
+    }
+
+    Peer answered(Optional<NodeReport> news, Instant now) {
+        Peer heard = new Peer(
+                node,
+                url,
+                contact,
+                since,
+                0,
+                Optional.of(now),
+                fault,
+                latest(news, now),
+                sentToken,
+                Optional.empty(),
+                mistaken);
+        return heard.become(Contact.UP, now, 0, Optional.empty());
+    }
+
+    /**
+     * Returns this peer marked as up, because the node {@code by} has relayed its report. It is unchanged if this
+     * node's last direct request to it succeeded, or got a wrong answer.
+     */
+    Peer relayed(NodeName by, Optional<NodeReport> news, Instant now) {
+        Peer heard = new Peer(
+                node,
+                url,
+                contact,
+                since,
+                failures,
+                Optional.of(now),
+                fault,
+                latest(news, now),
+                sentToken,
+                Optional.of(by),
+                mistaken);
+        return failures == 0 || mistaken ? this : heard.become(Contact.UP, now, failures, fault);
+    }
+
+    /** Returns this peer after its relay has stopped passing its reports on. */
+    Peer unrelayed(Instant now) {
+        Peer alone = new Peer(
+                node, url, contact, since, failures, heard, fault, view, sentToken, Optional.empty(), mistaken);
+        return relay.isEmpty() ? this : alone.become(failures >= FALL ? Contact.DOWN : contact, now, failures, fault);
+    }
+
+    /** Returns the peer that relays this peer's reports, once this peer would otherwise count as down. */
+    public Optional<NodeName> heardOnlyBy() {
+        return relay.filter(any -> failures >= FALL);
+    }
+
+    /** Returns true if the peer's last answer to this node's own request was good. */
+    public boolean answersDirectly() {
+        return up() && failures == 0;
+    }
+
+    private Optional<NodeReport> latest(Optional<NodeReport> news, Instant now) {
+        return news.map(report -> report.heardAt(now, view)).or(() -> view);
+    }
+
+    private Peer become(Contact next, Instant now, int misses, Optional<String> why) {
+        return new Peer(
+                node, url, next, next == contact ? since : now, misses, heard, why, view, sentToken, relay, mistaken);
+    }
+
+    Peer failed(String why, Instant now) {
+        return failed(why, now, contact == Contact.UNKNOWN ? FALL_AT_FIRST : FALL);
+    }
+
+    /** Returns this peer after a request to it had no answer, or a wrong one. */
+    Peer failed(String why, boolean wrongAnswer, Instant now) {
+        Peer judged = new Peer(
+                node,
+                url,
+                contact,
+                since,
+                failures,
+                heard,
+                fault,
+                view,
+                sentToken,
+                relay.filter(any -> !wrongAnswer),
+                wrongAnswer);
+        return judged.failed(why, now);
+    }
+
+    /** Returns this peer after its key was found missing from the store. */
+    Peer absent(Instant now) {
+        return failed("it says nothing in the store: it does not run, or does not reach the store", now, FALL_OF_KEYS);
+    }
+
+    /** Returns this peer with unknown contact, for the time in which the store is out of reach. */
+    Peer unknown(String why, Instant now) {
+        return become(Contact.UNKNOWN, now, 0, Optional.of(why));
+    }
+
+    private Peer failed(String why, Instant now, int limit) {
+        return become(
+                failures + 1 >= limit && relay.isEmpty() ? Contact.DOWN : contact, now, failures + 1, Optional.of(why));
+    }
+}

@@ -1,0 +1,47 @@
+package org.bolabaden.outrider.fleet.peers;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import org.bolabaden.outrider.health.drain.DrainTarget;
+import org.bolabaden.outrider.health.drain.Drains;
+import org.bolabaden.outrider.support.observe.Event;
+
+/** Makes the events for peers that went down or came up. Pure. */
+public final class PeerEvents {
+    private PeerEvents() {}
+
+    /** Returns the events between two snapshots of the peers. The event for a drained node that goes down is muted. */
+    public static List<Event> between(Peers before, Peers after, Drains drains, Instant now) {
+        List<Event> events = new ArrayList<>();
+        for (Peer member : after.members()) {
+            Peer.Contact was = before.of(member.node()).map(Peer::contact).orElse(Peer.Contact.UNKNOWN);
+            if (was == member.contact()) {
+                continue;
+            }
+            if (member.contact() == Peer.Contact.DOWN) {
+                Event down = Event.warn("peer_down")
+                        .reason("the sidecar of " + member.node() + " does not answer: "
+                                + member.fault().orElse("")
+                                + "; what it drained stays drained");
+                events.add(drains.of(new DrainTarget.OfNode(member.node()))
+                        .map(drain -> down.muted(drain.toString()))
+                        .orElse(down));
+            } else if (member.up() && (!after.isShared() || was == Peer.Contact.DOWN)) {
+                // With a store, the first contact is not reported: a large fleet would log hundreds of these events at
+                // each start.
+                events.add(up(member, before, was, now));
+            }
+        }
+        return events;
+    }
+
+    private static Event up(Peer member, Peers before, Peer.Contact was, Instant now) {
+        Event event = Event.info("peer_up").reason("the sidecar of " + member.node() + " answers");
+        return was == Peer.Contact.DOWN
+                ? event.took(
+                        Duration.between(before.of(member.node()).orElseThrow().since(), now))
+                : event;
+    }
+}

@@ -1,0 +1,78 @@
+package org.bolabaden.outrider.fleet.peers;
+
+import io.micrometer.core.instrument.Tags;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.function.ToLongFunction;
+import org.bolabaden.outrider.support.observe.SampledMeters;
+
+/**
+ * Exports the state of the peers to Prometheus: {@code outrider_peer_up{peer}}, and for peers that answer
+ * {@code outrider_peer_registry_in_step{peer}} and {@code outrider_peer_disagreements{peer}}. A fleet with a store also
+ * has {@code outrider_peer_store_up} and {@code outrider_backends_observed}. The snapshots are read anew at each
+ * scrape.
+ *
+ * @param registry the version that this node serves
+ * @param storeReached whether the store was read and written just now, where there is one
+ * @param observed how many backends this node checks at their interval
+ */
+record PeerMetrics(
+        Supplier<Peers> fleet,
+        Supplier<String> registry,
+        Supplier<ViewDifferences> discord,
+        BooleanSupplier storeReached,
+        LongSupplier observed) {
+    void register(SampledMeters meters) {
+        meters.gauges(
+                "outrider.peer.up",
+                "1 while the sidecar of that node answers.",
+                () -> each(peer -> peer.contact() != Peer.Contact.UNKNOWN, peer -> peer.up() ? 1 : 0));
+        meters.gauges(
+                "outrider.peer.registry.in.step",
+                "1 while the peer serves the same version of the registry as this node.",
+                this::inStep);
+        meters.gauges(
+                "outrider.peer.disagreements",
+                "Nodes whose backends the peer sees up and this node down, or the other way round, for long enough to"
+                        + " tell.",
+                () -> each(Peer::up, this::disagreements));
+        meters.gauge(
+                "outrider.peer.store.up",
+                "1 while the store that the peers are heard through can be read and written.",
+                () -> withStore(() -> storeReached.getAsBoolean() ? 1 : 0));
+        meters.gauge(
+                "outrider.backends.observed",
+                "Backends that this node checks at their interval; the others it checks seldom.",
+                () -> withStore(observed));
+    }
+
+    private Map<Tags, Long> inStep() {
+        Optional<String> version = Optional.of(registry.get());
+        return each(Peer::up, peer -> peer.view().map(NodeReport::registry).equals(version) ? 1 : 0);
+    }
+
+    private long disagreements(Peer peer) {
+        return discord.get().open().entrySet().stream()
+                .filter(entry -> entry.getKey() instanceof ViewDifferences.Verdicts
+                        && entry.getKey().peer().equals(peer.node())
+                        && entry.getValue().told())
+                .count();
+    }
+
+    private Map<Tags, Long> each(Predicate<Peer> shown, ToLongFunction<Peer> value) {
+        Map<Tags, Long> values = new HashMap<>();
+        fleet.get().members().stream()
+                .filter(shown)
+                .forEach(peer -> values.put(Tags.of("peer", peer.node().value()), value.applyAsLong(peer)));
+        return values;
+    }
+
+    private Optional<Long> withStore(LongSupplier value) {
+        return fleet.get().isShared() ? Optional.of(value.getAsLong()) : Optional.empty();
+    }
+}

@@ -1,0 +1,248 @@
+package org.bolabaden.outrider.fleet.peers;
+
+import io.vertx.core.Vertx;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+import org.bolabaden.outrider.config.registry.CheckTls;
+import org.bolabaden.outrider.config.registry.Configuration;
+import org.bolabaden.outrider.config.registry.Endpoint;
+import org.bolabaden.outrider.config.registry.NodeName;
+import org.bolabaden.outrider.config.registry.PeerList;
+import org.bolabaden.outrider.config.registry.ServiceName;
+import org.bolabaden.outrider.config.registry.Stage;
+import org.bolabaden.outrider.fleet.peers.proof.PeerToken;
+import org.bolabaden.outrider.health.drain.Drains;
+import org.bolabaden.outrider.support.files.BackgroundWriter;
+import org.bolabaden.outrider.support.files.StateFile;
+import org.bolabaden.outrider.support.observe.Cadence;
+import org.bolabaden.outrider.support.observe.Event;
+import org.bolabaden.outrider.support.observe.EventSink;
+import org.bolabaden.outrider.support.observe.SampledMeters;
+import org.bolabaden.outrider.support.tls.CertificateEvents;
+import org.bolabaden.outrider.support.tls.ReloadingTlsFiles;
+
+/**
+ * Keeps the reports of the other sidecars. When their drains change, it saves the reports to disk and asks for a new
+ * plan. Thread-safe. It never blocks, because the Sentinels' messages arrive on the same event loop.
+ */
+public final class PeerStage implements Stage {
+    private static final long LOOK_MILLIS = 2_000;
+
+    private final Vertx vertx;
+    private final EventSink events;
+    private final InstantSource clock;
+    private final PeerToken token = new PeerToken();
+    private final PeerExchange exchange;
+    private final PeerStoreSync store;
+    private final PeerFile file;
+    private final Map<NodeName, NodeReport> remembered;
+    private final Object changing = new Object();
+    private volatile Supplier<Drains> drains = () -> Drains.NONE;
+    private volatile Peers fleet = Peers.NONE;
+    private volatile ViewDifferences differences = ViewDifferences.NONE;
+    private volatile Runnable onDrainsChanged = () -> {};
+    private volatile Runnable onOffersChanged = () -> {};
+    private volatile Runnable onCertificatesChanged = () -> {};
+    private volatile Supplier<ViewDifferences> comparison = () -> ViewDifferences.NONE;
+    private final BackgroundWriter disk = new BackgroundWriter("peers-file");
+    private final StateFile stateFile;
+    private Optional<Long> timer = Optional.empty();
+
+    /** Creates the stage with the peers' saved reports. It asks no peer yet. */
+    public PeerStage(Vertx vertx, Path stateDirectory, EventSink events, InstantSource clock) {
+        this.vertx = vertx;
+        this.events = events;
+        this.clock = clock;
+        this.exchange = new PeerExchange(vertx, token, this);
+        this.store = new PeerStoreSync(vertx, events, clock, this::change);
+        this.file = PeerFile.in(stateDirectory);
+        this.stateFile =
+                new StateFile(events, "after a restart, drains of peers that are out of reach would not be known");
+        this.remembered = read();
+    }
+
+    private Map<NodeName, NodeReport> read() {
+        try {
+            return file.read();
+        } catch (IOException unreadable) {
+            events.emit(Event.warn("state_unreadable")
+                    .reason(unreadable.getMessage()
+                            + "; until the peers answer, nothing that they drained is drained"));
+            return Map.of();
+        }
+    }
+
+    /**
+     * Connects the stage to the others; call this before the start.
+     *
+     * @param planner is called when the peers' drains change
+     * @param discovery is called when the routes that the peers offer change
+     * @param own supplies this node's present report
+     * @param observers assigns the checks to nodes, if the fleet has a store
+     * @param primaries gives the address of a service's offered primary; for an empty name, that of the only service
+     *     with a primary
+     */
+    public void connect(
+            Runnable planner,
+            Runnable discovery,
+            Supplier<NodeReport> own,
+            Supplier<Configuration> running,
+            CheckSharingStage observers,
+            Function<Optional<ServiceName>, Optional<Endpoint>> primaries) {
+        onDrainsChanged = planner;
+        onOffersChanged = discovery;
+        store.start(own, observers, primaries);
+        comparison = () -> fleet.members().isEmpty() && differences.equals(ViewDifferences.NONE)
+                ? differences
+                : compare(own.get(), running.get(), observers.duties());
+    }
+
+    @Override
+    public void start() {
+        timer = Optional.of(vertx.setPeriodic(
+                Cadence.millisToNext(Duration.ofMillis(LOOK_MILLIS)),
+                LOOK_MILLIS,
+                tick -> vertx.executeBlocking(() -> comparison.get(), false)));
+    }
+
+    @Override
+    public void configure(Configuration running) {
+        Map<NodeName, URI> wanted = PeerList.of(running.settings(), running.registry());
+        boolean byStore = running.settings().peers().store().isPresent();
+        change(now -> now.following(wanted, remembered, byStore, clock.instant()));
+        Optional<CheckTls.Credentials> own = running.settings().clientCredentials();
+        exchange.follow(
+                running.settings().peers().showing(own),
+                byStore ? Map.of() : wanted,
+                running.settings().discovery().isPresent());
+        store.follow(running, wanted.keySet());
+    }
+
+    /** Publishes this node's report in the store soon, because it has changed. */
+    public void publishSoon() {
+        store.publishSoon();
+    }
+
+    private ViewDifferences compare(NodeReport own, Configuration running, CheckAssignment duties) {
+        ViewDifferences.Step step =
+                differences.look(own, running.registry().backends(), fleet, duties, clock.instant());
+        differences = step.next();
+        step.events().forEach(events::emit);
+        return differences;
+    }
+
+    /**
+     * Records a good answer from a peer.
+     *
+     * @param news its report; empty if that is unchanged
+     * @param byToken true if the peer had to be sent the plain token
+     */
+    void answered(NodeName peer, Optional<NodeReport> news, boolean byToken) {
+        change(now -> now.answered(peer, news, clock.instant()).sentToken(peer, byToken));
+    }
+
+    /** Records that a peer's address gave a wrong answer. */
+    void mistaken(NodeName peer, String why) {
+        change(now -> now.mistaken(peer, why, clock.instant()));
+    }
+
+    /** Records that a peer did not answer. */
+    void failed(NodeName peer, String why) {
+        change(now -> now.failed(peer, why, clock.instant()));
+    }
+
+    /**
+     * Records a report that another peer has relayed for one that does not answer this node. Empty news mean an
+     * unchanged report.
+     */
+    void relayed(NodeName peer, NodeName by, Optional<NodeReport> news) {
+        change(now -> now.relayed(peer, by, news, clock.instant()));
+    }
+
+    /** Records that a peer's report could not be fetched through a relay. */
+    void unrelayed(NodeName peer) {
+        change(now -> now.unrelayed(peer, clock.instant()));
+    }
+
+    /** Reports that the certificates for requests to peers were replaced, or cannot be used. */
+    void looked(ReloadingTlsFiles.Look look) {
+        CertificateEvents.of("peers", look).ifPresent(events::emit);
+    }
+
+    /**
+     * Sets the listener that is called when a peer's certificates change, or a peer begins or stops answering. It must
+     * be quick.
+     */
+    public void watchCertificates(Runnable listener) {
+        onCertificatesChanged = listener;
+    }
+
+    /** Sets the supplier of all drains in force, from this node or another. It must be quick. */
+    public void watchDrains(Supplier<Drains> inForce) {
+        drains = inForce;
+    }
+
+    private void change(UnaryOperator<Peers> step) {
+        synchronized (changing) {
+            Peers before = fleet;
+            Peers after = step.apply(before).withoutLostRelays(clock.instant());
+            fleet = after;
+            exchange.askOthers(after.relays());
+            PeerEvents.between(before, after, drains.get(), clock.instant()).forEach(events::emit);
+            store.changed(before, after);
+            if (!before.made().equals(after.made()) || !before.revoked().equals(after.revoked())) {
+                keep();
+                onDrainsChanged.run();
+            }
+            if (!before.offers().equals(after.offers()) || !before.vouched().equals(after.vouched())) {
+                onOffersChanged.run();
+            }
+            if (!SealedFetch.of(before).equals(SealedFetch.of(after))) {
+                onCertificatesChanged.run();
+            }
+        }
+    }
+
+    private void keep() {
+        disk.submit(() -> stateFile.write(() -> file.write(fleet)));
+    }
+
+    /** Writes the peers' file again if the last write failed. */
+    public void retryFailedWrite() {
+        if (stateFile.isBehind()) {
+            keep();
+        }
+    }
+
+    /** The peers, as they are seen from here. */
+    public Peers fleet() {
+        return fleet;
+    }
+
+    /** Returns the token with which this node and its peers authenticate each other. */
+    public PeerToken token() {
+        return token;
+    }
+
+    /** Registers the meters of the peers and of their store. */
+    public void register(SampledMeters meters, Supplier<String> registry, CheckSharingStage observers) {
+        new PeerMetrics(this::fleet, registry, () -> differences, store::isTrusted, observers::observed)
+                .register(meters);
+    }
+
+    @Override
+    public void close() {
+        disk.close();
+        timer.ifPresent(vertx::cancelTimer);
+        exchange.close();
+        store.close();
+    }
+}

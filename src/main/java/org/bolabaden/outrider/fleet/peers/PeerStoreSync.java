@@ -1,0 +1,211 @@
+package org.bolabaden.outrider.fleet.peers;
+
+import io.vertx.core.Vertx;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+import org.bolabaden.outrider.config.registry.Configuration;
+import org.bolabaden.outrider.config.registry.Endpoint;
+import org.bolabaden.outrider.config.registry.NodeName;
+import org.bolabaden.outrider.config.registry.NodeSettings;
+import org.bolabaden.outrider.config.registry.PeerStore;
+import org.bolabaden.outrider.config.registry.ServiceName;
+import org.bolabaden.outrider.support.observe.Event;
+import org.bolabaden.outrider.support.observe.EventSink;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Connects this node to the store of a large fleet. It publishes this node's report, takes the peers' reports, and
+ * knows whether the store can be trusted. After the first round that fails, this node checks every backend itself
+ * again. Thread-safe.
+ */
+final class PeerStoreSync implements PeerStoreClient.Listener, AutoCloseable {
+    static final int FALL = 3;
+    // Changes within this time are published together, in one report.
+    private static final long SOON_MILLIS = 50;
+
+    private final Vertx vertx;
+    private final EventSink events;
+    private final InstantSource clock;
+    private final Consumer<UnaryOperator<Peers>> change;
+    private final AtomicBoolean publishScheduled = new AtomicBoolean();
+    private @Nullable Supplier<NodeReport> own;
+    private @Nullable Function<Optional<ServiceName>, Optional<Endpoint>> primaries;
+    private volatile @Nullable Line line;
+    private volatile @Nullable CheckSharingStage observers;
+    private volatile Peers fleet = Peers.NONE;
+    private volatile boolean trusted;
+    private int failures;
+    private Instant since;
+
+    /** The open client of the store, with the settings that it was made from. */
+    private record Line(NodeSettings.Peers settings, PeerStoreClient carrier, long timer) {}
+
+    /**
+     * Creates the connection, which publishes nothing yet.
+     *
+     * @param change applies a change to the peers; it is not called while this object is locked
+     */
+    PeerStoreSync(Vertx vertx, EventSink events, InstantSource clock, Consumer<UnaryOperator<Peers>> change) {
+        this.vertx = vertx;
+        this.events = events;
+        this.clock = clock;
+        this.change = change;
+        this.since = clock.instant();
+    }
+
+    /**
+     * Sets the source of this node's report, and the stage that is told of the peers' reports.
+     *
+     * @param report supplies this node's report
+     * @param offered gives the address of a service's offered primary, or of the only service that has a primary
+     */
+    synchronized void start(
+            Supplier<NodeReport> report,
+            CheckSharingStage sharing,
+            Function<Optional<ServiceName>, Optional<Endpoint>> offered) {
+        own = report;
+        observers = sharing;
+        primaries = offered;
+    }
+
+    /** Follows these peers from now on, through the store that the settings name. */
+    synchronized void follow(Configuration running, Set<NodeName> peers) {
+        NodeSettings.Peers wanted = running.settings().peers();
+        Line open = line;
+        if (open != null && !open.settings().equals(wanted)) {
+            open.carrier().close();
+            vertx.cancelTimer(open.timer());
+            line = null;
+            trusted = false;
+        }
+        if (line == null && wanted.store().isPresent() && own != null) {
+            PeerStoreClient carrier =
+                    openClient(wanted, wanted.store().get(), running.settings().node());
+            long timer = vertx.setPeriodic(wanted.interval().toMillis(), tick -> publishSoon());
+            line = new Line(wanted, carrier, timer);
+            failures = 0;
+            since = clock.instant();
+            publishSoon();
+        }
+        if (line != null) {
+            line.carrier().follow(peers);
+        }
+        share();
+    }
+
+    private PeerStoreClient openClient(NodeSettings.Peers peers, PeerStore store, NodeName self) {
+        return switch (store) {
+            case PeerStore.Redis redis ->
+                new RedisPeerStore(vertx, redis, peers.interval(), self, () -> address(redis), this);
+            case PeerStore.Etcd etcd -> new EtcdPeerStore(vertx, etcd, peers.interval(), self, this);
+        };
+    }
+
+    private Optional<Endpoint> address(PeerStore.Redis redis) {
+        Function<Optional<ServiceName>, Optional<Endpoint>> offered = primaries;
+        return redis.address().or(() -> offered == null ? Optional.empty() : offered.apply(redis.service()));
+    }
+
+    /** Publishes this node's present report soon. Calls in quick succession are merged. */
+    void publishSoon() {
+        if (line != null && publishScheduled.compareAndSet(false, true)) {
+            vertx.setTimer(SOON_MILLIS, now -> {
+                publishScheduled.set(false);
+                vertx.executeBlocking(this::publish, false);
+            });
+        }
+    }
+
+    private @Nullable Void publish() {
+        Line open;
+        Supplier<NodeReport> report;
+        synchronized (this) {
+            open = line;
+            report = own;
+        }
+        CheckSharingStage sharing = observers;
+        if (open != null && report != null && sharing != null && sharing.isChecking()) {
+            open.carrier().publish(sharing.telling(report.get()));
+        }
+        return null;
+    }
+
+    /** Passes a change of the peers on to the stage that shares out the checks. */
+    void changed(Peers before, Peers after) {
+        fleet = after;
+        CheckSharingStage sharing = observers;
+        if (sharing != null) {
+            if (!before.alive().equals(after.alive())) {
+                share();
+            }
+            sharing.heard(before, after);
+        }
+    }
+
+    private void share() {
+        CheckSharingStage sharing = observers;
+        if (sharing != null) {
+            sharing.share(fleet, trusted);
+        }
+    }
+
+    @Override
+    public void heard(Map<NodeName, StoredPeerState> states) {
+        change.accept(now -> now.isShared() ? now.heard(states, clock.instant()) : now);
+    }
+
+    @Override
+    public void reached(Optional<String> fault) {
+        boolean was = trusted;
+        trusted = fault.isEmpty();
+        if (was != trusted) {
+            share();
+        }
+        if (trusted) {
+            if (failures >= FALL) {
+                events.emit(Event.info("peer_store_back")
+                        .reason("the peers are heard through the store again; who observes checks, the others seldom")
+                        .took(Duration.between(since, clock.instant())));
+            }
+            failures = 0;
+            return;
+        }
+        failures++;
+        if (failures == 1) {
+            since = clock.instant();
+        }
+        if (failures == FALL) {
+            String why = fault.orElse("");
+            events.emit(Event.warn("peer_store_lost")
+                    .reason(why
+                            + "; this node checks every backend itself, what was drained stays drained, and drains that"
+                            + " are made now are told when it is back"));
+            change.accept(
+                    now -> now.isShared() ? now.blind("the store is out of reach: " + why, clock.instant()) : now);
+        }
+    }
+
+    /** Whether the store was read and written just now. */
+    boolean isTrusted() {
+        return trusted;
+    }
+
+    @Override
+    public synchronized void close() {
+        Line open = line;
+        if (open != null) {
+            open.carrier().close();
+            vertx.cancelTimer(open.timer());
+            line = null;
+        }
+    }
+}

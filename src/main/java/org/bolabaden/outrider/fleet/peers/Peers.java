@@ -1,0 +1,254 @@
+package org.bolabaden.outrider.fleet.peers;
+
+import java.net.URI;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import org.bolabaden.outrider.config.registry.NodeName;
+import org.bolabaden.outrider.fleet.discovery.NodeOffers;
+import org.bolabaden.outrider.fleet.docker.PublishedService;
+import org.bolabaden.outrider.health.drain.Drain;
+import org.bolabaden.outrider.health.drain.DrainId;
+import org.bolabaden.outrider.health.drain.DrainSource;
+import org.bolabaden.outrider.health.drain.Drains;
+
+/**
+ * The other sidecars, as this node sees them. Immutable and pure.
+ *
+ * <p>The last report of a silent peer still holds: a drain does not end because the node that made it is out of reach.
+ */
+public final class Peers implements DrainSource {
+    /** The peers of a node that is alone. */
+    public static final Peers NONE = new Peers(Map.of(), false);
+
+    private final Map<NodeName, Peer> members;
+    private final boolean shared;
+    private final Drains made;
+    private final Set<DrainId> revoked;
+
+    private Peers(Map<NodeName, Peer> members, boolean shared) {
+        this.members = members;
+        this.shared = shared;
+        Drains drains = Drains.NONE;
+        Set<DrainId> ended = new HashSet<>();
+        for (Peer member : members.values()) {
+            if (member.view().isPresent()) {
+                for (Drain drain : member.view().get().drains().drains().all()) {
+                    drains = drains.with(drain);
+                }
+                ended.addAll(member.view().get().drains().revoked());
+            }
+        }
+        made = drains;
+        revoked = Set.copyOf(ended);
+    }
+
+    /** Returns all peers, in the order in which they are configured. */
+    public Collection<Peer> members() {
+        return members.values();
+    }
+
+    public Optional<Peer> of(NodeName node) {
+        return Optional.ofNullable(members.get(node));
+    }
+
+    /**
+     * Returns a copy that has exactly the wanted peers.
+     *
+     * @param remembered the reports that an earlier process saved, which new peers start with
+     * @param byStore true if the reports come through a store instead of direct requests
+     */
+    public Peers following(
+            Map<NodeName, URI> wanted, Map<NodeName, NodeReport> remembered, boolean byStore, Instant now) {
+        Map<NodeName, Peer> next = new LinkedHashMap<>();
+        wanted.forEach((node, url) -> next.put(
+                node,
+                of(node).map(known -> known.at(url))
+                        .orElseGet(() -> Peer.first(node, url, now, Optional.ofNullable(remembered.get(node))))));
+        return new Peers(next, byStore);
+    }
+
+    /** Returns true if the peers' reports come through a store instead of direct requests. */
+    public boolean isShared() {
+        return shared;
+    }
+
+    /** Returns the names of the peers that are up. */
+    public Set<NodeName> alive() {
+        return members.values().stream().filter(Peer::up).map(Peer::node).collect(Collectors.toUnmodifiableSet());
+    }
+
+    /** Returns the peers after a reading of the store. States of nodes that are not peers are ignored. */
+    public Peers heard(Map<NodeName, StoredPeerState> states, Instant now) {
+        Map<NodeName, Peer> next = new LinkedHashMap<>(members);
+        states.forEach((node, state) -> next.computeIfPresent(node, (same, member) -> switch (state) {
+            case StoredPeerState.Same said -> member.answered(Optional.empty(), now);
+            case StoredPeerState.News said -> member.answered(Optional.of(said.view()), now);
+            case StoredPeerState.Absent gone -> member.absent(now);
+        }));
+        return new Peers(next, shared);
+    }
+
+    /** Returns the peers with unknown contact, for the time in which the store is out of reach. */
+    public Peers blind(String why, Instant now) {
+        Map<NodeName, Peer> next = new LinkedHashMap<>(members);
+        next.replaceAll((node, member) -> member.unknown(why, now));
+        return new Peers(next, shared);
+    }
+
+    /** Returns the peers after one of them answered. Empty news mean an unchanged report. */
+    public Peers answered(NodeName node, Optional<NodeReport> news, Instant now) {
+        return changed(node, member -> member.answered(news, now));
+    }
+
+    /** Returns the peers with a note of whether that one is sent the plain token. */
+    public Peers sentToken(NodeName node, boolean itself) {
+        return changed(node, member -> member.sentToken(itself));
+    }
+
+    /** Returns the peers after a request to one of them had no answer. */
+    public Peers failed(NodeName node, String why, Instant now) {
+        return changed(node, member -> member.failed(why, false, now));
+    }
+
+    /** Returns the peers after one of them, or a program that listens in its place, gave a wrong answer. */
+    Peers mistaken(NodeName node, String why, Instant now) {
+        return changed(node, member -> member.failed(why, true, now));
+    }
+
+    /** Returns the peers after {@code by} relayed the report of {@code node}. Empty news mean an unchanged report. */
+    Peers relayed(NodeName node, NodeName by, Optional<NodeReport> news, Instant now) {
+        return changed(node, member -> member.relayed(by, news, now));
+    }
+
+    /**
+     * Stops relying on a third node for a peer's reports once that node no longer reaches the peer, which would
+     * otherwise go on counting as up.
+     */
+    Peers withoutLostRelays(Instant now) {
+        Peers next = this;
+        for (Peer member : members.values()) {
+            if (member.relay().filter(by -> !waysTo(member).contains(by)).isPresent()) {
+                next = next.unrelayed(member.node(), now);
+            }
+        }
+        return next;
+    }
+
+    /** Returns the peers after the report of one of them could not be fetched through a relay. */
+    Peers unrelayed(NodeName node, Instant now) {
+        return changed(node, member -> member.unrelayed(now));
+    }
+
+    /**
+     * Returns, for each peer that does not answer, the relay to ask for its report. The peers that claim to reach it
+     * are tried in turn until one delivers.
+     */
+    Map<NodeName, NodeName> relays() {
+        Map<NodeName, NodeName> relays = new LinkedHashMap<>();
+        for (Peer member : members.values()) {
+            List<NodeName> ways = shared || member.failures() == 0 || member.mistaken() ? List.of() : waysTo(member);
+            if (!ways.isEmpty()) {
+                relays.put(member.node(), member.relay().orElse(ways.get(member.failures() % ways.size())));
+            }
+        }
+        return relays;
+    }
+
+    private List<NodeName> waysTo(Peer member) {
+        return members.values().stream()
+                .filter(other -> !other.node().equals(member.node())
+                        && other.up()
+                        && other.relay().isEmpty())
+                .filter(other -> other.view()
+                        .filter(view -> Boolean.TRUE.equals(view.sees().get(member.node())))
+                        .isPresent())
+                .map(Peer::node)
+                .toList();
+    }
+
+    private Peers changed(NodeName node, UnaryOperator<Peer> change) {
+        Peer before = members.get(node);
+        if (before == null) {
+            return this;
+        }
+        Map<NodeName, Peer> next = new LinkedHashMap<>(members);
+        next.put(node, change.apply(before));
+        return new Peers(next, shared);
+    }
+
+    /**
+     * Returns the nodes whose sidecar is unreachable for this node and for a majority of all nodes, each with the time
+     * at which this node lost it. A node that is only cut off from this one is not included, since the others still see
+     * it. With a store all nodes see the same, so the live nodes must be the majority.
+     */
+    public Map<NodeName, Instant> lost() {
+        Map<NodeName, Instant> lost = new LinkedHashMap<>();
+        int nodes = members.size() + 1;
+        for (Peer member : members.values()) {
+            if (member.contact() == Peer.Contact.DOWN) {
+                long others = members.values().stream()
+                        .filter(Peer::up)
+                        .flatMap(other -> other.view().stream())
+                        .filter(view ->
+                                shared || Boolean.FALSE.equals(view.sees().get(member.node())))
+                        .count();
+                if (2 * (others + 1) > nodes) {
+                    lost.put(member.node(), member.since());
+                }
+            }
+        }
+        return lost;
+    }
+
+    /** Returns the Traefik routes offered by each peer that was heard since this process began. */
+    public Map<NodeName, Optional<NodeOffers>> offers() {
+        Map<NodeName, Optional<NodeOffers>> all = new LinkedHashMap<>();
+        members.forEach((node, member) -> member.view()
+                .filter(view -> member.heard().isPresent())
+                .ifPresent(view -> all.put(node, view.offers())));
+        return all;
+    }
+
+    /**
+     * Returns, for each peer, the routes whose containers it reports as healthy. A peer that has fallen silent has
+     * none.
+     */
+    public Map<NodeName, Set<String>> vouched() {
+        Map<NodeName, Set<String>> all = new LinkedHashMap<>();
+        members.forEach((node, member) ->
+                member.view().filter(view -> member.up()).ifPresent(view -> all.put(node, view.vouched())));
+        return all;
+    }
+
+    /** Returns the published containers of each peer that was heard since this process began. */
+    public Map<NodeName, List<PublishedService>> containers() {
+        Map<NodeName, List<PublishedService>> all = new LinkedHashMap<>();
+        members.forEach((node, member) -> member.view()
+                .filter(view -> member.heard().isPresent())
+                .ifPresent(view -> all.put(node, view.containers())));
+        return all;
+    }
+
+    @Override
+    public Drains made() {
+        return made;
+    }
+
+    @Override
+    public Set<DrainId> revoked() {
+        return revoked;
+    }
+
+    @Override
+    public boolean isKnown(NodeName node) {
+        return of(node).flatMap(Peer::heard).isPresent();
+    }
+}

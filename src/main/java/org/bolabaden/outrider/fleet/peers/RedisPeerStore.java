@@ -1,0 +1,292 @@
+package org.bolabaden.outrider.fleet.peers;
+
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import org.bolabaden.outrider.config.registry.CheckTls;
+import org.bolabaden.outrider.config.registry.Endpoint;
+import org.bolabaden.outrider.config.registry.HostName;
+import org.bolabaden.outrider.config.registry.NodeName;
+import org.bolabaden.outrider.config.registry.PeerStore;
+import org.bolabaden.outrider.report.api.Listener;
+import org.bolabaden.outrider.support.names.HostResolver;
+import org.bolabaden.outrider.support.redis.ConnectionTarget;
+import org.bolabaden.outrider.support.redis.ConnectionTarget.LoginUse;
+import org.bolabaden.outrider.support.redis.RedisConnection;
+import org.bolabaden.outrider.support.redis.RedisConnector;
+import org.bolabaden.outrider.support.redis.RedisProtocolException;
+import org.bolabaden.outrider.support.redis.Reply;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Exchanges the nodes' reports through Redis. Each node has two keys that expire: {@code view:NAME} holds its report,
+ * and {@code node:NAME}, which lives for three intervals, holds the report's tag. A round reads the tags of all peers
+ * in one MGET, and then the reports that changed. A message on the channel {@code changed} names a node that has just
+ * stored a new report.
+ */
+public final class RedisPeerStore extends PeerStoreClient {
+    // After how many intervals a stored report expires. It outlives the key with its hash, so that a peer that has just
+    // read the hash still finds the report.
+    private static final int REPORT_LIVES = 30;
+    // Only a few reports are fetched at once, because that of a node with thousands of backends takes a megabyte.
+    private static final int AT_ONCE = 4;
+    private static final int LARGEST_ANSWER = 8 * 1024 * 1024;
+    private static final int NODES_PER_LOOK = 100;
+
+    private final PeerStore.Redis settings;
+    private final NodeName self;
+    private final Supplier<Optional<Endpoint>> address;
+    private final RedisConnector connector;
+    private final Map<NodeName, String> known = new HashMap<>();
+    private final Set<NodeName> named = new LinkedHashSet<>();
+    private List<NodeName> peers = List.of();
+    private @Nullable String published;
+    private @Nullable Lines lines;
+    private int attempts;
+    // In a Redis Cluster, the member that holds Outrider's keys. It is used until it fails.
+    private Optional<Endpoint> member = Optional.empty();
+    private @Nullable Long looked;
+
+    /** The connections for commands and for the subscription, and when they were made. */
+    private record Lines(Endpoint to, RedisConnection ask, RedisConnection hear, long at) {
+        void close() {
+            ask.close();
+            hear.close();
+        }
+    }
+
+    /**
+     * Creates the client, which connects to Redis in its first round.
+     *
+     * @param address supplies the present address of Redis; empty if it is unknown
+     */
+    public RedisPeerStore(
+            Vertx vertx,
+            PeerStore.Redis settings,
+            Duration interval,
+            NodeName self,
+            Supplier<Optional<Endpoint>> address,
+            Listener listener) {
+        super(vertx, interval, listener);
+        this.settings = settings;
+        this.self = self;
+        this.address = address;
+        this.connector = new RedisConnector(
+                vertx,
+                vertx.createSharedWorkerExecutor("peer-store", 1),
+                HostResolver.forClients(vertx),
+                LARGEST_ANSWER,
+                withoutLogin -> {});
+        post(this::now);
+    }
+
+    @Override
+    public void follow(Set<NodeName> wanted) {
+        List<NodeName> all = List.copyOf(wanted);
+        post(() -> {
+            peers = all;
+            known.keySet().retainAll(wanted);
+            looked = null;
+        });
+    }
+
+    @Override
+    void hangUp() {
+        if (lines != null) {
+            lines.close();
+            lines = null;
+        }
+        attempts++;
+        published = null;
+        looked = null;
+    }
+
+    private void hungUp(int attempt) {
+        if (attempt == attempts) {
+            // Reconnect to Redis at once only if the connection lasted an interval. A server that hangs up immediately
+            // would otherwise be dialled without a pause.
+            boolean steady = lines != null && System.nanoTime() - lines.at() >= interval.toNanos();
+            hangUp();
+            if (steady) {
+                now();
+            }
+        }
+    }
+
+    @Override
+    Future<Void> round() {
+        Optional<Endpoint> to = address.get();
+        if (to.isEmpty()) {
+            return Future.failedFuture("no primary is offered for "
+                    + settings.service().map(Object::toString).orElse("any service") + " (peers.redis)");
+        }
+        Endpoint first = to.get();
+        return round(first)
+                .recover(failure -> {
+                    member = RedisStoreFailures.movedTo(failure, settings.prefix(), member.orElse(first));
+                    return member.isPresent() ? round(first) : Future.failedFuture(failure);
+                })
+                .recover(failure ->
+                        Future.failedFuture("Redis at " + first + ": " + RedisStoreFailures.told(failure, settings)));
+    }
+
+    private Future<Void> round(Endpoint configured) {
+        Endpoint to = member.orElse(configured);
+        if (lines != null && !lines.to().equals(to)) {
+            hangUp();
+        }
+        // Cluster members that are named by address present the certificate for the cluster's name.
+        Future<Lines> open = lines == null
+                ? connect(to, HostName.isAddress(to.host()) ? configured.host() : to.host())
+                : Future.succeededFuture(lines);
+        return open.compose(this::publishOwn).compose(this::readPeers);
+    }
+
+    private Future<Lines> connect(Endpoint to, String serverName) {
+        int attempt = attempts;
+        ConnectionTarget there = new ConnectionTarget(
+                to,
+                settings.login(),
+                new CheckTls(
+                        settings.tls(),
+                        settings.caFile(),
+                        Optional.of(serverName).filter(name -> !HostName.isAddress(name)),
+                        settings.credentials()),
+                LoginUse.ALWAYS);
+        return connector
+                .dial(there, 0, deadline())
+                .compose(ask -> connector
+                        .dial(there, 0, deadline())
+                        .compose(hear -> subscribe(hear, attempt).onFailure(refused -> hear.close()))
+                        .map(hear -> new Lines(to, ask, hear, System.nanoTime()))
+                        .onFailure(failed -> ask.close()))
+                .compose(made -> {
+                    if (attempt != attempts) {
+                        made.close();
+                        return Future.failedFuture("too late");
+                    }
+                    lines = made;
+                    return Future.succeededFuture(made);
+                });
+    }
+
+    private Future<RedisConnection> subscribe(RedisConnection hear, int attempt) {
+        hear.listen(this::message, ended -> post(() -> hungUp(attempt)));
+        return hear.ask(deadline(), "SUBSCRIBE", settings.prefix() + "changed").map(hear);
+    }
+
+    private void message(List<String> words) {
+        if (words.size() == 3) {
+            node(words.get(2))
+                    .ifPresent(node -> post(() -> {
+                        if (!node.equals(self) && peers.contains(node)) {
+                            named.add(node);
+                            now();
+                        }
+                    }));
+        }
+    }
+
+    /** Renews this node's keys in Redis, and stores its report if that has changed. */
+    private Future<Lines> publishOwn(Lines to) {
+        OwnStoredState report = word();
+        if (report == null) {
+            return Future.succeededFuture(to);
+        }
+        String life = Long.toString(interval.multipliedBy(LIVES).toMillis());
+        String longer = Long.toString(interval.multipliedBy(REPORT_LIVES).toMillis());
+        String view = settings.prefix() + "view:" + self;
+        boolean news = !report.tag().equals(published);
+        Future<Reply> stored = news
+                ? to.ask().ask("SET", view, report.text(), "PX", longer)
+                : to.ask().ask("PEXPIRE", view, longer).onSuccess(kept -> {
+                    if (kept.text().equals("0")) {
+                        published = null;
+                    }
+                });
+        return stored.compose(done -> to.ask().ask("SET", settings.prefix() + "node:" + self, report.tag(), "PX", life))
+                .compose(done -> news
+                        ? to.ask().ask("PUBLISH", settings.prefix() + "changed", self.value())
+                        : Future.succeededFuture(done))
+                .map(done -> {
+                    published = news ? report.tag() : published;
+                    return to;
+                });
+    }
+
+    /**
+     * Reads the hashes of the peers' reports from Redis, and fetches the reports that changed. It covers the peers that
+     * announced a change, and periodically all peers.
+     */
+    private Future<Void> readPeers(Lines at) {
+        // Reading the hashes of all peers' reports costs more in a larger fleet, so it is done less often there.
+        long now = System.nanoTime();
+        long pause = interval.toNanos() * (1 + peers.size() / NODES_PER_LOOK) - interval.toNanos() / 2;
+        boolean due = looked == null || now - looked >= pause;
+        looked = due ? Long.valueOf(now) : looked;
+        List<NodeName> asked = due ? peers : List.copyOf(named);
+        named.clear();
+        if (asked.isEmpty()) {
+            return Future.succeededFuture();
+        }
+        return values(at, "node:", asked).compose(tags -> {
+            Map<NodeName, StoredPeerState> words = new HashMap<>();
+            Map<NodeName, String> news = new HashMap<>();
+            for (int i = 0; i < asked.size(); i++) {
+                String tag = tags.get(i);
+                NodeName peer = asked.get(i);
+                if (tag.isEmpty()) {
+                    known.remove(peer);
+                    words.put(peer, new StoredPeerState.Absent());
+                } else if (tag.equals(known.get(peer))) {
+                    words.put(peer, new StoredPeerState.Same());
+                } else {
+                    news.put(peer, tag);
+                }
+            }
+            tell(words);
+            return fetch(at, new ArrayList<>(news.keySet()));
+        });
+    }
+
+    private Future<Void> fetch(Lines at, List<NodeName> news) {
+        if (news.isEmpty()) {
+            return Future.succeededFuture();
+        }
+        List<NodeName> now = news.subList(0, Math.min(AT_ONCE, news.size()));
+        return values(at, "view:", now).compose(texts -> {
+            Map<NodeName, StoredPeerState> words = new HashMap<>();
+            for (int i = 0; i < now.size(); i++) {
+                if (!texts.get(i).isEmpty()) {
+                    NodeName peer = now.get(i);
+                    OwnStoredState report = OwnStoredState.of(texts.get(i));
+                    understood(peer, report.text()).ifPresent(view -> {
+                        known.put(peer, report.tag());
+                        words.put(peer, new StoredPeerState.News(view));
+                    });
+                }
+            }
+            tell(words);
+            return fetch(at, news.subList(now.size(), news.size()));
+        });
+    }
+
+    /** Reads one key for each node. The text is empty where the key is missing. */
+    private Future<List<String>> values(Lines at, String kind, List<NodeName> nodes) {
+        List<String> words = new ArrayList<>(List.of("MGET"));
+        nodes.forEach(node -> words.add(settings.prefix() + kind + node));
+        return at.ask()
+                .ask(words.toArray(String[]::new))
+                .compose(answer -> answer.words().size() == nodes.size()
+                        ? Future.succeededFuture(answer.words())
+                        : Future.failedFuture(new RedisProtocolException("its answer to MGET is not understood")));
+    }
+}

@@ -1,0 +1,49 @@
+package org.bolabaden.outrider.fleet.peers;
+
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.bolabaden.outrider.config.registry.Endpoint;
+import org.bolabaden.outrider.config.registry.PeerStore;
+import org.bolabaden.outrider.support.redis.RedisRefusedException;
+
+/** Interprets the errors of a Redis that serves as the peers' store. Pure. */
+final class RedisStoreFailures {
+    private static final Pattern MOVED = Pattern.compile("MOVED [0-9]+ \\[?([^\\s\\]]*)]?:([0-9]{1,5})");
+    private static final Pattern TAGGED = Pattern.compile("[^{]*\\{[^}]+}.*");
+
+    private RedisStoreFailures() {}
+
+    /** Returns the Redis Cluster member that has all keys of that prefix, if the failure is a MOVED that names it. */
+    static Optional<Endpoint> movedTo(Throwable failure, String prefix, Endpoint asked) {
+        Matcher moved = MOVED.matcher(String.valueOf(failure.getMessage()));
+        try {
+            return moved.matches() && TAGGED.matcher(prefix).matches()
+                    ? Optional.of(new Endpoint(
+                            moved.group(1).isEmpty() ? asked.host() : moved.group(1), Integer.parseInt(moved.group(2))))
+                    : Optional.empty();
+        } catch (IllegalArgumentException nowhere) {
+            return Optional.empty();
+        }
+    }
+
+    /** Returns the failure's message with a remedy. */
+    static String told(Throwable failure, PeerStore.Redis settings) {
+        String remedy =
+                switch (failure instanceof RedisRefusedException refused ? refused.code() : "") {
+                    case "MOVED", "CROSSSLOT" ->
+                        "in a cluster all keys need one tag: set prefix: \"{outrider}:\" on all nodes";
+                    case "WRONGPASS", "NOAUTH" -> "correct user and password_file in peers.redis";
+                    case "NOPERM" -> "give the user the keys and the channel of the prefix";
+                    case "OOM" -> "raise its maxmemory";
+                    case "READONLY" -> "name the primary in peers.redis";
+                    // With TLS 1.3 a certificate is refused after the handshake, and all that is seen is that Redis
+                    // hangs up.
+                    default ->
+                        settings.tls()
+                                ? "see that it runs, and that ca_file, certificate and key in peers.redis are valid"
+                                : "see that it runs, and whether it wants tls: true";
+                };
+        return failure.getMessage() + "; " + remedy;
+    }
+}

@@ -1,0 +1,89 @@
+package org.bolabaden.outrider.fleet.traefik;
+
+import java.util.Optional;
+import org.bolabaden.outrider.support.observe.Event;
+import org.bolabaden.outrider.support.observe.EventSink;
+import org.bolabaden.outrider.support.observe.Trouble;
+
+/** Counts the polls of Traefik's API that failed, and reports when it fails and recovers. One thread reports; any thread may ask. */
+final class ApiHealth {
+    private static final int REPORTED_AT = 3;
+
+    private final EventSink events;
+    private final Trouble downReport;
+    private volatile Optional<String> lastFault = Optional.empty();
+    private volatile Optional<String> silence = Optional.empty();
+    private volatile int failures;
+    private int unanswered;
+    private boolean refusalReported;
+
+    ApiHealth(EventSink events) {
+        this.events = events;
+        this.downReport = new Trouble(events);
+    }
+
+    /** Returns why the last poll of Traefik's API failed; empty if it succeeded. */
+    Optional<String> lastFault() {
+        return lastFault;
+    }
+
+    /** Returns why the last poll failed, but only after several failures in a row. */
+    Optional<String> fault() {
+        return lastFault.filter(any -> failures >= REPORTED_AT);
+    }
+
+    /** Returns why Traefik counts as down; empty if it does not. */
+    Optional<String> silence() {
+        return silence;
+    }
+
+    /** Returns true if the last poll got no answer at all. */
+    boolean isUnanswered() {
+        return unanswered > 0;
+    }
+
+    void succeeded(TraefikApi api) {
+        if (failures >= REPORTED_AT) {
+            events.emit(Event.info("traefik_api_recovered").reason(api + " answers"));
+        }
+        clear();
+    }
+
+    /** Forgets all failed polls of Traefik's API. */
+    void clear() {
+        failures = 0;
+        refusalReported = false;
+        lastFault = Optional.empty();
+        answered();
+    }
+
+    /** Records that a server answers at the address of Traefik's API, even if the answer is of no use. */
+    void answered() {
+        unanswered = 0;
+        silence = Optional.empty();
+        downReport.ends(() -> Event.info("traefik_up").reason("Traefik answers again"));
+    }
+
+    /** Records that no server answers at the address of Traefik's API. */
+    void unanswered(String where) {
+        if (++unanswered >= REPORTED_AT) {
+            String why = "it does not answer (" + where + ")";
+            silence = Optional.of(why);
+            downReport.begins(() -> Event.error("traefik_down").reason(why + "; start it, or correct traefik.api"));
+        }
+    }
+
+    /**
+     * Counts a failed poll, and reports the third in a row. If Traefik was down then, its first refusal is reported
+     * too, since a refusal has another remedy.
+     */
+    void failed(String why) {
+        lastFault = Optional.of(why);
+        int count = failures + 1;
+        failures = count;
+        if (count == REPORTED_AT || (count > REPORTED_AT && !isUnanswered() && !refusalReported)) {
+            refusalReported = !isUnanswered();
+            events.emit(Event.warn("traefik_api_failed").reason(why));
+        }
+    }
+}

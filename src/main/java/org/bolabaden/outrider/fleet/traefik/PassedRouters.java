@@ -1,0 +1,140 @@
+package org.bolabaden.outrider.fleet.traefik;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.Endpoint;
+import org.bolabaden.outrider.config.registry.NodeSettings;
+
+/**
+ * The routers that pass connections through to other nodes, in a file of their own beside the rendered one. Every
+ * Traefik 3 takes it.
+ *
+ * <p>The services ask for the PROXY protocol by a key that Traefik has warned of since 3.5.2. Its successor, in a
+ * servers transport, makes an earlier Traefik drop its whole directory, and a transport without that successor switches
+ * the old key off.
+ *
+ * @param proofs the entry points at which other nodes test their connection to this node, by port
+ * @param mark a number by which Traefik's API shows that it has loaded this file
+ * @param oldRules whether Traefik reads rules as Traefik 2 did
+ */
+public record PassedRouters(
+        List<Tcp> tcp, List<Misdirected> misdirected, Map<Integer, String> proofs, long mark, boolean oldRules) {
+    private static final String PREFIX = ":passed:";
+    private static final String MISDIRECTED = ":passed:misdirected";
+    private static final String CLOSED = ":passed:closed:";
+    private static final String TO = ":passed:to:";
+    private static final int PROOF_PRIORITY = 1_000_000;
+
+    /**
+     * A TCP router that passes TLS through.
+     *
+     * @param owner the node that gets the connections, with the visitor's address; empty if they are closed
+     */
+    public record Tcp(String name, String rule, int priority, String entryPoint, Optional<Endpoint> owner) {}
+
+    /** An HTTP router that answers 421, upon which a browser opens a connection of its own for that host. */
+    public record Misdirected(String name, String host, int priority, String entryPoint) {}
+
+    /** Returns the server name whose connections Traefik closes at the entry point with that port, and at no other. */
+    public static String door(int port) {
+        return "port-" + port + ".outrider.invalid";
+    }
+
+    /** Writes the text into Traefik's directory, or removes the file if there is no text. */
+    public static void keep(List<NodeSettings.Template> templates, Optional<String> text) throws IOException {
+        if (text.isPresent()) {
+            RouterFile.PASSED.keep(templates, text.get());
+        } else {
+            RouterFile.PASSED.remove(templates);
+        }
+    }
+
+    /** Returns true if the file in Traefik's directory passes connections to another node. */
+    public static boolean passesOn(List<NodeSettings.Template> templates) throws IOException {
+        for (Path rendered : ProviderFiles.rendered(templates)) {
+            Path file = RouterFile.PASSED.beside(rendered);
+            if (Files.exists(file) && Files.readString(file).contains(TO)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /**
+     * Returns the number that identifies the version of outrider-passed.yaml that Traefik has loaded; empty if it has
+     * loaded none.
+     */
+    public static OptionalLong mark(TraefikApi api) throws IOException {
+        return api.entries("tcp/services", api.pages("tcp/services", CLOSED)).stream()
+                .map(service -> service.path("name").asText())
+                .filter(name -> name.matches(CLOSED + "[0-9]{1,18}@file"))
+                .mapToLong(name -> Long.parseLong(name.substring(CLOSED.length(), name.indexOf('@'))))
+                .min();
+    }
+
+    public boolean isEmpty() {
+        return !hasTcpRouters() && misdirected.isEmpty();
+    }
+
+    private boolean hasTcpRouters() {
+        return !tcp.isEmpty() || !proofs.isEmpty();
+    }
+
+    public String text() {
+        RouterFileText file =
+                new RouterFileText("these connections are passed through to the nodes that have their names.");
+        file.define(Kind.TCP_SERVICE, CLOSED + mark, Map.of("loadBalancer", Map.of("servers", List.of())));
+        Stream.concat(tcp.stream(), proofRouters()).forEach(router -> add(router, file));
+        misdirected.forEach(router -> add(router, file));
+        return file.text();
+    }
+
+    private Stream<Tcp> proofRouters() {
+        return proofs.entrySet().stream()
+                .map(proof -> new Tcp(
+                        "proof:" + proof.getKey(),
+                        "HostSNI(`%s`) || (HostSNI(`%s`) && ClientIP(`%s`))"
+                                .formatted(door(proof.getKey()), HopRouters.SOURCE, HopRouters.MADE_UP),
+                        PROOF_PRIORITY,
+                        proof.getValue(),
+                        Optional.empty()));
+    }
+
+    private void add(Tcp router, RouterFileText file) {
+        String service = router.owner()
+                .map(owner -> TO + owner.host() + ":" + owner.port())
+                .orElse(CLOSED + mark);
+        file.add(OwnRouter.tcp(PREFIX + router.name(), router.rule(), router.priority(), service)
+                .at(List.of(router.entryPoint()))
+                .passingTlsThrough());
+        router.owner()
+                .map(owner ->
+                        Map.of("proxyProtocol", Map.of("version", 2), "servers", List.of(Map.of("address", owner))))
+                .ifPresent(balancer -> file.define(Kind.TCP_SERVICE, service, Map.of("loadBalancer", balancer)));
+    }
+
+    /**
+     * Adds an HTTP router that answers 421 (Misdirected Request) for a passed-through host, by an address list that matches no
+     * visitor. It has a dummy {@code Host}, since a rule without one takes the connections of {@code HostSNI(`*`)}.
+     */
+    private void add(Misdirected router, RouterFileText file) {
+        String rule = "Host(`misdirected.outrider.invalid`) || " + OwnRouter.hostByPattern(router.host());
+        file.add(OwnRouter.http(PREFIX + router.name(), rule, router.priority(), "noop@internal")
+                        .at(List.of(router.entryPoint()))
+                        .withTls()
+                        .with("middlewares", List.of(MISDIRECTED))
+                        .inNewSyntax(oldRules))
+                .define(
+                        Kind.HTTP_MIDDLEWARE,
+                        MISDIRECTED,
+                        Map.of(
+                                "ipAllowList",
+                                Map.of("sourceRange", List.of(HopRouters.MADE_UP), "rejectStatusCode", 421)));
+    }
+}

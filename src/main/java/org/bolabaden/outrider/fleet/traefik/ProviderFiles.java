@@ -1,0 +1,108 @@
+package org.bolabaden.outrider.fleet.traefik;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.NotDirectoryException;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.apply.render.OutputStore;
+import org.bolabaden.outrider.apply.render.Proxy;
+import org.bolabaden.outrider.apply.render.Renderer;
+import org.bolabaden.outrider.config.registry.CertificatePlaces;
+import org.bolabaden.outrider.config.registry.NodeSettings.Template;
+import org.bolabaden.outrider.fleet.traefik.model.FileAdapter;
+import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
+
+/** Reads the user's files in the directories to which Outrider writes for Traefik. Not thread-safe. */
+final class ProviderFiles {
+    private static final Set<String> OWN_FILES = Stream.concat(
+                    Stream.of(CertificatePlaces.TRAEFIK_FILE),
+                    Stream.of(RouterFile.values()).map(RouterFile::fileName))
+            .collect(Collectors.toUnmodifiableSet());
+
+    private Map<Path, Optional<String>> texts = Map.of();
+    private TraefikConfig config = TraefikConfig.EMPTY;
+
+    /**
+     * Returns the configuration that the user's files define now. They are parsed again only if one has changed.
+     *
+     * @param stateDir holds earlier versions of Outrider's own files, and may lie below their directory
+     */
+    TraefikConfig read(List<Template> templates, Path stateDir) {
+        Path history = OutputStore.directoryIn(stateDir).toAbsolutePath().normalize();
+        Map<Path, Optional<String>> now = new LinkedHashMap<>();
+        ofOthers(templates).stream()
+                .filter(file -> !file.startsWith(history))
+                .forEach(file -> now.put(file, text(file)));
+        if (!now.equals(texts)) {
+            texts = now;
+            config = now.entrySet().stream()
+                    .map(file -> parse(file.getKey(), file.getValue()))
+                    .reduce(TraefikConfig.EMPTY, TraefikConfig::with);
+        }
+        return config;
+    }
+
+    private static TraefikConfig parse(Path file, Optional<String> text) {
+        return text.map(known -> FileAdapter.read(file.toString(), known))
+                .orElseGet(() -> FileAdapter.unopened(file.toString()));
+    }
+
+    /** Returns the file's text; empty if the file cannot be opened. */
+    private static Optional<String> text(Path file) {
+        try {
+            return Optional.of(new String(Files.readAllBytes(file), StandardCharsets.UTF_8));
+        } catch (NoSuchFileException removed) {
+            return Optional.of("");
+        } catch (IOException unreadable) {
+            return Optional.empty();
+        }
+    }
+
+    /** The files that built-in templates write for Traefik. */
+    static List<Path> rendered(List<Template> templates) {
+        return templates.stream()
+                .filter(template -> Proxy.of(template) == Proxy.TRAEFIK)
+                .filter(template -> template.input().startsWith(Renderer.BUILTIN))
+                .map(template -> template.output().toAbsolutePath().normalize())
+                .toList();
+    }
+
+    /** Returns the files beside the rendered ones that Outrider did not write. */
+    static List<Path> ofOthers(List<Template> templates) {
+        List<Path> ours = rendered(templates);
+        return ours.stream()
+                .map(Path::getParent)
+                .distinct()
+                .flatMap(directory -> files(directory, 1))
+                .filter(file -> !ours.contains(file) && !OWN_FILES.contains(String.valueOf(file.getFileName())))
+                .distinct()
+                .toList();
+    }
+
+    /** A directory that cannot be listed is returned like a file, and so counts as unreadable. */
+    private static Stream<Path> files(Path directory, int depth) {
+        try (Stream<Path> entries = Files.list(directory)) {
+            return entries.sorted().toList().stream().flatMap(entry -> {
+                if (Files.isDirectory(entry, LinkOption.NOFOLLOW_LINKS)) {
+                    return depth < ProviderDirectory.DEEPEST ? files(entry, depth + 1) : Stream.empty();
+                }
+                return Stream.of(entry).filter(ProviderDirectory::isProvided).filter(Files::isRegularFile);
+            });
+        } catch (NoSuchFileException | NotDirectoryException absent) {
+            return Stream.empty();
+        } catch (IOException | UncheckedIOException unreadable) {
+            return Stream.of(directory);
+        }
+    }
+}

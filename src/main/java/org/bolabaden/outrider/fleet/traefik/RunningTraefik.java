@@ -1,0 +1,288 @@
+package org.bolabaden.outrider.fleet.traefik;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.apply.render.Proxy;
+import org.bolabaden.outrider.apply.render.Renderer;
+import org.bolabaden.outrider.apply.render.TraefikBeside;
+import org.bolabaden.outrider.apply.render.TraefikRouters;
+import org.bolabaden.outrider.config.registry.NodeSettings;
+import org.bolabaden.outrider.config.registry.Section;
+import org.bolabaden.outrider.config.registry.Service;
+import org.bolabaden.outrider.config.registry.TraefikVersion;
+import org.bolabaden.outrider.fleet.traefik.RouterPlanner.Decision;
+import org.bolabaden.outrider.fleet.traefik.RouterPlanner.Note;
+import org.bolabaden.outrider.support.observe.Event;
+import org.bolabaden.outrider.support.observe.EventSink;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Plans Outrider's routers beside those that the Traefik on this node has from elsewhere, by the snapshots of the {@link TraefikPoller}.
+ * Rendering waits for Traefik only at the start.
+ */
+public final class RunningTraefik implements TraefikBeside {
+    /** The words that a fault message contains if Traefik has no API. */
+    public static final String API_OFF = "Traefik's API is switched off";
+
+    /**
+     * The words that a fault message contains if Outrider's own router to the API cannot be written into Traefik's
+     * directory.
+     */
+    public static final String ROUTER_NOT_WRITTEN = ApiRouterFile.NAME + " cannot be written";
+
+    // The first rendering waits this long for Traefik's files. Otherwise it would be written as if Traefik had no other
+    // routers.
+    private static final Duration FIRST_READ = Duration.ofSeconds(3);
+    // The first rendering waits this long for the API, since Traefik takes some seconds to load Outrider's own router
+    // to it.
+    private static final Duration FIRST_ANSWER = ApiRouter.PATIENCE.multipliedBy(4);
+
+    private final Supplier<NodeSettings> settings;
+    private final Runnable changed;
+    private final EventSink events;
+    private final ApiHealth health;
+    private final boolean keepsMemory;
+
+    private final CountDownLatch read = new CountDownLatch(1);
+    private final CountDownLatch settled = new CountDownLatch(1);
+    private volatile ExistingTraefik around = ExistingTraefik.UNKNOWN;
+    private volatile @Nullable Planned planned;
+    private volatile Optional<Long> firstAsked = Optional.empty();
+    // Only the poller's thread uses this field.
+    private Optional<Taken> taken = Optional.empty();
+    // The next two fields are guarded by this object's lock.
+    private TraefikMemory memory;
+    private Set<Note> known = new HashSet<>();
+
+    private record Taken(TraefikSnapshot snapshot, NodeSettings.Traefik settings) {}
+
+    private record Question(NodeSettings settings, String registry, ExistingTraefik around) {}
+
+    private record Planned(Question question, Decision decision) {}
+
+    private RunningTraefik(
+            Supplier<NodeSettings> settings,
+            ApiHealth health,
+            Runnable changed,
+            EventSink events,
+            boolean keepsMemory) {
+        this.settings = settings;
+        this.health = health;
+        this.changed = changed;
+        this.events = events;
+        this.keepsMemory = keepsMemory;
+        this.memory = TraefikMemory.read(settings.get().stateDir());
+    }
+
+    /**
+     * Follows a poller that has not started yet.
+     *
+     * @param changed is run on the poller's thread when Traefik's routers or middlewares have changed
+     */
+    public static RunningTraefik following(
+            TraefikPoller poller, Supplier<NodeSettings> settings, Runnable changed, EventSink events) {
+        RunningTraefik traefik = new RunningTraefik(settings, poller.health(), changed, events, true);
+        poller.planWith(traefik::take);
+        return traefik;
+    }
+
+    /**
+     * Reads Traefik once, for a command: it emits no events and writes nothing. Only the sidecar can use Outrider's own router to the
+     * API, so a command relies on the guards that the sidecar has remembered.
+     */
+    public static RunningTraefik asked(NodeSettings settings) {
+        ApiHealth health = new ApiHealth(event -> {});
+        TraefikReader reader = new TraefikReader(health);
+        if (TraefikPoller.writesForTraefik(settings)) {
+            reader.read(
+                    settings,
+                    Optional.empty(),
+                    settings.discovery().isEmpty()
+                            || ApiSearch.configured(settings).isPresent());
+        }
+        RunningTraefik traefik = new RunningTraefik(() -> settings, health, () -> {}, event -> {}, false);
+        traefik.take(reader.snapshot(), false);
+        return traefik;
+    }
+
+    private void take(TraefikSnapshot snapshot, boolean pending) {
+        ExistingTraefik before = around;
+        Taken now = new Taken(snapshot, settings.get().traefik());
+        if (!taken.equals(Optional.of(now))) {
+            taken = Optional.of(now);
+            around = ExistingTraefik.of(snapshot, now.settings());
+        }
+        read.countDown();
+        if (!pending) {
+            settled.countDown();
+        }
+        if (!around.equals(before)) {
+            changed.run();
+        }
+    }
+
+    /** Why Traefik counts as down; empty if it answers, or if it is not known where to ask. */
+    public Optional<String> silence() {
+        return health.silence();
+    }
+
+    /** Returns Traefik's release, as its API reported it. */
+    public Optional<TraefikVersion> version() {
+        return around.version();
+    }
+
+    /** Returns the release and rule syntax with which Traefik reads files. */
+    public TraefikDialect dialect() {
+        ExistingTraefik now = around;
+        return new TraefikDialect(
+                settings.get()
+                        .traefik()
+                        .version()
+                        .or(now::version)
+                        .or(() -> memory().version())
+                        .orElse(TraefikDialect.USUAL.version()),
+                now.oldRules().or(() -> memory().oldRules()).orElse(false));
+    }
+
+    private synchronized TraefikMemory memory() {
+        return memory;
+    }
+
+    /** Plans the routers. At the start it waits for the first snapshot of Traefik. */
+    @Override
+    public TraefikRouters routers(NodeSettings configured, String registry, Collection<Service> services) {
+        if (configured.templates().stream().noneMatch(RunningTraefik::isOurs)) {
+            return TraefikRouters.ALONE;
+        }
+        awaitFirstSnapshot(services);
+        return decide(new Question(configured, registry, around), services).routers();
+    }
+
+    private synchronized Decision decide(Question question, Collection<Service> services) {
+        Planned before = planned;
+        if (before != null && before.question().equals(question)) {
+            return before.decision();
+        }
+        ExistingTraefik known = new ExistingTraefik(
+                question.around().version().or(memory::version),
+                question.around().oldRules().or(memory::oldRules),
+                question.around().routers(),
+                question.around().middlewares(),
+                question.around().all(),
+                entrances(question),
+                question.around().takenNames());
+        Decision decision = RouterPlanner.decide(services, question.settings().traefik(), known, memory.guards());
+        planned = new Planned(question, decision);
+        remember(
+                new TraefikMemory(
+                        known.version(),
+                        known.oldRules(),
+                        decision.remembered(),
+                        known.entrances().options()),
+                question.settings());
+        reportNotes(decision.notes());
+        return decision;
+    }
+
+    /**
+     * Returns the entry points' settings. While the API is silent, the HTTPS entry point keeps its remembered TLS
+     * options, unless there is no way to the API that could ever correct them.
+     */
+    private Entrances entrances(Question question) {
+        NodeSettings configured = question.settings();
+        boolean asked = configured.discovery().isPresent()
+                || TraefikApi.address(configured.traefik()).isPresent();
+        Entrances seen = question.around().entrances();
+        return asked && !question.around().all() ? seen.remembering(memory.tlsOptions()) : seen;
+    }
+
+    private void remember(TraefikMemory next, NodeSettings configured) {
+        if (!keepsMemory || next.equals(memory)) {
+            return;
+        }
+        memory = next;
+        try {
+            next.write(configured.stateDir());
+        } catch (IOException full) {
+            events.emit(Event.warn("state_not_written")
+                    .reason(full + "; goes on without: which routers of Traefik guard a service, after a restart"));
+        }
+    }
+
+    private void reportNotes(List<Note> notes) {
+        notes.stream()
+                .filter(note -> !known.contains(note))
+                .forEach(note -> events.emit((note.held() ? Event.warn("router_held") : Event.info("router_shared"))
+                        .service(note.service())
+                        .reason(note.service() + " " + note.text())));
+        Set<String> held = notes.stream().filter(Note::held).map(Note::service).collect(Collectors.toSet());
+        known.stream()
+                .filter(Note::held)
+                .map(Note::service)
+                .distinct()
+                .filter(service -> !held.contains(service))
+                .forEach(service -> events.emit(Event.info("router_released")
+                        .service(service)
+                        .reason("Outrider's routers for it are in Traefik's file again")));
+        known = Set.copyOf(notes);
+    }
+
+    /**
+     * Waits a limited time for the first reading of Traefik. It waits longer if services.yaml has HTTP services, since
+     * their routers could bypass a login in a container's labels, which only the API shows.
+     */
+    private void awaitFirstSnapshot(Collection<Service> services) {
+        boolean mayBypass = services.stream()
+                .anyMatch(service ->
+                        service.section() == Section.HTTP && service.route().isEmpty());
+        Duration forAnswer = mayBypass ? FIRST_ANSWER : memory().oldRules().isEmpty() ? FIRST_READ : Duration.ZERO;
+        long began = firstAsked.orElseGet(System::nanoTime);
+        firstAsked = Optional.of(began);
+        try {
+            var _ = read.await(began + FIRST_READ.toNanos() - System.nanoTime(), TimeUnit.NANOSECONDS)
+                    && settled.await(began + forAnswer.toNanos() - System.nanoTime(), TimeUnit.NANOSECONDS);
+        } catch (InterruptedException stop) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private static boolean isOurs(NodeSettings.Template template) {
+        return Proxy.of(template) == Proxy.TRAEFIK && template.input().startsWith(Renderer.BUILTIN);
+    }
+
+    @Override
+    public List<String> notes() {
+        Planned now = planned;
+        return now == null
+                ? List.of()
+                : Stream.concat(
+                                health.lastFault().stream(),
+                                now.decision().notes().stream().map(note -> note.service() + " " + note.text()))
+                        .toList();
+    }
+
+    /**
+     * Returns the middlewares and TLS options that Outrider's routers name. If one is missing, Traefik leaves out only
+     * the router that names it.
+     */
+    public Set<String> named() {
+        Planned now = planned;
+        return now == null
+                ? Set.of()
+                : now.decision().routers().services().values().stream()
+                        .flatMap(service ->
+                                Stream.concat(service.middlewares().stream(), Stream.of(service.tlsOptions())))
+                        .filter(name -> !name.isEmpty())
+                        .collect(Collectors.toSet());
+    }
+}

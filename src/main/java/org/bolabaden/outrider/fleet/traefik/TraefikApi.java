@@ -1,0 +1,229 @@
+package org.bolabaden.outrider.fleet.traefik;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.SocketException;
+import java.net.SocketTimeoutException;
+import java.net.URI;
+import java.net.URLEncoder;
+import java.net.UnknownHostException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.zip.GZIPInputStream;
+import org.bolabaden.outrider.config.registry.NodeSettings;
+import org.bolabaden.outrider.config.registry.TraefikVersion;
+import org.bolabaden.outrider.fleet.traefik.model.KeyTree;
+import org.bolabaden.outrider.fleet.traefik.model.Router;
+import org.jspecify.annotations.Nullable;
+
+/** Reads a running Traefik's configuration, at an address of its API or through Outrider's own router. */
+public final class TraefikApi {
+    private static final ObjectMapper JSON = new ObjectMapper();
+    static final String INTERNAL = "internal";
+    static final String FILE = "file";
+    // The most pages to read of one API list. No real Traefik has that many, so this only stops a server that never
+    // ends its list.
+    private static final int MOST_PAGES = 100;
+    private static final int PER_PAGE = 1000;
+    // The static settings come second in the support dump, before the routers, so only its beginning is read.
+    private static final int SETTINGS_BYTES = 1 << 16;
+
+    private final URI base;
+    private final Optional<ApiConnection> own;
+    private final Map<String, String> headers;
+    private volatile @Nullable Overview overview;
+
+    /**
+     * The last answer of Traefik's overview API, raw and parsed. It is fetched every second, and parsed only if it has
+     * changed.
+     */
+    private record Overview(TraefikHttp.Answer answer, JsonNode counts) {}
+
+    TraefikApi(URI base, Optional<ApiConnection> own) {
+        this(base, own, Map.of());
+    }
+
+    private TraefikApi(URI base, Optional<ApiConnection> own, Map<String, String> headers) {
+        this.base = base;
+        this.own = own;
+        this.headers = headers;
+    }
+
+    /** Returns a client for the API at that address. It sends no request yet. */
+    public static TraefikApi at(URI base) {
+        return new TraefikApi(URI.create(base.toString().replaceFirst("/+(api/*)?$", "")), Optional.empty());
+    }
+
+    /** Returns a client for the same address that sends these headers with each request. */
+    TraefikApi sending(Map<String, String> key) {
+        return new TraefikApi(base, own, Map.copyOf(key));
+    }
+
+    boolean isOwnRouter() {
+        return own.isPresent();
+    }
+
+    URI base() {
+        return base;
+    }
+
+    /** Closes the connection that is kept; the next request opens a new one. */
+    void disconnect() {
+        own.ifPresent(ApiConnection::close);
+    }
+
+    @Override
+    public String toString() {
+        return base.toString();
+    }
+
+    /** The address in {@code traefik.api}, or else that of the metrics; empty if neither is set. */
+    public static Optional<URI> address(NodeSettings.Traefik settings) {
+        return settings.api()
+                .map(api -> URI.create(api.toString().replaceFirst("/+(api/*)?$", "")))
+                .or(() -> settings.metrics().map(metrics -> URI.create("http://" + metrics.getRawAuthority())));
+    }
+
+    /**
+     * Returns Traefik's release; empty for a build that has no number.
+     *
+     * @throws IOException if Traefik does not answer, or another program does
+     */
+    public Optional<TraefikVersion> version() throws IOException {
+        JsonNode version = get("version");
+        if (!version.has("Version")) {
+            throw new IOException(base + "/api/version answers, and is not Traefik's");
+        }
+        return TraefikVersion.parse(version.path("Version").asText());
+    }
+
+    /** Returns true if Outrider wrote this router of the API's list. */
+    public static boolean isOurs(JsonNode router) {
+        return Router.isOwn(router.path("name").asText(), new KeyTree(router));
+    }
+
+    /**
+     * Returns Traefik's providers and its counts of routers, services and middlewares. The request is cheap for
+     * Traefik.
+     *
+     * @throws IOException when Traefik does not answer it; the message says why
+     */
+    public JsonNode overview() throws IOException {
+        TraefikHttp.Answer answer = fetch("overview");
+        Overview last = overview;
+        Overview now =
+                last != null && last.answer().equals(answer) ? last : new Overview(answer, json("overview", answer));
+        overview = now;
+        return now.counts();
+    }
+
+    /**
+     * Returns the priority that one of Outrider's routers has in Traefik now; empty if Traefik lacks the router or does
+     * not answer.
+     */
+    public OptionalInt priority(String router) {
+        try {
+            return OptionalInt.of(
+                    get("http/routers/" + router + "@" + FILE).path("priority").asInt());
+        } catch (IOException unknown) {
+            return OptionalInt.empty();
+        }
+    }
+
+    /** Returns true if one of Traefik's resolvers uses TLS-ALPN-01. Only Traefik 3.3 and later report this. */
+    public boolean usesTlsChallenge() {
+        return hasSetting("\"tlsChallenge\":");
+    }
+
+    /**
+     * Returns true if Traefik's access log includes the requests to its API. Only releases that know a router's
+     * {@code observability} report this.
+     */
+    boolean logsInternals() {
+        return hasSetting("\"addInternals\":true");
+    }
+
+    private boolean hasSetting(String json) {
+        try (InputStream archive = new GZIPInputStream(
+                new ByteArrayInputStream(fetch("support-dump").bytes()))) {
+            return new String(archive.readNBytes(SETTINGS_BYTES), StandardCharsets.ISO_8859_1).contains(json);
+        } catch (IOException older) {
+            return false;
+        }
+    }
+
+    /**
+     * Returns the entries of all pages of a list, such as {@code http/routers}. Blocks for some seconds at most.
+     *
+     * @throws IOException when a page cannot be read; the message says why
+     */
+    public List<JsonNode> list(String path) throws IOException {
+        return entries(path, pages(path, ""));
+    }
+
+    /** Returns the unparsed pages of a list, with the entries whose name or rule contains the search word. */
+    List<TraefikHttp.Answer> pages(String path, String search) throws IOException {
+        List<TraefikHttp.Answer> all = new ArrayList<>();
+        String filter = search.isEmpty() ? "" : "&search=" + URLEncoder.encode(search, StandardCharsets.UTF_8);
+        int page = 1;
+        while (all.size() < MOST_PAGES) {
+            all.add(fetch(path + "?per_page=" + PER_PAGE + "&page=" + page + filter));
+            int next = all.getLast()
+                    .nextPage()
+                    .filter(number -> number.matches("[0-9]{1,6}"))
+                    .map(Integer::parseInt)
+                    .orElse(0);
+            // On the last page Traefik names the first page as the next one.
+            if (next <= page) {
+                return all;
+            }
+            page = next;
+        }
+        throw new IOException(base + "/api/" + path + " has more than " + MOST_PAGES + " pages");
+    }
+
+    List<JsonNode> entries(String path, List<TraefikHttp.Answer> pages) throws IOException {
+        List<JsonNode> all = new ArrayList<>();
+        for (TraefikHttp.Answer page : pages) {
+            JsonNode list = json(path, page);
+            if (!list.isArray()) {
+                throw new IOException(base + "/api/" + path + " answers no list");
+            }
+            list.forEach(all::add);
+        }
+        return all;
+    }
+
+    private JsonNode get(String path) throws IOException {
+        return json(path, fetch(path));
+    }
+
+    private TraefikHttp.Answer fetch(String path) throws IOException {
+        return own.isPresent()
+                ? own.get().fetch("/api/" + path)
+                : TraefikHttp.fetch(URI.create(base + "/api/" + path), "application/json", headers);
+    }
+
+    private JsonNode json(String path, TraefikHttp.Answer answer) throws IOException {
+        try {
+            return JSON.readTree(answer.text());
+        } catch (JsonProcessingException other) {
+            throw new IOException(base + "/api/" + path + " answers no JSON, so that it is not Traefik's API", other);
+        }
+    }
+
+    /** Returns true if no server answered, and false if the answer was of no use. */
+    public static boolean isSilence(IOException failure) {
+        return failure instanceof SocketException
+                || failure instanceof SocketTimeoutException
+                || failure instanceof UnknownHostException;
+    }
+}

@@ -1,0 +1,240 @@
+package org.bolabaden.outrider.fleet.traefik;
+
+import java.net.URI;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.bolabaden.outrider.apply.render.Proxy;
+import org.bolabaden.outrider.config.registry.Configuration;
+import org.bolabaden.outrider.config.registry.DiscoverySettings;
+import org.bolabaden.outrider.config.registry.Node;
+import org.bolabaden.outrider.config.registry.NodeName;
+import org.bolabaden.outrider.config.registry.NodeSettings;
+import org.bolabaden.outrider.config.registry.Stage;
+import org.bolabaden.outrider.config.registry.TraefikVersion;
+import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
+import org.bolabaden.outrider.support.observe.Cadence;
+import org.bolabaden.outrider.support.observe.Event;
+import org.bolabaden.outrider.support.observe.EventSink;
+import org.bolabaden.outrider.support.observe.Worker;
+
+/**
+ * Follows the Traefik on this node on a thread of its own, and hands what it reads to the planner and to discovery.
+ *
+ * <p>Without discovery it reads every five seconds. With discovery it asks for the counts and for the routers in turn, each once a
+ * second. It reads everything when one of these has changed, and every ten seconds.
+ */
+public final class TraefikPoller implements Stage {
+    private static final Duration SLOW = Duration.ofSeconds(5);
+    private static final Duration PACE = Duration.ofSeconds(1);
+    private static final Duration BETWEEN_LOOKS = Duration.ofMillis(500);
+    private static final Duration BETWEEN_READS = Duration.ofSeconds(10);
+    // After this long, one poll counts as stuck. A poll reads several lists of several pages, and each page has its own
+    // deadline.
+    private static final Duration LONGEST_TURN = Duration.ofMinutes(2);
+
+    private final Supplier<Configuration> files;
+    private final ApiHealth health;
+    private final TraefikReader reader;
+    private final TlsChallengeCache tlsChallenge = new TlsChallengeCache();
+    private final HttpsDoorSearch door = new HttpsDoorSearch();
+    private final Worker worker;
+    private final AllRouters allRouters = new AllRouters(this::wakeUp);
+    private volatile Planning planner = (snapshot, pending) -> {};
+    private volatile Discovering discovery = (traefik, version, edge, now, challenge) -> {};
+    private volatile Consumer<TraefikApi> asker = api -> {};
+    private Optional<Configuration> readBy = Optional.empty();
+    private long read = System.nanoTime() - PACE.toNanos();
+    private long paced = read;
+
+    /** The router planner's listener. It is called after every reading, whether or not the API answered. */
+    interface Planning {
+        /**
+         * Takes the latest snapshot of Traefik.
+         *
+         * @param pending true if the API is expected to answer in a moment
+         */
+        void take(TraefikSnapshot snapshot, boolean pending);
+    }
+
+    /** Discovery's listener. It is called after every successful reading while discovery is on. */
+    public interface Discovering {
+        /**
+         * Takes what the API shows, with the TLS options of the user's files and without Outrider's own routers.
+         *
+         * @param edge where the other nodes reach this Traefik
+         * @param tlsChallenge tells whether a certificate resolver uses TLS-ALPN-01; may ask Traefik
+         */
+        void take(
+                TraefikConfig traefik,
+                Optional<TraefikVersion> version,
+                URI edge,
+                Configuration now,
+                BooleanSupplier tlsChallenge);
+    }
+
+    /**
+     * Creates a poller that reads nothing until it is started.
+     *
+     * @param files supplies Outrider's present configuration
+     */
+    public TraefikPoller(Supplier<Configuration> files, EventSink events) {
+        this.files = files;
+        this.health = new ApiHealth(events);
+        this.reader = new TraefikReader(health);
+        this.worker = new Worker(
+                "traefik-poller",
+                LONGEST_TURN,
+                PACE,
+                Duration.ZERO,
+                this::turnAndAnswer,
+                bug -> events.emit((discovers(files.get().settings())
+                                ? Event.error("discovery_fault")
+                                : Event.warn("traefik_api_failed"))
+                        .reason(bug.toString())));
+    }
+
+    void planWith(Planning listener) {
+        planner = listener;
+    }
+
+    /**
+     * Connects discovery; call it before the start.
+     *
+     * @param everySecond may ask the API for more, on the poller's thread
+     */
+    public void discoverWith(Discovering listener, Consumer<TraefikApi> everySecond) {
+        discovery = listener;
+        asker = everySecond;
+    }
+
+    ApiHealth health() {
+        return health;
+    }
+
+    /**
+     * Returns the configuration that the API showed last, without Outrider's own routers; empty if it never answered.
+     * Thread-safe.
+     */
+    public Optional<TraefikConfig> running() {
+        return reader.snapshot().running();
+    }
+
+    /** Why Traefik's API cannot be read; empty if it can. */
+    public Optional<String> fault() {
+        return health.fault();
+    }
+
+    @Override
+    public List<Worker> workers() {
+        return List.of(worker);
+    }
+
+    /** Returns the reader of all routers, for callers that need Outrider's own routers too. */
+    public AllRouters allRouters() {
+        return allRouters;
+    }
+
+    private void wakeUp() {
+        worker.wake();
+    }
+
+    private Duration turnAndAnswer() {
+        Duration pause = turn();
+        allRouters.answer(reader.api());
+        return pause;
+    }
+
+    private Duration turn() {
+        Configuration now = files.get();
+        NodeSettings settings = now.settings();
+        if (discovers(settings)) {
+            return fastTurn(now);
+        }
+        if (writesForTraefik(settings)) {
+            reader.read(
+                    settings, Optional.empty(), ApiSearch.configured(settings).isPresent());
+        } else {
+            health.clear();
+        }
+        TraefikSnapshot snapshot = door.complete(reader.snapshot(), now);
+        planner.take(snapshot, door.isPending());
+        if (door.isPending()) {
+            return BETWEEN_LOOKS;
+        }
+        // A silent Traefik is polled more often, because a restart takes only a second or two.
+        return health.isUnanswered() ? PACE : SLOW;
+    }
+
+    private Duration fastTurn(Configuration now) {
+        long began = System.nanoTime();
+        boolean due = began - paced > BETWEEN_LOOKS.toNanos() * 3 / 2;
+        if (reader.isPending() || (due ? mayHaveChanged(now, began) : reader.hasOtherCounts())) {
+            read = began;
+            readBy = Optional.of(now);
+            readAndPublish(now);
+        }
+        if (due) {
+            paced = began;
+            reader.api().ifPresent(asker);
+        }
+        Duration left = BETWEEN_LOOKS.minusNanos(System.nanoTime() - began);
+        if (left.isNegative()) {
+            return Duration.ZERO;
+        }
+        return Collections.min(List.of(left, Cadence.pause(BETWEEN_LOOKS)));
+    }
+
+    private boolean mayHaveChanged(Configuration now, long at) {
+        return at - read >= BETWEEN_READS.toNanos()
+                || !readBy.equals(Optional.of(now))
+                || reader.mayHaveChanged(now.settings());
+    }
+
+    /**
+     * Reads Traefik and publishes the result. The planner gets it first, so that a fault in discovery cannot hide a
+     * login from it.
+     */
+    private void readAndPublish(Configuration now) {
+        URI edge = edge(now);
+        reader.read(now.settings(), Optional.of(edge), true);
+        planner.take(reader.snapshot(), reader.isPending());
+        reader.api()
+                .ifPresentOrElse(
+                        api -> discovery.take(
+                                reader.snapshot().running().orElseThrow(),
+                                reader.snapshot().version(),
+                                edge,
+                                now,
+                                () -> tlsChallenge.ask(api)),
+                        tlsChallenge::forget);
+    }
+
+    static boolean writesForTraefik(NodeSettings settings) {
+        return settings.templates().stream().anyMatch(template -> Proxy.of(template) == Proxy.TRAEFIK);
+    }
+
+    /** Returns true if discovery reads Traefik. A node that reads Docker may have discovery without a Traefik. */
+    private static boolean discovers(NodeSettings settings) {
+        return settings.discovery()
+                .filter(wanted -> wanted.docker().isEmpty()
+                        || ApiSearch.configured(settings).isPresent()
+                        || !ProviderFiles.rendered(settings.templates()).isEmpty())
+                .isPresent();
+    }
+
+    /** Where visitors and the other nodes reach this node's Traefik. */
+    public static URI edge(Configuration now) {
+        return now.settings().discovery().flatMap(DiscoverySettings::edge).orElseGet(() -> {
+            NodeName self = now.registry().nameOf(now.settings().node());
+            String host = Optional.ofNullable(now.registry().nodes().get(self))
+                    .flatMap(Node::address)
+                    .orElse(self.value());
+            return URI.create("https://" + (host.indexOf(':') >= 0 ? "[" + host + "]" : host));
+        });
+    }
+}

@@ -1,0 +1,123 @@
+package org.bolabaden.outrider.fleet.traefik;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.net.URI;
+import java.util.Optional;
+import org.bolabaden.outrider.config.registry.NodeSettings;
+import org.bolabaden.outrider.config.registry.TraefikVersion;
+import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
+
+/** Reads the user's files and Traefik's API into snapshots. While the API fails, its last answer counts. Not thread-safe. */
+final class TraefikReader {
+    private final ApiSearch search = new ApiSearch();
+    private final ProviderFiles files = new ProviderFiles();
+    private final TraefikLists lists = new TraefikLists();
+    private final ApiHealth health;
+    private volatile TraefikSnapshot last = TraefikSnapshot.NOTHING;
+    private Optional<JsonNode> counts = Optional.empty();
+
+    TraefikReader(ApiHealth health) {
+        this.health = health;
+    }
+
+    TraefikSnapshot snapshot() {
+        return last;
+    }
+
+    /** Returns Traefik's API if the last reading succeeded. */
+    Optional<TraefikApi> api() {
+        return search.answering().filter(any -> counts.isPresent());
+    }
+
+    /** Returns true if the last read failed only because Traefik has not loaded Outrider's own router yet. */
+    boolean isPending() {
+        return counts.isEmpty() && search.isPending();
+    }
+
+    /**
+     * Updates the snapshot of Traefik from the user's files, and from its API if there is an address to try.
+     *
+     * @param edge where visitors reach Traefik; present if the API may be searched for
+     * @param required false if the API's address is only guessed from that of the metrics, so that a missing API is no
+     *     fault
+     */
+    void read(NodeSettings settings, Optional<URI> edge, boolean required) {
+        TraefikConfig provided = files.read(settings.templates(), settings.stateDir());
+        TraefikSnapshot before = last;
+        counts = Optional.empty();
+        if (edge.isEmpty()
+                && ApiSearch.configured(settings)
+                        .or(() -> TraefikApi.address(settings.traefik()))
+                        .isEmpty()) {
+            last = new TraefikSnapshot(provided, Optional.empty(), Optional.empty());
+            health.clear();
+            return;
+        }
+        try {
+            last = search.read(
+                    settings,
+                    edge,
+                    ApiHeaders.of(provided),
+                    api -> read(api, settings, provided),
+                    status ->
+                            EntryPointRefusal.explain(status, before.running().orElse(TraefikConfig.EMPTY), provided));
+            api().ifPresent(health::succeeded);
+            if (edge.isPresent()) {
+                confineOwnRouter(settings);
+            }
+        } catch (ApiSearch.NotFoundException failed) {
+            last = new TraefikSnapshot(provided, before.running(), before.version());
+            report(failed, edge.isPresent(), required);
+        }
+    }
+
+    private void confineOwnRouter(NodeSettings settings) {
+        try {
+            search.confine(settings, last.running().orElseThrow());
+        } catch (IOException unwritable) {
+            // The next reading tries again. The rendered file lies in the same directory, and its writer reports this.
+        }
+    }
+
+    private TraefikSnapshot read(TraefikApi api, NodeSettings settings, TraefikConfig provided) throws IOException {
+        Optional<TraefikVersion> version = api.version();
+        JsonNode overview = api.overview();
+        TraefikConfig running = lists.read(api, overview, settings.templates());
+        if (!running.isWhole()) {
+            running = lists.read(api, overview, settings.templates());
+        }
+        counts = Optional.of(overview);
+        return new TraefikSnapshot(provided, Optional.of(running.withTlsOptionsOf(provided)), version);
+    }
+
+    private void report(ApiSearch.NotFoundException failed, boolean discovery, boolean required) {
+        String why = String.valueOf(failed.getMessage());
+        if (failed.silent()) {
+            health.unanswered(why);
+        } else {
+            health.answered();
+        }
+        if (required && !isPending()) {
+            health.failed(
+                    "Traefik's API cannot be read, so that new routers from labels are not seen, and those read last still count: "
+                            + why + "; " + (discovery ? "discovery.traefik" : "traefik.api")
+                            + " in watcher.yaml names an address where the API answers without a login");
+        }
+    }
+
+    /** Returns true if Traefik's counts of routers, services and middlewares have changed, or it stopped answering. Cheap. */
+    boolean hasOtherCounts() {
+        Optional<TraefikApi> api = api();
+        try {
+            return api.isPresent() && !counts.equals(Optional.of(api.get().overview()));
+        } catch (IOException failed) {
+            return true;
+        }
+    }
+
+    /** Returns false if the routers and the user's files are certainly as they were. Costs one request for each provider. */
+    boolean mayHaveChanged(NodeSettings settings) {
+        return api().map(api -> lists.mayHaveChanged(api, settings.templates())).orElse(true);
+    }
+}

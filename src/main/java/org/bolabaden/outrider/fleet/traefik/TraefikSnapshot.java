@@ -1,0 +1,16 @@
+package org.bolabaden.outrider.fleet.traefik;
+
+import java.util.Optional;
+import org.bolabaden.outrider.config.registry.TraefikVersion;
+import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
+
+/**
+ * What is known of the Traefik on this node after one poll.
+ *
+ * @param files what the user's files beside the rendered one define
+ * @param running what its API showed last, with the TLS options of the files; empty if it never answered
+ * @param version its release; empty if not known
+ */
+record TraefikSnapshot(TraefikConfig files, Optional<TraefikConfig> running, Optional<TraefikVersion> version) {
+    static final TraefikSnapshot NOTHING = new TraefikSnapshot(TraefikConfig.EMPTY, Optional.empty(), Optional.empty());
+}

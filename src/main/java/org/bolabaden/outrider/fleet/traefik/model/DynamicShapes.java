@@ -1,0 +1,77 @@
+package org.bolabaden.outrider.fleet.traefik.model;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.LinkedHashMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import org.bolabaden.outrider.config.registry.TraefikVersion;
+
+/**
+ * The keys and types that Traefik's dynamic configuration may have, read from the table {@code traefik/keys.yaml},
+ * which explains itself.
+ *
+ * <p>Tests compare this description with Traefik's schema and with a real Traefik. A JSON Schema library would be
+ * larger than the description.
+ */
+public final class DynamicShapes {
+
+    private static final String SINCE = "since ";
+    private static final String ANY_NAME = "NAME";
+
+    /** The shape of a whole dynamic configuration file. */
+    public static final Shape.Mapping FILE = mapping(table("/traefik/keys.yaml"), false);
+
+    /** The shape of an entry point, as the API shows it. */
+    static final Shape.Mapping ENTRY_POINT = mapping(table("/traefik/entry-point-keys.yaml"), false);
+
+    private DynamicShapes() {}
+
+    private static KeyTree table(String resource) {
+        try (InputStream in = Objects.requireNonNull(DynamicShapes.class.getResourceAsStream(resource), resource)) {
+            String text = new String(in.readAllBytes(), StandardCharsets.UTF_8);
+            return YamlTree.read(text);
+        } catch (IOException unreadable) {
+            throw new UncheckedIOException(unreadable);
+        }
+    }
+
+    private static Shape.Mapping mapping(KeyTree table, boolean mayBeEmpty) {
+        Map<String, Shape> keys = new LinkedHashMap<>();
+        table.keys().forEach(written -> {
+            Shape shape = shape(table.at(written), written.endsWith("?"));
+            if (written.startsWith(SINCE) && shape instanceof Shape.Mapping newer) {
+                TraefikVersion release = first(written.substring(SINCE.length()));
+                newer.keys().forEach((key, known) -> keys.put(key, new Shape.Since(release, known)));
+            } else {
+                for (String key : written.replace("?", "").split(", ", -1)) {
+                    keys.put(key.toLowerCase(Locale.ROOT), shape);
+                }
+            }
+        });
+        return new Shape.Mapping(keys, mayBeEmpty);
+    }
+
+    /** Returns the first release of a version: {@code 3.6.0} for {@code 3.6}. */
+    private static TraefikVersion first(String release) {
+        boolean whole = release.indexOf('.') != release.lastIndexOf('.');
+        return TraefikVersion.parse(whole ? release : release + ".0").orElseThrow();
+    }
+
+    private static Shape shape(KeyTree form, boolean mayBeEmpty) {
+        if (form.node().isObject()) {
+            return form.node().has(ANY_NAME)
+                    ? new Shape.Named(shape(form.at(ANY_NAME), false))
+                    : mapping(form, mayBeEmpty);
+        }
+        if (form.node().isArray()) {
+            return new Shape.Many(mapping(form.items().getFirst(), false));
+        }
+        return form.text().equals("any")
+                ? new Shape.Any()
+                : Shape.Plain.valueOf(form.text().toUpperCase(Locale.ROOT));
+    }
+}

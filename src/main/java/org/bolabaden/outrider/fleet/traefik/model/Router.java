@@ -1,0 +1,127 @@
+package org.bolabaden.outrider.fleet.traefik.model;
+
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A router of Traefik with its definition.
+ *
+ * @param name with its provider, as Traefik lists it: {@code websecure-shop@docker}
+ * @param shortName without the entry point that Traefik puts in front when it splits a router: {@code shop@docker}
+ * @param rule in the syntax of Traefik 3; empty if it cannot be read or translated
+ */
+public record Router(Protocol protocol, String name, String shortName, KeyTree definition, Optional<Rule> rule)
+        implements Element {
+    private static final List<String> OWN_MIDDLEWARES = List.of(":retry", ":once", ":hop");
+
+    /** Parses the rule, in that syntax unless the router names its own. */
+    static Router of(Protocol protocol, String name, String shortName, KeyTree definition, Rule.Syntax usual) {
+        try {
+            return new Router(protocol, name, shortName, definition, Optional.of(readRule(definition, usual)));
+        } catch (RuleException unreadable) {
+            return new Router(protocol, name, shortName, definition, Optional.empty());
+        }
+    }
+
+    private static Rule readRule(KeyTree definition, Rule.Syntax usual) {
+        Rule.Syntax syntax =
+                switch (definition.at("ruleSyntax").text()) {
+                    case "v2" -> Rule.Syntax.V2;
+                    case "v3" -> Rule.Syntax.V3;
+                    default -> usual;
+                };
+        return Rule.read(definition.at("rule").text(), syntax);
+    }
+
+    /** The rule as it is written. */
+    public String ruleText() {
+        return definition.at("rule").text();
+    }
+
+    /** Returns why the router's rule could not be read; empty if it could. */
+    public Optional<String> ruleFault() {
+        try {
+            var _ = readRule(definition, Rule.Syntax.V3);
+            return Optional.empty();
+        } catch (RuleException unreadable) {
+            return Optional.ofNullable(unreadable.getMessage());
+        }
+    }
+
+    /** The priority that is set, or else the length of the rule. Clamped, so that adding to it does not overflow. */
+    public int priority() {
+        long set = definition.at("priority").node().asLong();
+        return set == 0 ? ruleText().length() : Math.clamp(set, Integer.MIN_VALUE / 2, Integer.MAX_VALUE / 2);
+    }
+
+    /**
+     * The router's entry points. Empty for a child router; in files and labels, empty also stands for the default ones.
+     */
+    public List<String> entryPoints() {
+        return definition.at("entryPoints").texts();
+    }
+
+    /** The full name of the TLS options, or {@code default}; empty for a router without TLS. */
+    public Optional<String> tlsOptions() {
+        String options = definition.at("tls", "options").text();
+        return definition.at("tls").exists()
+                ? Optional.of(
+                        options.isEmpty() || options.equals(TlsOptions.DEFAULT) ? TlsOptions.DEFAULT : qualify(options))
+                : Optional.empty();
+    }
+
+    /** Returns true if the router has TLS options other than the default ones. */
+    public boolean hasOwnTlsOptions() {
+        return tlsOptions()
+                .filter(options -> !options.equals(TlsOptions.DEFAULT))
+                .isPresent();
+    }
+
+    /** The full name of the service; empty text for a parent router, which has none. */
+    public String service() {
+        String service = definition.at("service").text();
+        return service.isEmpty() ? "" : qualify(service);
+    }
+
+    /** The full names of the middlewares. The API lists those of the entry point first. */
+    public List<String> middlewares() {
+        return references("middlewares");
+    }
+
+    /** The full names of the parent routers; empty for a root router. */
+    public List<String> parentRefs() {
+        return references("parentRefs");
+    }
+
+    private List<String> references(String key) {
+        return definition.at(key).texts().stream().map(this::qualify).toList();
+    }
+
+    /** Returns false if Traefik found a mistake in the router and does not serve it. */
+    public boolean enabled() {
+        return !definition.at("status").text().equals("disabled");
+    }
+
+    /** Returns true if Outrider wrote this router. */
+    public boolean isOwn() {
+        return isOwn(name, definition);
+    }
+
+    /** Returns true if this or an earlier release of Outrider wrote the router, with or without an entry point before its name. */
+    public static boolean isOwn(String name, KeyTree definition) {
+        if (!name.endsWith("@" + FileAdapter.PROVIDER)) {
+            return false;
+        }
+        return name.startsWith(":")
+                || definition.at("entryPoints").texts().stream()
+                        .anyMatch(entryPoint -> name.startsWith(entryPoint + "-:"))
+                || definition.at("middlewares").texts().stream()
+                        .anyMatch(middleware -> OWN_MIDDLEWARES.stream().anyMatch(middleware::startsWith))
+                || (name.indexOf(':') >= 0 && definition.at("service").text().equals("noop@internal"));
+    }
+
+    @Override
+    public List<String> unknownKeys() {
+        return UnknownKeys.of(definition, protocol.key(), "routers");
+    }
+}

@@ -1,0 +1,87 @@
+package org.bolabaden.outrider.fleet.traefik.model;
+
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * Traefik's configuration at one time, or the part of it that one source defines. All maps are by full name, in the
+ * order of the names.
+ *
+ * @param entryPoints known from the API alone
+ * @param tlsOptions known from files alone
+ * @param unreadableFiles files that may define more than is here
+ * @param oldRules true if rules without a {@code ruleSyntax} are in the syntax of Traefik 2; empty if that is not known
+ */
+public record TraefikConfig(
+        Map<String, EntryPoint> entryPoints,
+        Routing http,
+        Routing tcp,
+        Map<String, TlsOptions> tlsOptions,
+        List<String> unreadableFiles,
+        Optional<Boolean> oldRules) {
+    /** A configuration with nothing in it. */
+    public static final TraefikConfig EMPTY =
+            new TraefikConfig(Map.of(), Routing.EMPTY, Routing.EMPTY, Map.of(), List.of(), Optional.empty());
+
+    /** The routers, services and middlewares of one protocol. */
+    public record Routing(
+            Map<String, Router> routers, Map<String, TraefikService> services, Map<String, Middleware> middlewares) {
+        static final Routing EMPTY = new Routing(Map.of(), Map.of(), Map.of());
+
+        private Routing with(Routing other) {
+            return new Routing(
+                    merged(routers, other.routers),
+                    merged(services, other.services),
+                    merged(middlewares, other.middlewares));
+        }
+    }
+
+    public Routing of(Protocol protocol) {
+        return protocol == Protocol.HTTP ? http : tcp;
+    }
+
+    /**
+     * Merges two configurations. Where two elements have one name this configuration wins, as the first file does in
+     * Traefik.
+     */
+    public TraefikConfig with(TraefikConfig other) {
+        return new TraefikConfig(
+                merged(entryPoints, other.entryPoints),
+                http.with(other.http),
+                tcp.with(other.tcp),
+                merged(tlsOptions, other.tlsOptions),
+                Stream.concat(unreadableFiles.stream(), other.unreadableFiles.stream())
+                        .toList(),
+                oldRules.or(other::oldRules));
+    }
+
+    /** Adds the TLS options and the list of unreadable files, which only the files show, to the API's configuration. */
+    public TraefikConfig withTlsOptionsOf(TraefikConfig files) {
+        return new TraefikConfig(entryPoints, http, tcp, files.tlsOptions, files.unreadableFiles, oldRules);
+    }
+
+    /** Returns false if a working router's service is missing: then a container came or went between two requests to the API. */
+    public boolean isWhole() {
+        return http.routers().values().stream()
+                .filter(Router::enabled)
+                .map(Router::service)
+                .allMatch(service -> service.isEmpty()
+                        || service.endsWith("@internal")
+                        || http.services().containsKey(service));
+    }
+
+    /** Indexes elements by name. If two have one name, the first counts. */
+    static <E extends Element> Map<String, E> byName(Stream<E> elements) {
+        Map<String, E> named = new TreeMap<>();
+        elements.forEach(element -> named.putIfAbsent(element.name(), element));
+        return Collections.unmodifiableMap(named);
+    }
+
+    private static <E extends Element> Map<String, E> merged(Map<String, E> first, Map<String, E> second) {
+        return second.isEmpty() ? first : byName(Stream.concat(first.values().stream(), second.values().stream()));
+    }
+}

@@ -1,0 +1,271 @@
+package org.bolabaden.outrider.fleet.watch;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.Backend;
+import org.bolabaden.outrider.config.registry.BackendId;
+import org.bolabaden.outrider.config.registry.Configuration;
+import org.bolabaden.outrider.config.registry.Endpoint;
+import org.bolabaden.outrider.config.registry.NodeName;
+import org.bolabaden.outrider.config.registry.Stage;
+import org.bolabaden.outrider.fleet.discovery.DiscoveryStage;
+import org.bolabaden.outrider.fleet.discovery.WatchedBackend;
+import org.bolabaden.outrider.health.probe.FailureReason;
+import org.bolabaden.outrider.health.probe.ProbeEngine;
+import org.bolabaden.outrider.health.probe.ProbeListener;
+import org.bolabaden.outrider.health.probe.ProbeMetrics;
+import org.bolabaden.outrider.health.probe.ProbeResult;
+import org.bolabaden.outrider.health.verdicts.BackendHealth;
+import org.bolabaden.outrider.health.verdicts.HealthTracker;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Sits between the probe engine and the health tracker, and skips the check requests to discovered containers while
+ * cheaper checks show no change. Results of checks from the registry's files pass straight through. Safe for use by
+ * several threads.
+ */
+public final class ContainerWatch implements ProbeListener, Stage {
+    // While a container gets no check requests, its last result is reported again every fifth interval, to update
+    // latency and flap penalty. Changes are reported without that wait.
+    private static final int RESTING_INTERVALS = 5;
+
+    private final DiscoveryStage discovery;
+    private final HealthTracker health;
+    private final ProbeListener judge;
+    private final ProbeMetrics counts;
+    private final Ways ways = new Ways();
+    private final OwnContainers own = new OwnContainers();
+    private final CertificateRounds certificates;
+    private final Set<String> vouched = new HashSet<>();
+    private final Beat beat = new Beat(ThreadLocalRandom.current().nextInt(1 << 20));
+
+    private @Nullable ProbeEngine engine;
+    private @Nullable Looks looks;
+    private Supplier<Map<NodeName, Set<String>>> peers = Map::of;
+    private Runnable publisher = () -> {};
+    private List<WatchedBackend> followed = List.of();
+    private Map<BackendId, WatchedBackend> names = Map.of();
+    private Map<NodeName, Set<String>> vouchedByNode = Map.of();
+
+    /**
+     * Creates the watcher of discovered containers, which watches none yet.
+     *
+     * @param judge receives the backends' check results, both real and inferred
+     * @param counts counts the checks that were really made
+     */
+    public ContainerWatch(DiscoveryStage discovery, HealthTracker health, ProbeListener judge, ProbeMetrics counts) {
+        this.discovery = discovery;
+        this.health = health;
+        this.judge = judge;
+        this.counts = counts;
+        this.certificates = new CertificateRounds(health);
+    }
+
+    /**
+     * Connects this watcher to the probe engine, to discovery and to the peers' reports; call it before the start.
+     *
+     * @param vouchedByPeers for each other node, the routes whose containers it reports as healthy
+     * @param onVouchedChange is run when the routes that this node reports as healthy have changed
+     */
+    public synchronized void connect(
+            ProbeEngine checks, Supplier<Map<NodeName, Set<String>>> vouchedByPeers, Runnable onVouchedChange) {
+        engine = checks;
+        peers = vouchedByPeers;
+        publisher = onVouchedChange;
+        discovery.onWatched(this::follow);
+    }
+
+    /**
+     * Applies a new configuration, and schedules early checks of the discovered backends that have had none. The probe
+     * engine must be configured first, so that it knows these backends.
+     */
+    @Override
+    public synchronized void configure(Configuration running) {
+        looks = new Looks(Objects.requireNonNull(engine), running.settings().healthChecks());
+        follow();
+        looks.soon(followed.stream()
+                .filter(name -> health.of(name.backend().id())
+                        .flatMap(BackendHealth::last)
+                        .isEmpty())
+                .toList());
+    }
+
+    private synchronized void follow() {
+        List<WatchedBackend> now = discovery.watched();
+        if (looks == null) {
+            return;
+        }
+        boolean same = now.equals(followed);
+        followed = now;
+        if (same) {
+            return;
+        }
+        Map<BackendId, WatchedBackend> before = names;
+        names = now.stream().collect(Collectors.toMap(name -> name.backend().id(), name -> name, (one, other) -> one));
+        List<Backend> signs = Stream.concat(ways.follow(now), own.follow(now)).toList();
+        looks.engine().beside(signs);
+        looks.engine().within(signs.stream().map(Backend::id).toList(), Duration.ZERO);
+        looks.soon(now.stream()
+                .filter(name -> !name.equals(before.get(name.backend().id())))
+                .toList());
+        Set<String> ownRoutes = now.stream()
+                .filter(name -> name.backend().local())
+                .map(WatchedBackend::route)
+                .collect(Collectors.toSet());
+        if (vouched.retainAll(ownRoutes)) {
+            publish();
+        }
+    }
+
+    /**
+     * Checks a discovered host again when its owner starts or stops reporting the container as healthy, or falls
+     * silent.
+     */
+    public synchronized void heard() {
+        Map<NodeName, Set<String>> before = vouchedByNode;
+        vouchedByNode = peers.get();
+        if (looks != null) {
+            looks.suspect(followed.stream()
+                    .filter(name -> isIn(before, name) && !isIn(vouchedByNode, name))
+                    .toList());
+            looks.soon(followed.stream()
+                    .filter(name -> !isIn(before, name) && isIn(vouchedByNode, name))
+                    .toList());
+        }
+    }
+
+    private static boolean isIn(Map<NodeName, Set<String>> vouchedByNode, WatchedBackend name) {
+        return vouchedByNode.getOrDefault(name.backend().node(), Set.of()).contains(name.route());
+    }
+
+    private Advice advice(WatchedBackend name) {
+        return ways.advice(name.backend().address(), name.backend().local() ? own.advice(name) : ownersAdvice(name));
+    }
+
+    private Advice ownersAdvice(WatchedBackend name) {
+        if (isIn(vouchedByNode, name)) {
+            return Advice.WELL;
+        }
+        return name.gone() && vouchedByNode.containsKey(name.backend().node()) ? Advice.GONE : Advice.ASK;
+    }
+
+    @Override
+    public synchronized Optional<Duration> skip(Backend backend, boolean doubted) {
+        WatchedBackend name = names.get(backend.id());
+        Optional<BackendHealth> before = health.of(backend.id());
+        if (name == null || before.isEmpty()) {
+            return Optional.empty();
+        }
+        Advice advice = advice(name);
+        Optional<ProbeResult> known =
+                KnownResults.of(advice, before.get(), ways.sign(backend.address()), doubted, Instant.now());
+        if (known.isEmpty()) {
+            own.asking(name);
+            return Optional.empty();
+        }
+        Duration delay = judged(name, KnownResults.byRoundTrip(known.get(), false));
+        Duration resting = backend.check().schedule().interval().multipliedBy(RESTING_INTERVALS);
+        return Optional.of(advice instanceof Advice.Dead ? delay : beat.next(resting, Instant.now()));
+    }
+
+    @Override
+    public Duration onResult(Backend backend, ProbeResult result) {
+        counts.onResult(backend, result);
+        if (backend.id().service().equals(OwnContainers.SERVICE)) {
+            return onPort(backend, result);
+        }
+        return backend.check().schedule().patience().isEmpty()
+                ? judge.onResult(backend, result)
+                : onPatient(backend, result);
+    }
+
+    private synchronized Duration onPatient(Backend backend, ProbeResult result) {
+        if (backend.id().service().equals(Ways.SERVICE)) {
+            return onWay(backend, result);
+        }
+        WatchedBackend name = names.get(backend.id());
+        if (name == null) {
+            return judge.onResult(backend, result);
+        }
+        if (own.answered(name, result)) {
+            OwnContainers.ports(name)
+                    .forEach(port -> looks().engine().probeSoon(new BackendId(OwnContainers.SERVICE, port)));
+        }
+        boolean waking = own.sleeps(name) && Sleep.isHeld(result);
+        ProbeResult seen = KnownResults.byRoundTrip(result, waking);
+        if (result.passed() && own.advice(name) instanceof Advice.Dead(FailureReason why)) {
+            seen = health.of(backend.id())
+                    .map(known -> KnownResults.failed(why, known, result.at()))
+                    .orElse(seen);
+        }
+        return judged(name, seen);
+    }
+
+    private Duration judged(WatchedBackend name, ProbeResult result) {
+        Duration delay = judge.onResult(name.backend(), result);
+        if (name.backend().local()) {
+            boolean well =
+                    health.of(name.backend().id()).filter(KnownResults::isWell).isPresent();
+            if (well ? vouched.add(name.route()) : vouched.remove(name.route())) {
+                publish();
+            }
+        }
+        return delay;
+    }
+
+    private void publish() {
+        discovery.vouching().healthy(Set.copyOf(vouched));
+        publisher.run();
+    }
+
+    private synchronized Duration onPort(Backend port, ProbeResult result) {
+        List<WatchedBackend> changed = own.seen(port.address(), result);
+        if (result.passed()) {
+            looks().soon(changed);
+        } else {
+            looks().suspect(changed);
+        }
+        return delay(own.sign(port.address()), port, result);
+    }
+
+    private Duration onWay(Backend way, ProbeResult result) {
+        Endpoint edge = way.address();
+        List<WatchedBackend> changed = ways.seen(edge, result);
+        if (result.passed()) {
+            looks().soon(changed);
+            certificates.passed(edge, ways.names(edge), looks().engine());
+        } else {
+            looks().suspect(changed);
+        }
+        return delay(ways.sign(edge), way, result);
+    }
+
+    private Duration delay(Sign sign, Backend check, ProbeResult result) {
+        return sign.unusualDelay(looks().settings().fastInterval())
+                .orElseGet(() -> beat.next(check.check().schedule().interval(), result.at()));
+    }
+
+    private Looks looks() {
+        return Objects.requireNonNull(looks);
+    }
+
+    @Override
+    public void onStart(Backend backend, long lateNanos) {
+        counts.onStart(lateNanos);
+    }
+
+    @Override
+    public Optional<Duration> oneMore(Backend backend, ProbeResult failed) {
+        return judge.oneMore(backend, failed);
+    }
+}

@@ -1,0 +1,45 @@
+package org.bolabaden.outrider.fleet.watch;
+
+import java.time.Duration;
+import java.util.List;
+import org.bolabaden.outrider.config.registry.NodeSettings;
+import org.bolabaden.outrider.fleet.discovery.WatchedBackend;
+import org.bolabaden.outrider.health.probe.ProbeEngine;
+
+/**
+ * Schedules early health checks of discovered backends. A large batch is spread over time, since each check may need a
+ * TLS handshake.
+ */
+record Looks(ProbeEngine engine, NodeSettings.HealthChecks settings) {
+    private static final int FEW = 10;
+    private static final Duration APART = Duration.ofMillis(20);
+
+    /**
+     * Checks discovered containers that seem to have failed. If only a few of them have a twin that could take over,
+     * those get all the checks for a verdict at once. The others are checked soon.
+     */
+    void suspect(List<WatchedBackend> names) {
+        List<WatchedBackend> twins = names.stream().filter(WatchedBackend::twin).toList();
+        if (twins.size() <= FEW) {
+            twins.forEach(
+                    name -> engine.suspect(name.backend().id(), settings.consecutiveFailures(), settings.succession()));
+        } else {
+            soon(twins);
+        }
+        soon(names);
+    }
+
+    /**
+     * Makes the health checks of these discovered backends due soon. The request may still be skipped if the cheaper
+     * checks of the owner's Traefik and the container's ports tell the result.
+     */
+    void soon(List<WatchedBackend> names) {
+        if (!names.isEmpty()) {
+            engine.within(names.stream().map(name -> name.backend().id()).toList(), spread(names.size()));
+        }
+    }
+
+    static Duration spread(int checks) {
+        return APART.multipliedBy(checks - 1L);
+    }
+}

@@ -1,0 +1,118 @@
+package org.bolabaden.outrider.fleet.watch;
+
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.Backend;
+import org.bolabaden.outrider.config.registry.BackendId;
+import org.bolabaden.outrider.config.registry.Check;
+import org.bolabaden.outrider.config.registry.Endpoint;
+import org.bolabaden.outrider.config.registry.ServiceName;
+import org.bolabaden.outrider.fleet.discovery.OwnContainer;
+import org.bolabaden.outrider.fleet.discovery.WatchedBackend;
+import org.bolabaden.outrider.health.probe.ProbeResult;
+
+/** What connections to the ports of this node's own containers have shown. Not thread-safe. */
+final class OwnContainers {
+    static final ServiceName SERVICE = new ServiceName("port.outrider.invalid");
+
+    private final Map<Endpoint, Sign> signs = new HashMap<>();
+    private final Map<BackendId, Sleep> sleeps = new HashMap<>();
+    private Map<Endpoint, List<WatchedBackend>> names = Map.of();
+
+    /** Watches the ports of these containers from now on, and returns the checks that this needs. */
+    Stream<Backend> follow(List<WatchedBackend> all) {
+        names = all.stream()
+                .flatMap(name -> ports(name).stream().map(port -> Map.entry(port, name)))
+                .collect(Collectors.groupingBy(
+                        Map.Entry::getKey, Collectors.mapping(Map.Entry::getValue, Collectors.toList())));
+        signs.keySet().retainAll(names.keySet());
+        Set<BackendId> ids = all.stream().map(name -> name.backend().id()).collect(Collectors.toSet());
+        sleeps.keySet().retainAll(ids);
+        return names.entrySet().stream().map(port -> check(port.getKey(), port.getValue()));
+    }
+
+    static List<Endpoint> ports(WatchedBackend name) {
+        return name.container().map(OwnContainer::ports).orElse(List.of());
+    }
+
+    /**
+     * Creates the TCP check of a local container's port. It runs twice as often if a twin could take over, since other
+     * nodes need a moment to learn of a failure.
+     */
+    private static Backend check(Endpoint port, List<WatchedBackend> behind) {
+        Backend first = behind.getFirst().backend();
+        Check.Schedule usual = first.check().schedule();
+        boolean closely = behind.stream().anyMatch(WatchedBackend::twin)
+                && usual.interval().compareTo(Duration.ofSeconds(1)) >= 0;
+        Duration interval = closely ? usual.interval().dividedBy(2) : usual.interval();
+        return Ways.unlisted(SERVICE, port, first, new Check.Tcp(new Check.Schedule(interval, usual.timeout())));
+    }
+
+    Sign sign(Endpoint port) {
+        return signs.getOrDefault(port, Sign.NONE);
+    }
+
+    /** Records the result of a port's check, and returns the names whose advice has changed. */
+    List<WatchedBackend> seen(Endpoint port, ProbeResult result) {
+        List<WatchedBackend> behind = names.getOrDefault(port, List.of());
+        List<Advice> before = behind.stream().map(this::advice).toList();
+        if (!behind.isEmpty()) {
+            signs.put(port, sign(port).after(result));
+        }
+        behind.forEach(name -> change(name, sleep -> sleep.afterPort(result)));
+        return IntStream.range(0, behind.size())
+                .filter(at -> !advice(behind.get(at)).equals(before.get(at)))
+                .mapToObj(behind::get)
+                .toList();
+    }
+
+    Advice advice(WatchedBackend name) {
+        return name.container().map(own -> rules(name, own).advice()).orElse(name.gone() ? Advice.GONE : Advice.ASK);
+    }
+
+    private OwnerRules rules(WatchedBackend name, OwnContainer own) {
+        return new OwnerRules(own, own.ports().stream().map(this::sign).toList(), sleep(name));
+    }
+
+    /** Records that a request for the name is being sent. */
+    void asking(WatchedBackend name) {
+        if (name.container().filter(own -> rules(name, own).isClosed()).isPresent()) {
+            change(name, Sleep::asked);
+        }
+    }
+
+    /**
+     * Records a request's result. Returns true if the ports must now show whether the request has started the
+     * container.
+     */
+    boolean answered(WatchedBackend name, ProbeResult result) {
+        change(name, sleep -> sleep.afterRequest(result));
+        if (ports(name).isEmpty()) {
+            // Count the container as dead, not asleep: Traefik lists no server for it, so no port check could show that
+            // the request woke it.
+            change(name, sleep -> sleep.step() == Sleep.Step.ANSWERED ? Sleep.DEAD : sleep);
+        }
+        return sleep(name).step() == Sleep.Step.ANSWERED;
+    }
+
+    boolean sleeps(WatchedBackend name) {
+        return sleep(name).sleeps();
+    }
+
+    private Sleep sleep(WatchedBackend name) {
+        return sleeps.getOrDefault(name.backend().id(), Sleep.UNKNOWN);
+    }
+
+    private void change(WatchedBackend name, UnaryOperator<Sleep> step) {
+        if (name.container().filter(OwnContainer::mayWake).isPresent()) {
+            sleeps.put(name.backend().id(), step.apply(sleep(name)));
+        }
+    }
+}

@@ -1,0 +1,69 @@
+package org.bolabaden.outrider.fleet.watch;
+
+import java.util.List;
+import org.bolabaden.outrider.config.registry.HostName;
+import org.bolabaden.outrider.fleet.discovery.OwnContainer;
+import org.bolabaden.outrider.health.probe.FailureReason;
+import org.bolabaden.outrider.health.probe.FailureReason.Kind;
+import org.bolabaden.outrider.health.probe.ProbeResult;
+
+/**
+ * Judges the health of a container on this node without sending it a request. Pure.
+ *
+ * @param ports the recent results of the TCP checks of the container's ports
+ */
+record OwnerRules(OwnContainer container, List<Sign> ports, Sleep sleep) {
+    // What Traefik answers for a service without a healthy server.
+    private static final FailureReason NO_SERVER = new FailureReason(Kind.STATUS, "503");
+
+    Advice advice() {
+        return switch (container.kind()) {
+            case INTERNAL -> Advice.WELL;
+            case UNKNOWN -> blind();
+            case SERVERS -> !isClosed() || sleep.sleeps() ? Advice.WELL : closed();
+        };
+    }
+
+    /** Returns true if the port check of each of the container's servers has failed. */
+    boolean isClosed() {
+        return container.kind() == OwnContainer.Kind.SERVERS && ports.stream().allMatch(port -> port.failures() > 0);
+    }
+
+    private Advice closed() {
+        if (!container.login()) {
+            // If all ports worked once and now time out, count the container as dead without a request, for which
+            // Traefik would wait 30 s. Otherwise send one: for a refused connection Traefik answers 502 at once.
+            boolean silent = !ports.isEmpty()
+                    && ports.stream()
+                            .allMatch(port ->
+                                    port.proven() && port.failures() > 1 && port.failedBy(Kind.CONNECT_TIMEOUT));
+            return silent ? dead() : Advice.ASK;
+        }
+        // Trust a failed port check only if the port has worked before, or an IP address refused the connection. A host
+        // name may lead to another machine here than in Traefik's network.
+        boolean byAddress = container.ports().stream().allMatch(port -> HostName.isAddress(port.host()));
+        if (!ports.stream().allMatch(port -> port.proven() || (byAddress && port.failedBy(Kind.REFUSED)))) {
+            return blind();
+        }
+        return switch (container.mayWake() ? sleep.step() : Sleep.Step.DEAD) {
+            case NOT_ASKED, ASKED -> Advice.ASK;
+            case ANSWERED -> Advice.WELL;
+            case DEAD -> dead();
+        };
+    }
+
+    /**
+     * Decides whether to send a check request to a container whose ports this node cannot see. A login would answer in
+     * its place, so a container behind one counts as healthy without a request.
+     */
+    private Advice blind() {
+        return container.login() ? Advice.WELL : Advice.ASK;
+    }
+
+    private Advice dead() {
+        return new Advice.Dead(ports.stream()
+                .flatMap(port -> port.last().flatMap(ProbeResult::failure).stream())
+                .findFirst()
+                .orElse(NO_SERVER));
+    }
+}

@@ -1,0 +1,104 @@
+package org.bolabaden.outrider.health.drain;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import org.bolabaden.outrider.config.registry.Backend;
+import org.bolabaden.outrider.config.registry.BackendId;
+import org.bolabaden.outrider.config.registry.Registry;
+import org.bolabaden.outrider.config.registry.Service;
+import org.bolabaden.outrider.config.registry.ServiceName;
+
+/**
+ * The services and primaries that a drain would take out with no other backend to replace them. Pure.
+ *
+ * @param unserved the services whose last healthy backends the drain covers
+ * @param primaries the covered backends that are their service's primary
+ */
+public record DrainImpact(List<ServiceName> unserved, List<BackendId> primaries) {
+    public DrainImpact {
+        unserved = List.copyOf(unserved);
+        primaries = List.copyOf(primaries);
+    }
+
+    /**
+     * The registry, backend health and primaries from which Outrider works out what a drain would take out.
+     *
+     * @param up tells whether a backend is judged fit to serve
+     * @param primaries the backends that may have the sessions of a service with one primary
+     */
+    public record World(Registry registry, Predicate<BackendId> up, Set<BackendId> primaries) {}
+
+    /**
+     * Works out the impact of draining the target on top of these drains; existing drains of that target are ignored.
+     */
+    public static DrainImpact of(DrainTarget target, Drains drains, World world) {
+        Drains others = drains.without(target);
+        List<ServiceName> unserved = new ArrayList<>();
+        List<BackendId> primaries = new ArrayList<>();
+        for (Service service : world.registry().services().values()) {
+            if (service.primary().isPresent()) {
+                service.backends().stream()
+                        .filter(backend -> target.covers(service, backend))
+                        .map(Backend::id)
+                        .filter(world.primaries()::contains)
+                        .forEach(primaries::add);
+            } else if (takesLast(service, target, others, world)) {
+                unserved.add(service.name());
+            }
+        }
+        return new DrainImpact(unserved, primaries);
+    }
+
+    private static boolean takesLast(Service service, DrainTarget target, Drains others, World world) {
+        List<Backend> serve = service.backends().stream()
+                .filter(backend -> backend.weight().value() > 0 && world.up().test(backend.id()))
+                .filter(backend -> others.covering(service, backend).isEmpty())
+                .toList();
+        return !serve.isEmpty()
+                && serve.stream().allMatch(backend -> target.covers(service, backend))
+                && !primaryAnswers(service, target, others, world);
+    }
+
+    /** Returns true if the service is a read pool whose primary would still answer reads when no replica can. */
+    private static boolean primaryAnswers(Service service, DrainTarget target, Drains others, World world) {
+        return service.readsOf().flatMap(world.registry()::service).stream()
+                .flatMap(parent -> parent.backends().stream()
+                        .filter(backend -> world.primaries().contains(backend.id()))
+                        .filter(backend -> !target.covers(parent, backend)
+                                && others.covering(parent, backend).isEmpty()))
+                .findAny()
+                .isPresent();
+    }
+
+    /** Returns the impact that remains once the primaries have been moved. */
+    DrainImpact withoutPrimaries() {
+        return new DrainImpact(unserved, List.of());
+    }
+
+    public boolean isNothing() {
+        return unserved.isEmpty() && primaries.isEmpty();
+    }
+
+    /** What would be lost and what to do first, for the operator. */
+    @Override
+    public String toString() {
+        List<String> said = new ArrayList<>();
+        if (!primaries.isEmpty()) {
+            said.add(join(primaries) + (primaries.size() == 1 ? " is the primary" : " are primaries")
+                    + ": promote another one first (--move-primary does it where sentinels follow it)");
+        }
+        if (!unserved.isEmpty()) {
+            said.add("no other backend is healthy for " + join(unserved));
+        }
+        return String.join("; ", said);
+    }
+
+    private static String join(List<?> names) {
+        int shown = 5;
+        String first = names.stream().limit(shown).map(Object::toString).collect(Collectors.joining(", "));
+        return names.size() > shown ? first + " and " + (names.size() - shown) + " more" : first;
+    }
+}

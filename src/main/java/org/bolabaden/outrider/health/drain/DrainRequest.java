@@ -1,0 +1,54 @@
+package org.bolabaden.outrider.health.drain;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Optional;
+import org.bolabaden.outrider.config.registry.NodeName;
+import org.bolabaden.outrider.config.registry.yaml.DurationText;
+import org.bolabaden.outrider.support.observe.PrintableText;
+
+/**
+ * An operator's request to drain something.
+ *
+ * @param reason one line of 1 to 200 characters
+ * @param time how long, from 1 s to 365 days; empty means until it is undrained
+ * @param forced whether it holds even if no other backend can serve
+ * @param movesPrimaries whether its primaries are first moved away by a failover of their Sentinels
+ */
+public record DrainRequest(Optional<String> reason, Optional<Duration> time, boolean forced, boolean movesPrimaries) {
+    private static final int LONGEST_REASON = 200;
+    private static final Duration SHORTEST = Duration.ofSeconds(1);
+    private static final Duration LONGEST = Duration.ofDays(365);
+
+    /**
+     * Validates the request.
+     *
+     * @throws IllegalArgumentException if a value is out of range; the message is for the operator
+     */
+    public DrainRequest {
+        reason = reason.map(String::strip).filter(text -> !text.isEmpty());
+        reason.ifPresent(DrainRequest::requireLine);
+        time.filter(span -> span.compareTo(SHORTEST) < 0 || span.compareTo(LONGEST) > 0)
+                .ifPresent(span -> {
+                    throw new IllegalArgumentException(
+                            "the time is " + DurationText.of(span) + ", expected 1s to 365d");
+                });
+    }
+
+    private static void requireLine(String text) {
+        if (text.length() > LONGEST_REASON) {
+            throw new IllegalArgumentException(
+                    "the reason has " + text.length() + " characters, expected at most " + LONGEST_REASON);
+        }
+        if (text.codePoints().anyMatch(PrintableText::isHidden)) {
+            throw new IllegalArgumentException("the reason has a line break or another invisible character in it");
+        }
+    }
+
+    /** Creates the requested drain. If it replaces a running drain, it keeps that one's start time. */
+    public Drain begin(DrainTarget target, NodeName by, Instant now, Optional<Drain> before) {
+        Instant start = now.truncatedTo(ChronoUnit.MILLIS);
+        return new Drain(target, reason, before.map(Drain::since).orElse(start), time.map(start::plus), forced, by);
+    }
+}

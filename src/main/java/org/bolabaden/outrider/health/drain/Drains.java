@@ -1,0 +1,140 @@
+package org.bolabaden.outrider.health.drain;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.Backend;
+import org.bolabaden.outrider.config.registry.NodeName;
+import org.bolabaden.outrider.config.registry.Service;
+
+/**
+ * A set of drains from any nodes, with at most one for each target and originating node. Immutable.
+ *
+ * @param all the drains, sorted by target
+ */
+public record Drains(List<Drain> all) {
+    private static final int FEW = 32;
+    private static final Comparator<DrainTarget> BY_TARGET =
+            Comparator.comparing(DrainTarget::kind).thenComparing(DrainTarget::toString);
+    private static final Comparator<Drain> ORDER =
+            Comparator.comparing(Drain::target, BY_TARGET).thenComparing(Drain::by);
+    // Ranks drains by strength: a forced drain wins, then the one that lasts longer, then the older.
+    private static final Comparator<Drain> STRENGTH = Comparator.comparing(Drain::forced)
+            .thenComparing(drain -> drain.until().orElse(Instant.MAX))
+            .thenComparing(Drain::since, Comparator.reverseOrder());
+
+    /** The empty set of drains. Declared after the comparators, which the constructor uses. */
+    public static final Drains NONE = new Drains(List.of());
+
+    public Drains {
+        all = all.stream().sorted(ORDER).toList();
+    }
+
+    /** Returns a copy with this drain, which replaces any drain of the same node for the same target. */
+    public Drains with(Drain drain) {
+        List<Drain> more = new ArrayList<>(all);
+        more.removeIf(
+                other -> other.target().equals(drain.target()) && other.by().equals(drain.by()));
+        more.add(drain);
+        return new Drains(more);
+    }
+
+    /** Returns a copy without the drains of this target. */
+    public Drains without(DrainTarget target) {
+        return new Drains(
+                all.stream().filter(drain -> !drain.target().equals(target)).toList());
+    }
+
+    /** Returns a copy without the revoked drains. */
+    public Drains without(Set<DrainId> revoked) {
+        return all.isEmpty() || revoked.isEmpty()
+                ? this
+                : new Drains(all.stream()
+                        .filter(drain -> !revoked.contains(drain.id()))
+                        .toList());
+    }
+
+    /** Returns the union of these drains and the others. */
+    public Drains and(Drains others) {
+        Drains union = this;
+        for (Drain drain : others.all) {
+            union = union.with(drain);
+        }
+        return union;
+    }
+
+    /** Returns a copy in which each drain ends later by the given time. */
+    Drains later(Duration by) {
+        return new Drains(all.stream().map(drain -> drain.later(by)).toList());
+    }
+
+    /** Returns the drains that have not expired at that instant. */
+    public Drains at(Instant now) {
+        return all.stream().noneMatch(drain -> drain.isOver(now))
+                ? this
+                : new Drains(all.stream().filter(drain -> !drain.isOver(now)).toList());
+    }
+
+    /** Returns the drains that have expired at that instant. */
+    public List<Drain> overAt(Instant now) {
+        return all.stream().filter(drain -> drain.isOver(now)).toList();
+    }
+
+    /** Returns when the next drain expires after that instant; empty if none does. */
+    public Optional<Instant> nextEnd(Instant now) {
+        return all.stream()
+                .flatMap(drain -> drain.until().stream())
+                .filter(end -> end.isAfter(now))
+                .min(Comparator.naturalOrder());
+    }
+
+    /** Returns the strongest drain of exactly this target, if there is one. */
+    public Optional<Drain> of(DrainTarget target) {
+        return all.stream().filter(drain -> drain.target().equals(target)).max(STRENGTH);
+    }
+
+    /** Returns the strongest drain that covers this backend, if there is one. */
+    public Optional<Drain> covering(Service service, Backend backend) {
+        // This runs for each backend in each plan, so among many drains only the targets that can cover it are looked
+        // up.
+        return all.isEmpty()
+                ? Optional.empty()
+                : (all.size() <= FEW
+                                ? all.stream()
+                                : DrainTarget.covering(service, backend)
+                                        .sorted(BY_TARGET)
+                                        .flatMap(this::forTarget))
+                        .filter(drain -> drain.target().covers(service, backend))
+                        .max(STRENGTH);
+    }
+
+    private Stream<Drain> forTarget(DrainTarget target) {
+        int first = 0;
+        for (int end = all.size(); first < end; ) {
+            int middle = (first + end) >>> 1;
+            if (BY_TARGET.compare(all.get(middle).target(), target) < 0) {
+                first = middle + 1;
+            } else {
+                end = middle;
+            }
+        }
+        return all.subList(first, all.size()).stream()
+                .takeWhile(drain -> drain.target().equals(target));
+    }
+
+    /** Whether a node is drained, by any of its names. */
+    public boolean ofNode(Predicate<NodeName> isCalled) {
+        return all.stream()
+                .anyMatch(drain -> drain.target() instanceof DrainTarget.OfNode of && isCalled.test(of.node()));
+    }
+
+    public boolean isEmpty() {
+        return all.isEmpty();
+    }
+}

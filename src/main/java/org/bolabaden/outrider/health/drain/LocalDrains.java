@@ -1,0 +1,76 @@
+package org.bolabaden.outrider.health.drain;
+
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * The drains and undrains that operators made on one node. Immutable.
+ *
+ * @param drains the drains that were made there
+ * @param revoked the other nodes' drains that were ended there
+ * @param clock the clock that the drains' ends refer to
+ */
+public record LocalDrains(Drains drains, Set<DrainId> revoked, DrainClock clock) {
+    /** The state of a node without drains or undrains. */
+    public static final LocalDrains NONE = new LocalDrains(Drains.NONE, Set.of());
+
+    public LocalDrains {
+        revoked = Set.copyOf(revoked);
+    }
+
+    /** Creates local drains whose ends refer to this node's clock. */
+    public LocalDrains(Drains drains, Set<DrainId> revoked) {
+        this(drains, revoked, DrainClock.OURS);
+    }
+
+    /**
+     * Returns the drains as they are sent to peers. The present time is added only if a drain has an end, so that the
+     * report otherwise does not change each second.
+     */
+    public LocalDrains toldAt(Instant now) {
+        return drains.all().stream().anyMatch(drain -> drain.until().isPresent())
+                ? new LocalDrains(drains, revoked, DrainClock.showing(now.truncatedTo(ChronoUnit.SECONDS)))
+                : this;
+    }
+
+    /**
+     * Converts a peer's drains so that their ends refer to this node's clock.
+     *
+     * @param earlier this method's result for the peer's previous report
+     */
+    public LocalDrains heardAt(Instant now, LocalDrains earlier) {
+        if (clock.shown().isEmpty()) {
+            return this;
+        }
+        DrainClock here = clock.comparedWith(now, earlier.clock);
+        return new LocalDrains(drains.later(here.moved()), revoked, here);
+    }
+
+    /** Returns a copy with these drains instead. */
+    public LocalDrains with(Drains others) {
+        return new LocalDrains(others, revoked);
+    }
+
+    /** Returns a copy that also revokes the given drain. */
+    public LocalDrains and(DrainId revocation) {
+        Set<DrainId> more = new HashSet<>(revoked);
+        more.add(revocation);
+        return new LocalDrains(drains, more);
+    }
+
+    /** Returns a copy without the revocations whose drain is known to be gone. */
+    public LocalDrains keeping(DrainSource elsewhere) {
+        return revoked.isEmpty()
+                ? this
+                : new LocalDrains(
+                        drains,
+                        revoked.stream()
+                                .filter(one -> !elsewhere.isKnown(one.by())
+                                        || elsewhere.made().all().stream()
+                                                .anyMatch(drain -> drain.id().equals(one)))
+                                .collect(Collectors.toSet()));
+    }
+}

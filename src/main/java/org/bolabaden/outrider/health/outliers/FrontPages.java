@@ -1,0 +1,150 @@
+package org.bolabaden.outrider.health.outliers;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import org.bolabaden.outrider.config.registry.Backend;
+import org.bolabaden.outrider.config.registry.BackendId;
+import org.bolabaden.outrider.config.registry.Check;
+import org.bolabaden.outrider.config.registry.DiscoveredRoute;
+import org.bolabaden.outrider.config.registry.Hops;
+import org.bolabaden.outrider.config.registry.HostPattern;
+import org.bolabaden.outrider.config.registry.HttpVersion;
+import org.bolabaden.outrider.config.registry.Service;
+import org.bolabaden.outrider.config.registry.ServiceName;
+import org.bolabaden.outrider.config.registry.StatusRanges;
+import org.bolabaden.outrider.health.probe.FailureReason;
+import org.bolabaden.outrider.health.probe.ProbeResult;
+
+/**
+ * How the backends of one service answered Outrider's own requests for the front page. No visitor has a say in these
+ * requests.
+ *
+ * @param asked when the requests were sent
+ * @param failing how each backend failed that failed every request
+ * @param prompt the backends that answered every request without an error, and well within the timeout
+ */
+record FrontPages(Instant asked, Map<BackendId, String> failing, Set<BackendId> prompt) {
+    static final FrontPages NOT_ASKED = new FrontPages(Instant.MIN, Map.of(), Set.of());
+
+    private static final Duration TIMEOUT = Duration.ofSeconds(3);
+    // A twin counts as better only if it answers this fast, so that a page that is slow everywhere ejects no backend.
+    private static final long PROMPT_NANOS = TIMEOUT.dividedBy(2).toNanos();
+    // How often Outrider requests the front page from each twin to compare them. A page that fails at random everywhere
+    // seldom fails three times at one twin and never at another.
+    private static final int REQUESTS_EACH = 3;
+
+    /**
+     * Returns how Outrider's requests for the front page failed at this backend. It is empty unless all of them failed
+     * while one of the twins served that page promptly.
+     */
+    Optional<String> against(BackendId backend, Set<BackendId> twins) {
+        return Optional.ofNullable(failing.get(backend)).filter(_ -> !Collections.disjoint(prompt, twins));
+    }
+
+    /** Requests the front page from all twins at once. */
+    static CompletableFuture<FrontPages> ask(
+            Twins twins, Function<Backend, CompletionStage<ProbeResult>> prober, Instant now) {
+        Map<BackendId, List<CompletableFuture<ProbeResult>>> asked = new HashMap<>();
+        for (Backend backend : twins.up()) {
+            Check check = request(twins.service(), backend);
+            asked.put(
+                    backend.id(),
+                    IntStream.range(0, twins.up().size() > 1 ? REQUESTS_EACH : 1)
+                            .mapToObj(number -> backend.of(unscheduled(twins.service(), number), check))
+                            .map(one -> prober.apply(one).toCompletableFuture())
+                            .toList());
+        }
+        return CompletableFuture.allOf(
+                        asked.values().stream().flatMap(List::stream).toArray(CompletableFuture<?>[]::new))
+                .thenApply(_ -> judged(asked, path(twins.service()), now))
+                .exceptionally(_ -> new FrontPages(now, Map.of(), Set.of()));
+    }
+
+    private static FrontPages judged(
+            Map<BackendId, List<CompletableFuture<ProbeResult>>> asked, String path, Instant at) {
+        Map<BackendId, String> failing = new HashMap<>();
+        Set<BackendId> prompt = new HashSet<>();
+        asked.forEach((backend, futures) -> {
+            List<ProbeResult> results =
+                    futures.stream().map(CompletableFuture::join).toList();
+            if (results.stream().allMatch(FrontPages::isFailure)) {
+                int status = results.getFirst().status();
+                failing.put(
+                        backend,
+                        "GET " + path
+                                + (status >= 500
+                                        ? " answers " + status
+                                        : " gets no whole answer in " + TIMEOUT.toSeconds() + " s"));
+            } else if (results.stream()
+                    .allMatch(result -> result.passed() && result.timings().total() < PROMPT_NANOS)) {
+                prompt.add(backend);
+            }
+        });
+        return new FrontPages(at, failing, prompt);
+    }
+
+    /**
+     * Returns true for a 5xx, a timeout or a reset. Other failures, such as a refusal or a bad certificate, are left to
+     * the backend's own check.
+     */
+    private static boolean isFailure(ProbeResult result) {
+        return result.status() >= 500
+                || result.failure()
+                        .map(FailureReason::kind)
+                        .filter(kind -> kind.equals(FailureReason.Kind.RESPONSE_TIMEOUT)
+                                || kind.equals(FailureReason.Kind.RESET))
+                        .isPresent();
+    }
+
+    /**
+     * Returns a unique service name for one request, since the probe engine runs only one check for each backend id.
+     */
+    private static ServiceName unscheduled(Service service, int number) {
+        return new ServiceName("front-page-" + number + "-"
+                + Integer.toHexString(service.name().hashCode()));
+    }
+
+    private static Check request(Service service, Backend backend) {
+        Optional<String> host = service.route()
+                .map(DiscoveredRoute::host)
+                .or(() -> backend.wire().host())
+                .or(() -> service.hosts().stream()
+                        .filter(_ -> backend.url().isEmpty())
+                        .map(pattern -> HostPattern.sample(pattern.text()))
+                        .findFirst());
+        return new Check.Http(
+                new Check.Common(new Check.Schedule(TIMEOUT, TIMEOUT)),
+                new Check.Http.Request(
+                        "GET",
+                        path(service),
+                        host,
+                        service.route()
+                                .map(route -> Hops.ofLastHop(
+                                        route.host(), route.legs().getFirst().terms(), route.mark()))
+                                .orElse(Map.of())),
+                Check.Http.Expectation.of(StatusRanges.ANY_ANSWER, Optional.empty()),
+                Optional.empty(),
+                HttpVersion.HTTP_1_1);
+    }
+
+    private static String path(Service service) {
+        return service.route()
+                .map(DiscoveredRoute::path)
+                .or(() -> service.site().reach().paths().stream()
+                        .filter(_ -> !service.site().changes().stripPath())
+                        .findFirst())
+                .filter(path -> path.matches("/[!-~]*"))
+                .orElse("/");
+    }
+}

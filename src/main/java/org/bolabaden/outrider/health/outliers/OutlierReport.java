@@ -1,0 +1,141 @@
+package org.bolabaden.outrider.health.outliers;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.BackendId;
+import org.bolabaden.outrider.config.registry.ServiceName;
+import org.bolabaden.outrider.health.outliers.Suspicion.Ejection;
+import org.bolabaden.outrider.health.outliers.Suspicion.Trial;
+import org.bolabaden.outrider.plan.Outliers;
+import org.bolabaden.outrider.report.overview.Cause;
+import org.bolabaden.outrider.report.overview.Condition;
+import org.bolabaden.outrider.support.observe.Event;
+
+/** The findings of outlier detection at one moment, and their form for plans, events and {@code status}. Pure. */
+record OutlierReport(
+        Map<BackendId, Suspicion> suspicions, Map<ServiceName, FailingSite> failing, Set<ServiceName> countedApart) {
+    static final OutlierReport NOTHING = new OutlierReport(Map.of(), Map.of(), Set.of());
+
+    // The status shows a suspected backend's reduced share only after this time. A suspicion that ends sooner was
+    // caused by bad requests, or by a backend that died.
+    private static final Duration WORTH_TELLING = Duration.ofSeconds(3);
+
+    static OutlierReport of(Map<ServiceName, ServiceWatch> watches, Instant now) {
+        OutlierReport report = new OutlierReport(new TreeMap<>(), new TreeMap<>(), new HashSet<>());
+        watches.forEach((service, watch) -> {
+            report.suspicions.putAll(watch.suspicions());
+            watch.failing().ifPresent(site -> report.failing.put(service, site));
+            if (watch.isCountedApart(now)) {
+                report.countedApart.add(service);
+            }
+        });
+        return report;
+    }
+
+    Outliers forPlan() {
+        Map<BackendId, String> ejected = new HashMap<>();
+        Map<BackendId, String> onTrial = new HashMap<>();
+        suspicions.forEach((backend, suspicion) ->
+                (suspicion instanceof Ejection ? ejected : onTrial).put(backend, suspicion.evidence()));
+        return new Outliers(ejected, onTrial, countedApart);
+    }
+
+    /** The backends that were ejected and are not trusted again yet, with the evidence. */
+    Map<BackendId, String> ejected() {
+        Map<BackendId, String> ejected = new TreeMap<>();
+        suspicions.forEach((backend, suspicion) -> {
+            if (suspicion.ejections() > 0) {
+                ejected.put(backend, suspicion.evidence());
+            }
+        });
+        return ejected;
+    }
+
+    /**
+     * Returns the events for what changed since the earlier report: backends ejected or readmitted, and sites that
+     * began or stopped failing.
+     */
+    List<Event> eventsSince(OutlierReport before) {
+        List<Event> events = new ArrayList<>();
+        Map<BackendId, String> was = before.ejected();
+        Map<BackendId, String> is = ejected();
+        added(was, is)
+                .forEach(backend -> events.add(about(backend, Event.warn("backend_ejected"))
+                        .reason("its check passes, but " + is.get(backend))));
+        added(is, was)
+                .forEach(backend -> events.add(about(backend, Event.info("backend_readmitted"))
+                        .reason("it no longer does worse than its twins; its check decides again")));
+        failing.forEach((service, site) -> {
+            if (!before.failing.containsKey(service)) {
+                events.add(
+                        Event.warn("site_failing").service(service).reason("its checks pass, but " + site.evidence()));
+            }
+        });
+        added(failing, before.failing)
+                .forEach(service -> events.add(Event.info("site_recovered")
+                        .service(service)
+                        .reason("visitors' requests no longer fail at backends whose checks pass")));
+        return events;
+    }
+
+    private static <K> Stream<K> added(Map<K, ?> before, Map<K, ?> after) {
+        return after.keySet().stream().filter(key -> !before.containsKey(key));
+    }
+
+    private static Event about(BackendId backend, Event event) {
+        return event.service(backend.service()).backend(backend.endpoint());
+    }
+
+    /**
+     * Returns the failing sites and the suspected or ejected backends as faults for {@code outrider status}.
+     *
+     * @param watchTime the present time by the monotonic clock of outlier detection
+     */
+    List<Cause> causes(Instant now, Instant watchTime) {
+        List<Cause> causes = new ArrayList<>();
+        failing.forEach((service, site) -> causes.add(cause(service.value(), site, now)));
+        suspicions.forEach((backend, suspicion) -> {
+            if (!(suspicion instanceof Trial trial)
+                    || watchTime.isAfter(trial.suspected().plus(WORTH_TELLING))) {
+                causes.add(cause(backend, suspicion, now));
+            }
+        });
+        return causes;
+    }
+
+    private static Cause cause(String service, FailingSite site, Instant now) {
+        String title = service + " is failing";
+        String why = "its checks pass, but " + site.evidence();
+        String next = "Look at the application's log, and at what it depends on, such as its database.";
+        return site.whole()
+                ? Cause.ofOutage("failing", service, title, why, next, now, List.of(service))
+                : Cause.ofService("failing", service, title, why, next, now);
+    }
+
+    private static Cause cause(BackendId backend, Suspicion suspicion, Instant now) {
+        String service = backend.service().value();
+        return new Cause(
+                "outlier",
+                backend.toString(),
+                Condition.TROUBLE,
+                "a backend of " + service + " fails visitors' requests",
+                suspicion instanceof Ejection ? "its twins serve" : "it is on trial with a small share",
+                backend.endpoint() + ": its check passes, but " + suspicion.evidence(),
+                "Look at that backend's log, at what it depends on, and at the network to it. It returns by itself.",
+                now,
+                new Cause.About(
+                        Optional.empty(),
+                        Optional.of(service),
+                        Optional.of(backend.endpoint().toString())),
+                List.of());
+    }
+}

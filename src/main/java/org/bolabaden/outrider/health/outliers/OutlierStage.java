@@ -1,0 +1,193 @@
+package org.bolabaden.outrider.health.outliers;
+
+import io.micrometer.core.instrument.Tags;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.bolabaden.outrider.config.registry.Backend;
+import org.bolabaden.outrider.config.registry.BackendId;
+import org.bolabaden.outrider.config.registry.Configuration;
+import org.bolabaden.outrider.config.registry.Section;
+import org.bolabaden.outrider.config.registry.ServiceName;
+import org.bolabaden.outrider.config.registry.Stage;
+import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
+import org.bolabaden.outrider.health.probe.ProbeResult;
+import org.bolabaden.outrider.health.verdicts.BackendHealth;
+import org.bolabaden.outrider.plan.Outliers;
+import org.bolabaden.outrider.plan.Plan;
+import org.bolabaden.outrider.plan.ServicePlan;
+import org.bolabaden.outrider.report.overview.Cause;
+import org.bolabaden.outrider.report.overview.CauseSource;
+import org.bolabaden.outrider.support.observe.Cadence;
+import org.bolabaden.outrider.support.observe.Event;
+import org.bolabaden.outrider.support.observe.EventSink;
+import org.bolabaden.outrider.support.observe.ResponseCounts;
+import org.bolabaden.outrider.support.observe.SampledMeters;
+import org.bolabaden.outrider.support.observe.Worker;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Looks at the proxies' counters once a second on a thread of its own, and keeps a {@link ServiceWatch} for each site
+ * that has visitors.
+ */
+public final class OutlierStage implements Stage, CauseSource {
+    private static final Duration PACE = Duration.ofSeconds(1);
+
+    private final Inputs inputs;
+    private final Runnable replan;
+    private final EventSink events;
+    private final Worker worker;
+    private final CounterGrowth<BackendId> haproxy = new CounterGrowth<>();
+    private final TraefikOutcomes traefik = new TraefikOutcomes();
+    private final Map<ServiceName, ServiceWatch> watches = new HashMap<>();
+    private final Map<ServiceName, CompletableFuture<FrontPages>> asking = new HashMap<>();
+    private volatile boolean enabled = true;
+    private volatile OutlierReport report = OutlierReport.NOTHING;
+
+    /**
+     * The sources that the outlier stage reads. None of these may block.
+     *
+     * @param haproxy the latest counters of HAProxy's servers; empty: there are none
+     * @param traefik the latest counters of Traefik's services, by their full names
+     * @param routers Traefik's configuration from other providers
+     * @param prober makes one check
+     */
+    public record Inputs(
+            Supplier<Plan> plan,
+            Function<BackendId, Optional<BackendHealth>> health,
+            Supplier<Optional<Map<BackendId, ResponseCounts>>> haproxy,
+            Supplier<Optional<Map<String, ResponseCounts>>> traefik,
+            Runnable readTraefikSoon,
+            Supplier<Optional<TraefikConfig>> routers,
+            Function<Backend, CompletionStage<ProbeResult>> prober) {}
+
+    /** Creates the stage. It runs {@code replan} whenever {@link #outliers()} has changed. */
+    public OutlierStage(Inputs inputs, Runnable replan, EventSink events) {
+        this.inputs = inputs;
+        this.replan = replan;
+        this.events = events;
+        this.worker = new Worker(
+                "outliers",
+                Duration.ofMinutes(1),
+                PACE,
+                Duration.ZERO,
+                this::turn,
+                bug -> events.emit(Event.error("outlier_fault").reason(bug.toString())));
+    }
+
+    @Override
+    public List<Worker> workers() {
+        return List.of(worker);
+    }
+
+    @Override
+    public void configure(Configuration running) {
+        enabled = running.settings().healthChecks().passive();
+    }
+
+    /** Returns a monotonic time, since a jump of the wall clock must neither end nor prolong an ejection. */
+    private static Instant watchTime() {
+        return Instant.EPOCH.plusNanos(System.nanoTime());
+    }
+
+    private Duration turn() {
+        Instant now = watchTime();
+        Plan plan = inputs.plan().get();
+        count(plan, now);
+        watches.keySet().removeIf(service -> !enabled || !isSite(plan.services().get(service)));
+        asking.keySet().retainAll(watches.keySet());
+        watches.forEach((service, watch) ->
+                judge(watch, Twins.of(Objects.requireNonNull(plan.services().get(service)), inputs.health()), now));
+        watches.values().removeIf(watch -> watch.isIdle(now));
+        publish(OutlierReport.of(watches, now), plan);
+        if (watches.values().stream().anyMatch(watch -> watch.isInAHurry(now))) {
+            inputs.readTraefikSoon().run();
+            return PACE.dividedBy(2);
+        }
+        return Cadence.pause(PACE);
+    }
+
+    private static boolean isSite(@Nullable ServicePlan service) {
+        return service != null && service.service().section() == Section.HTTP && !service.exclusive();
+    }
+
+    private void count(Plan plan, Instant now) {
+        haproxy.next(inputs.haproxy().get(), now).forEach((backend, outcomes) -> count(Set.of(backend), outcomes, now));
+        traefik.next(inputs.traefik().get(), plan, inputs.routers().get(), now)
+                .forEach(counted -> count(counted.backends(), counted.outcomes(), now));
+    }
+
+    private void count(Set<BackendId> backends, Outcomes outcomes, Instant now) {
+        watches.computeIfAbsent(backends.iterator().next().service(), _ -> new ServiceWatch())
+                .count(now, backends, outcomes);
+    }
+
+    private void judge(ServiceWatch watch, Twins twins, Instant now) {
+        ServiceName service = twins.service().name();
+        CompletableFuture<FrontPages> asked = asking.get(service);
+        if (asked != null && asked.isDone()) {
+            watch.take(asked.join());
+            asking.keySet().remove(service);
+        }
+        watch.judge(twins, now);
+        if (watch.wantsFrontPages() && !asking.containsKey(service)) {
+            asking.put(service, FrontPages.ask(twins, inputs.prober(), now));
+        }
+    }
+
+    private void publish(OutlierReport next, Plan plan) {
+        OutlierReport before = report;
+        report = next;
+        if (!next.forPlan().equals(before.forPlan())) {
+            replan.run();
+        }
+        next.eventsSince(before)
+                .forEach(event -> events.emit(event.service()
+                        .map(service -> plan.services().get(new ServiceName(service)))
+                        .flatMap(ServicePlan::allMuted)
+                        .map(event::muted)
+                        .orElse(event)));
+    }
+
+    /**
+     * Returns which backends the next plan must take out, or give a small share, because visitors' requests fail there.
+     */
+    public Outliers outliers() {
+        return report.forPlan();
+    }
+
+    @Override
+    public List<Cause> causes(Instant now) {
+        return report.causes(now, watchTime());
+    }
+
+    /** Adds the gauges, which have series only for ejected backends and failing services. */
+    public void register(SampledMeters meters) {
+        meters.gauges(
+                "outrider.backend.ejected",
+                "1 while the backend is out or on trial because it failed visitors' requests and a twin did not.",
+                () -> report.ejected().keySet().stream()
+                        .collect(Collectors.toMap(
+                                backend -> Tags.of(
+                                        "service",
+                                        backend.service().value(),
+                                        "backend",
+                                        backend.endpoint().toString()),
+                                _ -> 1)));
+        meters.gauges(
+                "outrider.service.failing",
+                "1 while visitors' requests fail although the checks pass, and no twin does better.",
+                () -> report.failing().keySet().stream()
+                        .collect(Collectors.toMap(service -> Tags.of("service", service.value()), _ -> 1)));
+    }
+}

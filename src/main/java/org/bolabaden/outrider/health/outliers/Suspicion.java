@@ -1,0 +1,71 @@
+package org.bolabaden.outrider.health.outliers;
+
+import java.time.Duration;
+import java.time.Instant;
+
+/** The state of a backend that is distrusted because visitors' requests failed there. */
+sealed interface Suspicion {
+    /** Returns the reason for the suspicion, for operators. */
+    String evidence();
+
+    /** Returns how often the backend has been ejected since it was last trusted. */
+    int ejections();
+
+    /**
+     * The backend gets a small share of the requests, so that its results can be compared with its twins'.
+     *
+     * @param suspected when the service's results became suspicious
+     */
+    record Trial(Instant suspected, Instant since, int ejections, String evidence) implements Suspicion {
+        private static final int FAILURES_NEEDED = 4;
+        private static final int REQUESTS_NEEDED = 10;
+        // To be ejected, a suspected backend must fail at this many times its twins' rate. While they are compared it
+        // gets a twelfth of the requests. So if a quarter of all requests would fail anywhere, the twins fail at more
+        // than an eighth of its rate, and it is not blamed.
+        private static final int TIMES_WORSE = 8;
+
+        /**
+         * Returns true if the suspect fails far more often than its twins. The twins must have had most of the
+         * requests; otherwise the weights are not in force, or visitors choose their backend.
+         */
+        static boolean convicts(Outcomes suspect, Outcomes twins) {
+            return suspect.bad() >= FAILURES_NEEDED
+                    && suspect.badShare() >= ServiceWatch.SUSPICIOUS_SHARE
+                    && twins.requests() >= Math.max(REQUESTS_NEEDED, 2 * suspect.requests())
+                    && suspect.badShare() >= TIMES_WORSE * twins.badShare();
+        }
+
+        /**
+         * Returns true if the twins fail too, now that they get the suspected backend's requests. The fault then lies
+         * in the requests, and not in that backend.
+         */
+        static boolean blamesTheRequests(Outcomes twins) {
+            return twins.bad() >= FAILURES_NEEDED && TIMES_WORSE * twins.badShare() > 1;
+        }
+
+        boolean acquits(Outcomes suspect, Instant now) {
+            return (suspect.requests() >= REQUESTS_NEEDED && suspect.badShare() < ServiceWatch.SUSPICIOUS_SHARE)
+                    || now.isAfter(since.plus(RecentOutcomes.KEPT));
+        }
+    }
+
+    /**
+     * The backend gets no requests while a twin is up.
+     *
+     * @param byFrontPage true if the backend also fails Outrider's request for its front page. That request can then
+     *     show its recovery; otherwise only visitors' requests can
+     */
+    record Ejection(Instant since, int ejections, boolean byFrontPage, String evidence) implements Suspicion {
+        private static final Duration FIRST_TERM = Duration.ofSeconds(10);
+        private static final int MOST_DOUBLINGS = 5;
+
+        /**
+         * Returns when the ejected backend is tried again. Trying it with visitors' requests makes some of them fail,
+         * so the wait doubles with each such ejection, up to a limit, unless its twins fail too.
+         */
+        Instant end(boolean twinsFailToo) {
+            int doublings = byFrontPage || twinsFailToo ? 0 : Math.min(ejections - 1, MOST_DOUBLINGS);
+            return since.plus(FIRST_TERM.multipliedBy(1L << doublings));
+        }
+    }
+}

@@ -1,0 +1,398 @@
+package org.bolabaden.outrider.health.probe;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.random.RandomGenerator;
+import org.bolabaden.outrider.health.probe.FailureReason.Kind;
+import org.bolabaden.outrider.health.probe.ProbeResult.Timings;
+import org.bolabaden.outrider.health.probe.socket.CheckSocket;
+import org.bolabaden.outrider.support.process.Commands;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Takes each check through its steps: it becomes due, its name is resolved, it waits for a free connection, it runs, its result
+ * is reported, and it is scheduled again. Only the probe loop's thread may use this class.
+ */
+final class CheckScheduler {
+    /** The most checks that start in one turn of the loop, so that running checks get their bytes read in between. */
+    private static final int BURST = 64;
+
+    private final CheckSchedule roster;
+    private final DueQueue<TimedTask> deadlines = new DueQueue<>();
+    private final ConcurrencyLimit sockets;
+    private final ConcurrencyLimit processes = new ConcurrencyLimit(CommandCheck.MOST);
+    /** The message for waiting checks, if the limit of open files is lower than {@code max_concurrent}. */
+    private final Optional<String> fewDescriptors;
+
+    private final ProbeLoop loop;
+    private final CheckNames names;
+    private final ResultDispatcher reports;
+    private final ResourceLimits limits;
+    private final Commands commands;
+
+    /**
+     * Makes a scheduler without checks.
+     *
+     * @param resolver resolves the host names of the backends
+     */
+    CheckScheduler(
+            int maxConcurrent,
+            ProbeLoop loop,
+            Resolver resolver,
+            ProxiedNames proxied,
+            Commands commands,
+            ResultDispatcher reports,
+            ResourceLimits limits) {
+        int budget = DescriptorBudget.ofThisProcess();
+        this.sockets = new ConcurrencyLimit(Math.min(maxConcurrent, budget));
+        this.fewDescriptors = budget < maxConcurrent
+                ? Optional.of("the limit of open files leaves room for " + budget + " checks at once, and more are due")
+                : Optional.empty();
+        this.loop = loop;
+        this.names = new CheckNames(resolver, proxied, deadlines, loop::now, this);
+        this.reports = reports;
+        this.limits = limits;
+        this.commands = commands;
+        this.roster = new CheckSchedule(this::abort, RandomGenerator.getDefault());
+    }
+
+    CheckSchedule roster() {
+        return roster;
+    }
+
+    int open() {
+        return sockets.taken() + processes.taken();
+    }
+
+    /** Returns how many nanoseconds the loop may sleep unless a socket gets ready; at most {@code longest}. */
+    long idle(long now, long longest) {
+        long idle = longest;
+        ScheduledCheck due = roster.first();
+        if (due != null) {
+            idle = Math.min(idle, due.at() - now);
+        }
+        TimedTask deadline = deadlines.first();
+        if (deadline != null) {
+            idle = Math.min(idle, deadline.at() - now);
+        }
+        return Math.max(0, processes.idle(now, sockets.idle(now, idle)));
+    }
+
+    /** Extends the deadlines of the running checks by the time for which this process stood still. */
+    void extendDeadlines(long nanos) {
+        deadlines.postpone(nanos);
+    }
+
+    /** Times out the late checks, then starts those that are due. Call it after all ready bytes were read. */
+    void run(long now) {
+        for (TimedTask late = deadlines.poll(now); late != null; late = deadlines.poll(now)) {
+            late.onTimeout(now);
+        }
+        for (int begun = 0; begun < BURST; begun++) {
+            ScheduledCheck target = roster.poll(now);
+            if (target == null) {
+                break;
+            }
+            if (!skipped(target, now)) {
+                names.find(target, now);
+            }
+        }
+        for (int opened = 0; opened < BURST; opened++) {
+            ScheduledCheck target = sockets.next(now);
+            if (target == null) {
+                break;
+            }
+            connect(target);
+        }
+        for (ScheduledCheck next = processes.next(now); next != null; next = processes.next(now)) {
+            CommandCheck execution = new CommandCheck(next, now, commands, loop::post, this::ended);
+            begun(execution, now);
+            execution.start();
+        }
+        limits.look(now);
+    }
+
+    /** Skips a due check that Outrider chose itself, and returns true, if the listener already knows its outcome. */
+    private boolean skipped(ScheduledCheck target, long now) {
+        if (!target.plan.isPatient()) {
+            return false;
+        }
+        Optional<Duration> delay = reports.skip(target);
+        target.doubted = false;
+        if (delay.isPresent() && target.regular) {
+            long nanos = delay.get().toNanos();
+            roster.schedule(target, CheckSchedule.withOthers(now + nanos, nanos));
+        } else if (delay.isPresent()) {
+            roster.forget(target);
+        }
+        return delay.isPresent();
+    }
+
+    /** Reports the end of an exchange. {@code failure} is null if the check passed. */
+    void ended(CheckConnection exchange, @Nullable FailureReason failure) {
+        deadlines.remove(exchange);
+        ScheduledCheck target = exchange.target;
+        sockets.release(target);
+        target.whole().ended(failure != null && failure.isTimeout());
+        if (failure != null && limits.mayHaveCaused(exchange, failure)) {
+            putOff(target, "cannot read a file: " + failure);
+            return;
+        }
+        report(target, exchange.result(failure));
+    }
+
+    private void ended(CommandCheck execution, Commands.Result result) {
+        ScheduledCheck target = execution.target;
+        processes.release(target);
+        // A command that Outrider's own stop has ended says nothing about its backend.
+        if (target.underWay != execution || result instanceof Commands.Result.Stopped) {
+            return;
+        }
+        deadlines.remove(execution);
+        target.underWay = null;
+        long now = loop.now();
+        if (ExternalCommand.overburdened(result)) {
+            processes.refused(target, now);
+            limits.met("cannot start a process", now);
+            return;
+        }
+        report(target, execution.result(result, now));
+    }
+
+    /** Suspends the deadline while Outrider itself computes. Returns the nanoseconds that were left. */
+    long suspend(CheckConnection exchange) {
+        deadlines.remove(exchange);
+        return exchange.at() - loop.now();
+    }
+
+    void resume(CheckConnection exchange, long left) {
+        if (exchange.target.underWay == exchange) {
+            deadlines.schedule(exchange, loop.now() + left);
+            exchange.ready();
+        }
+    }
+
+    /** Moves the deadline to {@code nanos} from now, unless it is earlier already. */
+    void hasten(CheckConnection exchange, long nanos) {
+        long at = loop.now() + nanos;
+        if (at - exchange.at() < 0) {
+            deadlines.schedule(exchange, at);
+        }
+    }
+
+    /** Moves the deadline to {@code at}, unless it is later already. */
+    void prolong(CheckConnection exchange, long at) {
+        if (at - exchange.at() > 0) {
+            deadlines.schedule(exchange, at);
+        }
+    }
+
+    /** Continues the check on a new connection. If no socket can be opened, the whole check starts again later. */
+    void reconnect(CheckConnection exchange, Prober.Source next) {
+        CheckSocket channel;
+        try {
+            channel = loop.sockets().socket(exchange.address.orElseThrow(), false);
+        } catch (IOException e) {
+            abort(exchange.target);
+            refused(exchange.target, e);
+            return;
+        }
+        exchange.restart(channel, next);
+    }
+
+    /** Drops a check, and the combined check that it is part of, without a result. It is due again after an interval. */
+    void drop(ScheduledCheck someTarget, long now) {
+        ScheduledCheck target = someTarget.whole();
+        abort(target);
+        roster.schedule(target, now + target.plan.intervalNanos);
+    }
+
+    /**
+     * Checks a backend at once if its name no longer resolves to the address that was checked. Another container may have that
+     * address now, pass the checks and get the visitors. A check that is running at the old address is aborted.
+     *
+     * @param addresses the present addresses of the name
+     */
+    void moved(String name, List<InetAddress> addresses) {
+        long now = loop.now();
+        for (ScheduledCheck target : List.copyOf(roster.targets())) {
+            if (target.hasLostItsAddress(name, addresses)) {
+                abort(target);
+                roster.schedule(target, now);
+            }
+        }
+    }
+
+    /** Drops all running checks without a result. They are due again after an interval. */
+    void restart(long now) {
+        sockets.clear();
+        processes.clear();
+        for (ScheduledCheck target : List.copyOf(roster.targets())) {
+            roster.dropEchoes(target);
+            if (!target.scheduled()) {
+                drop(target, now);
+            }
+        }
+    }
+
+    /** Aborts all checks, and schedules none again. */
+    void close() {
+        roster.targets().forEach(roster::dropEchoes);
+        roster.targets().forEach(this::abort);
+    }
+
+    /** Continues a check whose name was resolved to these addresses. */
+    void resolved(ScheduledCheck target, List<InetAddress> addresses, long now) {
+        if (addresses.size() > 1) {
+            start(CombinedCheck.ofAddresses(target, addresses), now);
+        } else {
+            target.resolved(addresses.getFirst());
+            arrived(target, now);
+        }
+    }
+
+    private void start(CombinedCheck round, long now) {
+        ScheduledCheck whole = round.target;
+        whole.underWay = round;
+        whole.startedAt = Instant.now();
+        for (ScheduledCheck member : round.open()) {
+            if (whole.underWay != round) {
+                // A member failed at once, which decided the combined check.
+                return;
+            }
+            member.dueNanos = whole.dueNanos;
+            member.startedNanos = whole.startedNanos;
+            member.dnsNanos = whole.dnsNanos;
+            if (member.address().isPresent()) {
+                arrived(member, now);
+            } else {
+                names.find(member, now);
+            }
+        }
+    }
+
+    /** Queues a check whose address is known. */
+    void arrived(ScheduledCheck target, long now) {
+        if (!target.plan.parts.isEmpty()) {
+            start(CombinedCheck.ofParts(target), now);
+        } else if (target.plan.runsCommand()) {
+            processes.add(target);
+        } else {
+            sockets.add(target);
+            if (fewDescriptors.isPresent() && sockets.isCrowded()) {
+                limits.met(fewDescriptors.get(), now);
+            }
+        }
+    }
+
+    /** Fails a check whose name has no address. {@code word} is the reason that the {@link Resolver} gave. */
+    void unresolved(ScheduledCheck target, String word, long now) {
+        target.underWay = null;
+        if (word.equals(Resolver.NOT_ASKED)) {
+            putOff(target, "cannot look up " + target.plan.address.host());
+            return;
+        }
+        fail(target, now - target.startedNanos, FailureReasons.dns(word), Optional.empty());
+    }
+
+    /** Reports a check that failed before it had a connection. */
+    private void fail(ScheduledCheck target, long nanos, FailureReason why, Optional<InetSocketAddress> address) {
+        target.startedAt = Instant.now();
+        Timings timings = new Timings(nanos, 0, 0, 0, nanos);
+        report(target, new ProbeResult(target.startedAt, timings, Optional.of(why), address, 0));
+    }
+
+    /** Repeats the check after an interval, because Outrider met a limit of its own. The backend gets no result. */
+    private void putOff(ScheduledCheck target, String why) {
+        long now = loop.now();
+        target.underWay = null;
+        limits.met(why, now);
+        drop(target, now);
+    }
+
+    private void connect(ScheduledCheck target) {
+        CheckSocket channel;
+        try {
+            channel = loop.sockets().socket(target.address().orElseThrow(), target.plan.overDatagrams());
+        } catch (IOException e) {
+            sockets.release(target);
+            refused(target, e);
+            return;
+        } catch (UnsupportedOperationException e) {
+            sockets.release(target);
+            // An IPv6 address on a machine without IPv6.
+            fail(target, 0, new FailureReason(Kind.UNREACHABLE), target.reported(target.address()));
+            return;
+        }
+        CheckConnection exchange = new CheckConnection(target, target.address(), channel, loop);
+        begun(exchange, exchange.openedNanos);
+        exchange.start();
+    }
+
+    /** Opening a socket fails only at a limit of this process or machine: EMFILE, ENFILE, ENOBUFS. */
+    private void refused(ScheduledCheck target, IOException e) {
+        long now = loop.now();
+        sockets.refused(target, now);
+        limits.outOfDescriptors("cannot open a socket: " + e.getMessage(), now);
+    }
+
+    private void begun(TimedTask underWay, long opened) {
+        ScheduledCheck target = underWay.target;
+        target.underWay = underWay;
+        target.startedAt = Instant.now();
+        long late = opened - target.dueNanos - target.dnsNanos;
+        // Waiting for a free connection is no part of the check, so the next interval counts from now.
+        target.startedNanos = opened - target.dnsNanos;
+        target.whole().startedNanos = target.startedNanos;
+        deadlines.schedule(underWay, target.startedNanos + target.plan.timeoutNanos);
+        reports.started(target, Math.max(0, late));
+    }
+
+    private void report(ScheduledCheck target, ProbeResult result) {
+        target.underWay = null;
+        if (!result.passed()) {
+            names.resolver().refreshSoon(target.plan.address.host());
+        }
+        CombinedCheck round = target.partOf;
+        if (round != null) {
+            ProbeResult whole = round.ended(target, result);
+            if (whole != null) {
+                round.open().forEach(this::abort);
+                report(round.target, whole);
+            }
+            return;
+        }
+        long delay = reports.finished(target, result);
+        if (target.regular) {
+            long due = target.startedNanos + delay;
+            roster.schedule(target, result.passed() ? CheckSchedule.withOthers(due, delay) : due);
+            reports.oneMore(target, result)
+                    .ifPresent(after -> roster.schedule(target.echo(), Math.max(due, loop.now()) + after.toNanos()));
+        } else {
+            roster.forget(target);
+        }
+    }
+
+    private void abort(ScheduledCheck target) {
+        TimedTask underWay = target.underWay;
+        if (underWay == null) {
+            sockets.remove(target);
+            processes.remove(target);
+            return;
+        }
+        target.underWay = null;
+        deadlines.remove(underWay);
+        if (underWay instanceof CheckConnection) {
+            sockets.release(target);
+        }
+        if (underWay instanceof CombinedCheck round) {
+            round.open().forEach(this::abort);
+        }
+        underWay.abandon();
+    }
+}

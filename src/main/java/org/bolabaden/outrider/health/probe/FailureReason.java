@@ -1,0 +1,100 @@
+package org.bolabaden.outrider.health.probe;
+
+/**
+ * Why a check failed: one word for metrics, and for some kinds a detail for people.
+ *
+ * @param kind the bounded part, a metric label
+ * @param detail the open part ({@code 503} of {@code status:503}); empty: none
+ */
+public record FailureReason(Kind kind, String detail) {
+    /** A backend that was checked as a read replica is the primary now. It counts as absent, not as faulty. */
+    public static final FailureReason PRIMARY_IN_READ_POOL = new FailureReason(Kind.ABSENT, "is_primary");
+
+    public FailureReason(Kind kind) {
+        this(kind, "");
+    }
+
+    /**
+     * A kind of failure. There are few; a kind that only one type of check can have is declared in its prober.
+     *
+     * @param word the metric label, which users rely on
+     */
+    public record Kind(String word) {
+        /** The host refused the connection: no program listens on the port. */
+        public static final Kind REFUSED = new Kind("refused");
+
+        /** No TCP connection within the timeout. */
+        public static final Kind CONNECT_TIMEOUT = new Kind("connect_timeout");
+
+        /** Connected, but no complete answer within the timeout. */
+        public static final Kind RESPONSE_TIMEOUT = new Kind("response_timeout");
+
+        /** An answer with another status than expected; the detail is the status. */
+        public static final Kind STATUS = new Kind("status");
+
+        /** A node has no container of the service at present, which is not a fault. */
+        public static final Kind ABSENT = new Kind("absent");
+
+        /** An answer whose body lacks what was expected. */
+        public static final Kind BODY_MISMATCH = new Kind("body_mismatch");
+
+        /** An answer with another header than expected; the detail is the header's name. */
+        public static final Kind HEADER_MISMATCH = new Kind("header_mismatch");
+
+        /** Another program answers on the backend's port; the detail is the header that reveals it. */
+        public static final Kind WRONG_SERVICE = new Kind("wrong_service");
+
+        /** A redirect that cannot be followed; the detail says why. */
+        public static final Kind REDIRECT = new Kind("redirect");
+
+        /** Over TCP: the peer said something, but not what was expected. */
+        public static final Kind UNEXPECTED = new Kind("unexpected");
+
+        /** The connection was reset or closed before the answer was complete. */
+        public static final Kind RESET = new Kind("reset");
+
+        /** The answer is not in the protocol that was asked for: HTTP/1.1, HTTP/2, gRPC. */
+        public static final Kind PROTOCOL = new Kind("protocol");
+
+        /** The host is unreachable: there is no route to it, the network is down, or similar. */
+        public static final Kind UNREACHABLE = new Kind("unreachable");
+
+        /** The TLS handshake failed; the detail says how. */
+        public static final Kind TLS = new Kind("tls");
+
+        /** The command did not end with exit status 0; the detail says how it ended. */
+        public static final Kind EXEC = new Kind("exec");
+
+        /** The name did not resolve; the detail says how. */
+        public static final Kind DNS = new Kind("dns");
+    }
+
+    /**
+     * Returns true if the check failed because the host name resolves to loopback, which this node's settings forbid
+     * the registry to use.
+     */
+    public boolean isForbidden() {
+        return kind.equals(Kind.DNS) && detail.equals(Resolver.LOOPBACK);
+    }
+
+    /** Returns true if the reason is no fault, but says that the service is absent at present. */
+    public boolean isAbsence() {
+        return kind.equals(Kind.ABSENT);
+    }
+
+    /** Whether the backend let the whole timeout pass. */
+    public boolean isTimeout() {
+        return kind.equals(Kind.CONNECT_TIMEOUT) || kind.equals(Kind.RESPONSE_TIMEOUT);
+    }
+
+    /** Whether a file of this machine could not be read: a password, a certificate. */
+    public boolean isOfOwnFile() {
+        return detail.endsWith("_unreadable");
+    }
+
+    /** Returns the reason as users see it, such as {@code refused}, {@code status:503} or {@code tls:expired}. */
+    @Override
+    public String toString() {
+        return detail.isEmpty() ? kind.word() : kind.word() + ":" + detail;
+    }
+}

@@ -1,0 +1,30 @@
+package org.bolabaden.outrider.health.probe;
+
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.time.Instant;
+
+/**
+ * A check that consists of the TLS handshake alone. The certificate must stay valid for at least {@code minValidity}.
+ */
+record TlsProber(Duration minValidity) implements Prober {
+    @Override
+    public NextStep connected(Instant now, PeerDetails observed) {
+        boolean soon = observed.certificateExpiry()
+                .filter(expiry -> expiry.isBefore(now.plus(minValidity)))
+                .isPresent();
+        return soon ? new NextStep.Failed(FailureReasons.tls("expires_soon")) : NextStep.PASSED;
+    }
+
+    @Override
+    public NextStep received(ByteBuffer bytes) {
+        throw new IllegalStateException("nothing is awaited");
+    }
+
+    record Source(Duration minValidity) implements Prober.Source {
+        @Override
+        public Prober begin() {
+            return new TlsProber(minValidity);
+        }
+    }
+}

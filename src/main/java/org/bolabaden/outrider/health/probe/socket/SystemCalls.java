@@ -1,0 +1,43 @@
+package org.bolabaden.outrider.health.probe.socket;
+
+import java.nio.ByteBuffer;
+import java.util.Optional;
+import org.bolabaden.outrider.support.process.Build;
+
+/** Linux's {@code syscall(2)} on x86-64, and a piece of memory that the calls' arguments can point into. */
+interface SystemCalls {
+
+    /** The size of the memory for arguments, which holds the largest datagram. */
+    int MEMORY_BYTES = 65 * 1024;
+
+    /**
+     * Returns the system calls on Linux x86-64, and else empty.
+     * A JVM also needs {@code --enable-native-access}, which our jar's manifest sets.
+     */
+    static Optional<SystemCalls> ofThisMachine() {
+        if (!"Linux".equals(System.getProperty("os.name")) || !"amd64".equals(System.getProperty("os.arch"))) {
+            return Optional.empty();
+        }
+        if (Build.IS_NATIVE) {
+            return Optional.of(new LinkedCalls());
+        }
+        return SystemCalls.class.getModule().isNativeAccessEnabled()
+                ? Optional.of(new ForeignCalls())
+                : Optional.empty();
+    }
+
+    /** Makes a system call that does not block, and returns its result or its negated {@code errno}. Thread-safe. */
+    int call(int number, long first, long second, long third, long fourth, long fifth);
+
+    /** Makes a system call that may block, and returns its result or its negated {@code errno}. */
+    int await(int number, long first, long second, long third, long fourth);
+
+    /** Returns the memory for the calls' arguments, in the machine's byte order. */
+    ByteBuffer memory();
+
+    /** Returns the native address of {@link #memory}. */
+    long address();
+
+    /** Frees the memory; no call may follow. */
+    void free();
+}

@@ -1,0 +1,28 @@
+package org.bolabaden.outrider.health.sentinel;
+
+import java.time.Instant;
+import java.util.Optional;
+import java.util.Set;
+import org.bolabaden.outrider.config.registry.Endpoint;
+import org.bolabaden.outrider.config.registry.ServiceName;
+
+/**
+ * The state of the connection to one Sentinel or Redis server.
+ *
+ * @param services the services whose primary it is asked about
+ * @param up whether it answers
+ * @param since when {@code up} last changed
+ * @param id the Sentinel's id; empty if it is unknown, and for a Redis server
+ * @param reason why it does not answer, or knows nothing of a service; empty if all is well
+ */
+public record ConnectionStatus(
+        Endpoint address,
+        Set<ServiceName> services,
+        boolean up,
+        Instant since,
+        Optional<SentinelId> id,
+        Optional<String> reason) {
+    public ConnectionStatus {
+        services = Set.copyOf(services);
+    }
+}

@@ -1,0 +1,116 @@
+package org.bolabaden.outrider.health.sentinel;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.bolabaden.outrider.config.registry.Endpoint;
+import org.bolabaden.outrider.config.registry.ServiceName;
+import org.bolabaden.outrider.health.sentinel.Failover.Kind;
+import org.bolabaden.outrider.support.observe.Event;
+import org.jspecify.annotations.Nullable;
+
+/** Derives the events about a primary by comparing two states of one service. Pure. */
+public final class PrimaryEvents {
+    private static final String NO_PRIMARY = "none";
+
+    private PrimaryEvents() {}
+
+    /** Returns the events for a failover or conflict that a signal began or ended, before a decision is in force. */
+    public static List<Event> seen(PrimaryTracker.Step step) {
+        PrimaryDetector after = step.after();
+        ServiceName service = after.followed().service();
+        Optional<Failover> was = step.before().timeline().current();
+        Optional<Failover> is = after.timeline().current();
+        List<Event> events = new ArrayList<>();
+        if (is.isPresent() && !sameBeginning(was, is)) {
+            first(is)
+                    .filter(one -> one.kind() != Kind.OFFERED)
+                    .ifPresent(first -> events.add(about(
+                                    Event.info("failover_started"),
+                                    service,
+                                    is.get().from())
+                            .reason(first.kind().word() + " by " + first.detail())));
+        }
+        abandoned(was, is)
+                .ifPresent(
+                        why -> events.add(about(Event.info("failover_abandoned"), service, was.flatMap(Failover::from))
+                                .reason(why)));
+        if (step.before().contested().isEmpty()) {
+            after.contested()
+                    .ifPresent(why -> events.add(
+                            Event.warn("primary_contested").service(service).reason(why + "; nothing changes")));
+        }
+        return events;
+    }
+
+    private static boolean sameBeginning(Optional<Failover> was, Optional<Failover> is) {
+        return was.isPresent() && first(was).equals(first(is));
+    }
+
+    private static Optional<Failover.Step> first(Optional<Failover> failover) {
+        return failover.filter(one -> !one.steps().isEmpty())
+                .map(one -> one.steps().getFirst());
+    }
+
+    /** Returns why the failover ended without a new primary, if it did so in this step. */
+    public static Optional<String> abandoned(PrimaryTracker.Step step) {
+        return abandoned(
+                step.before().timeline().current(), step.after().timeline().current());
+    }
+
+    private static Optional<String> abandoned(Optional<Failover> was, Optional<Failover> is) {
+        if (was.isEmpty() || was.get().at(Kind.ABANDONED).isPresent()) {
+            return Optional.empty();
+        }
+        if (is.isEmpty()) {
+            return Optional.of("the primary is back");
+        }
+        return is.get().steps().stream()
+                .filter(step -> step.kind() == Kind.ABANDONED)
+                .map(Failover.Step::detail)
+                .findFirst();
+    }
+
+    /**
+     * Returns the event for a primary that is newly offered or withheld.
+     *
+     * @param before the state that was in force; null if the service is new
+     */
+    public static Optional<Event> published(@Nullable PrimaryDetector before, PrimaryDetector after) {
+        Primary was = before == null ? new Primary.Unknown(java.util.Set.of(), "") : before.primary();
+        ServiceName service = after.followed().service();
+        String from = Optional.ofNullable(before)
+                .flatMap(PrimaryDetector::offeredAt)
+                .map(Endpoint::toString)
+                .orElse(NO_PRIMARY);
+        Primary is = after.primary();
+        if (is instanceof Primary.Offered now && !was.offered().equals(now.offered())) {
+            Event event = Event.info("primary_offered")
+                    .service(service)
+                    .backend(now.backend().endpoint())
+                    .change(from, now.backend().endpoint())
+                    .reason(now.proof());
+            return Optional.of(took(after.timeline()).map(event::took).orElse(event));
+        }
+        if (is instanceof Primary.Withheld now && !(was instanceof Primary.Withheld)) {
+            return Optional.of(Event.warn("primary_withheld")
+                    .service(service)
+                    .change(from, NO_PRIMARY)
+                    .reason(now.reason()));
+        }
+        return Optional.empty();
+    }
+
+    /** Returns the time from the first sign of the failover to the offer of the new primary. */
+    private static Optional<Duration> took(FailoverHistory timeline) {
+        Optional<Failover> current = timeline.current().filter(one -> one.from().isPresent());
+        return current.flatMap(one -> one.at(Kind.OFFERED))
+                .flatMap(offered -> first(current).map(step -> Duration.between(step.at(), offered)))
+                .filter(time -> !time.isNegative());
+    }
+
+    private static Event about(Event event, ServiceName service, Optional<Endpoint> backend) {
+        return backend.map(one -> event.service(service).backend(one)).orElseGet(() -> event.service(service));
+    }
+}

@@ -1,0 +1,59 @@
+package org.bolabaden.outrider.health.sentinel;
+
+import java.time.Duration;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
+import org.bolabaden.outrider.support.redis.RedisConnection;
+import org.bolabaden.outrider.support.redis.Reply;
+
+/**
+ * Asks an offered primary for its {@link PrimaryFacts} on one connection: at once, and then at intervals. A restart
+ * ends the connection, so the first answers of the next one show it. To be used on its event loop alone.
+ */
+final class PrimaryQuestions {
+    private static final Duration ANSWER = Duration.ofMillis(500);
+    private static final Duration SETTINGS_EVERY = Duration.ofMinutes(1);
+    // INFO is asked this often, so that a recent count of keys is at hand to detect data loss after a restart.
+    private static final Duration INFO_EVERY = Duration.ofSeconds(2);
+
+    private final RedisConnection link;
+    private final Consumer<UnaryOperator<PrimaryFacts>> listener;
+    private long settingsDue = System.nanoTime();
+    private long infoDue = settingsDue;
+
+    PrimaryQuestions(RedisConnection link, Consumer<UnaryOperator<PrimaryFacts>> listener) {
+        this.link = link;
+        this.listener = listener;
+    }
+
+    /** Asks the questions that are due. */
+    void ask() {
+        long now = System.nanoTime();
+        if (now - settingsDue >= 0) {
+            settingsDue = now + SETTINGS_EVERY.toNanos();
+            askForSettings();
+        }
+        if (now - infoDue >= 0) {
+            infoDue = now + INFO_EVERY.toNanos();
+            link.ask(ANSWER, "INFO")
+                    .onSuccess(answer -> ServerInfo.parse(answer.text())
+                            .ifPresent(info -> listener.accept(facts -> facts.withInfo(info))))
+                    // After a refusal INFO is asked less often, because Redis logs each refusal of its ACL.
+                    .onFailure(refused -> infoDue = settingsDue);
+        }
+    }
+
+    private void askForSettings() {
+        link.ask(ANSWER, "CONFIG", "GET", "min-replicas-*")
+                .onSuccess(answer ->
+                        listener.accept(facts -> facts.withMinReplicas(ReplyParser.minReplicas(answer.words()))));
+        link.ask(ANSWER, "CONFIG", "GET", "save")
+                .onSuccess(answer -> listener.accept(facts -> facts.withSnapshots(snapshots(answer))));
+    }
+
+    private static Optional<Boolean> snapshots(Reply answer) {
+        return Optional.ofNullable(ReplyParser.pairs(answer.words()).get("save"))
+                .map(rules -> !rules.isBlank());
+    }
+}

@@ -1,0 +1,147 @@
+package org.bolabaden.outrider.health.sentinel;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.bolabaden.outrider.config.registry.BackendId;
+import org.bolabaden.outrider.config.registry.Endpoint;
+import org.bolabaden.outrider.config.registry.ServiceName;
+
+/**
+ * Everything that is known about one service's primary at one moment.
+ *
+ * @param source how the primary is found: through Sentinels, by the backends' answers to ROLE, or by hand in the
+ *     registry
+ * @param master the master's name among the Sentinels; empty without Sentinels
+ * @param primary the backend that is offered
+ * @param sentinels the status of each Sentinel
+ * @param servers the role that each backend reports
+ * @param minReplicas how many replicas the offered primary needs to take a write; empty if it does not say
+ * @param failovers the recent failovers, the newest last
+ */
+public record PrimaryStatus(
+        ServiceName service,
+        String source,
+        Optional<String> master,
+        Primary primary,
+        List<OfSentinel> sentinels,
+        List<OfServer> servers,
+        Optional<MinReplicas> minReplicas,
+        List<Failover> failovers) {
+    public PrimaryStatus {
+        sentinels = List.copyOf(sentinels);
+        servers = List.copyOf(servers);
+        failovers = List.copyOf(failovers);
+    }
+
+    /**
+     * The status of one Sentinel.
+     *
+     * @param id its id; empty if unknown
+     * @param up whether it answers
+     * @param since when {@code up} last changed
+     * @param names the primary that it names; empty if it has said nothing about this master
+     * @param epoch the epoch at which it names that primary
+     * @param tilt whether it is in TILT mode, in which it distrusts its own clock
+     * @param reason what is wrong with it; empty if all is well
+     */
+    public record OfSentinel(
+            Endpoint address,
+            Optional<SentinelId> id,
+            boolean up,
+            Instant since,
+            Optional<Endpoint> names,
+            Optional<Epoch> epoch,
+            boolean tilt,
+            Optional<String> reason) {}
+
+    /**
+     * The status of one Redis server.
+     *
+     * @param up whether it answers
+     * @param role the role that it reported last: {@code master}, {@code replica}, or {@code unknown}
+     * @param of the server that it replicates, if it is a replica
+     * @param reason what is wrong with it; empty if all is well
+     */
+    public record OfServer(
+            BackendId backend, boolean up, String role, Optional<Endpoint> of, Optional<String> reason) {}
+
+    static PrimaryStatus of(
+            PrimaryDetector detector,
+            List<ConnectionStatus> sentinels,
+            List<ConnectionStatus> servers,
+            Map<Endpoint, Optional<MinReplicas>> minReplicas) {
+        TrackedMaster followed = detector.followed();
+        return new PrimaryStatus(
+                followed.service(),
+                switch (detector) {
+                    case MasterTracker tracker -> "sentinel";
+                    case RolePrimaryDetector byRole -> "role";
+                    case ConfiguredPrimary byHand -> "by hand";
+                },
+                Optional.of(followed.master()).filter(name -> !name.isEmpty()),
+                detector.primary(),
+                detector instanceof MasterTracker tracker ? sentinels(tracker, sentinels) : List.of(),
+                servers(detector, servers),
+                detector.offeredAt().flatMap(address -> minReplicas.getOrDefault(address, Optional.empty())),
+                detector.timeline().all());
+    }
+
+    private static List<OfSentinel> sentinels(MasterTracker tracker, List<ConnectionStatus> reached) {
+        return reached.stream()
+                .filter(one -> one.services().contains(tracker.followed().service()))
+                .sorted(Comparator.comparing(ConnectionStatus::address))
+                .map(one -> sentinel(one, one.id().map(id -> tracker.heard().get(id))))
+                .toList();
+    }
+
+    private static OfSentinel sentinel(ConnectionStatus reach, Optional<Sentinel> known) {
+        // If one Sentinel is reached at two addresses, show its view only at the address that the tracker uses.
+        Optional<Sentinel> heard = known.filter(one -> one.address().equals(reach.address()));
+        return new OfSentinel(
+                reach.address(),
+                reach.id(),
+                reach.up(),
+                reach.since(),
+                heard.map(one -> one.view().address()),
+                heard.map(one -> one.view().epoch()),
+                heard.flatMap(Sentinel::tilt).isPresent(),
+                reach.reason());
+    }
+
+    private static List<OfServer> servers(PrimaryDetector detector, List<ConnectionStatus> reached) {
+        Set<Endpoint> asked = new HashSet<>();
+        List<OfServer> all = new ArrayList<>();
+        Optional<Roles> roles =
+                switch (detector) {
+                    case MasterTracker tracker -> Optional.of(tracker.reports().roles());
+                    case RolePrimaryDetector byRole -> Optional.of(byRole.roles());
+                    case ConfiguredPrimary byHand -> Optional.empty();
+                };
+        reached.stream()
+                .filter(one -> one.services().contains(detector.followed().service()))
+                .filter(one -> asked.add(one.address()))
+                .sorted(Comparator.comparing(ConnectionStatus::address))
+                .forEach(one -> Optional.ofNullable(detector.followed().listed().get(one.address()))
+                        .ifPresent(backend ->
+                                all.add(server(backend, one, roles.flatMap(said -> said.last(one.address()))))));
+        return all;
+    }
+
+    private static OfServer server(BackendId backend, ConnectionStatus reach, Optional<RedisRole> said) {
+        String role =
+                switch (said.orElse(null)) {
+                    case null -> "unknown";
+                    case RedisRole.Master master -> "master";
+                    case RedisRole.Replica replica -> "replica";
+                };
+        Optional<Endpoint> of = said.flatMap(
+                one -> one instanceof RedisRole.Replica replica ? Optional.of(replica.of()) : Optional.empty());
+        return new OfServer(backend, reach.up(), role, of, reach.reason());
+    }
+}

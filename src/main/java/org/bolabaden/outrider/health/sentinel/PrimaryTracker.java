@@ -1,0 +1,194 @@
+package org.bolabaden.outrider.health.sentinel;
+
+import java.time.Instant;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import org.bolabaden.outrider.config.registry.BackendId;
+import org.bolabaden.outrider.config.registry.Endpoint;
+import org.bolabaden.outrider.config.registry.PrimarySource;
+import org.bolabaden.outrider.config.registry.ServiceName;
+import org.bolabaden.outrider.support.observe.Event;
+import org.jspecify.annotations.Nullable;
+
+/** Holds one {@link PrimaryDetector} for each service that has a primary. Safe for use by several threads. */
+public final class PrimaryTracker {
+    private final Map<ServiceName, SavedPrimary> remembered;
+    private volatile Map<ServiceName, PrimaryDetector> finders = Map.of();
+
+    /**
+     * Creates a tracker without services.
+     *
+     * @param memory the decisions from before a restart
+     */
+    public PrimaryTracker(PrimaryStateFile memory) {
+        this.remembered = new HashMap<>(memory.services());
+    }
+
+    /** Replaces the tracked services. A decision is kept while its service and its source stay the same. */
+    public synchronized void follow(Collection<WatchedService> watches, Instant now) {
+        Map<ServiceName, PrimaryDetector> next = new HashMap<>();
+        for (WatchedService watch : watches) {
+            next.put(watch.service(), follow(watch, finders.get(watch.service()), now));
+        }
+        finders = Map.copyOf(next);
+        remembered.clear();
+    }
+
+    private PrimaryDetector follow(WatchedService watch, @Nullable PrimaryDetector before, Instant now) {
+        return switch (watch.source()) {
+            case PrimarySource.Sentinels sentinels -> {
+                TrackedMaster followed = TrackedMaster.of(watch, sentinels.settings());
+                SavedPrimary old = remembered(watch.service(), SavedPrimary.bySentinels(followed.master()));
+                yield before instanceof MasterTracker known
+                        ? known.following(followed)
+                        : MasterTracker.begin(followed, old.standing(), old.timeline(), now);
+            }
+            case PrimarySource.ByRole _ -> {
+                TrackedMaster followed = withoutSentinels(watch);
+                SavedPrimary old = remembered(watch.service(), SavedPrimary.BY_ROLE);
+                yield before instanceof RolePrimaryDetector known
+                        ? known.following(followed)
+                        : RolePrimaryDetector.begin(followed, old.standing(), old.timeline(), now);
+            }
+            case PrimarySource.Named named ->
+                new ConfiguredPrimary(
+                        withoutSentinels(watch),
+                        named.backend(),
+                        before instanceof ConfiguredPrimary known
+                                        && known.backend().equals(named.backend())
+                                ? known.since()
+                                : now);
+        };
+    }
+
+    private static TrackedMaster withoutSentinels(WatchedService watch) {
+        return new TrackedMaster(watch.service(), "", List.of(), watch.listed(), Optional.empty());
+    }
+
+    private SavedPrimary remembered(ServiceName service, String source) {
+        return Optional.ofNullable(remembered.get(service))
+                .filter(old -> old.source().equals(source))
+                .orElseGet(() -> new SavedPrimary(service, source, CurrentPrimary.NONE, List.of()));
+    }
+
+    /**
+     * Passes a signal to its service's detector.
+     *
+     * @return the detector before and after the signal; empty if the service is not tracked
+     */
+    public Optional<Step> accept(ServiceUpdate signal) {
+        return change(signal.service(), detector -> detector.next(signal.signal()));
+    }
+
+    /** Records which backends of the service HAProxy has ready. */
+    public void adopt(ServiceName service, Set<BackendId> ready) {
+        change(service, detector -> detector.adopting(ready));
+    }
+
+    /** Forgets what was decided about the service, and decides again from what is known now. */
+    void forget(ServiceName service, Instant now) {
+        change(service, detector -> detector.forgetting().next(new SentinelUpdate.Ticked(now)));
+    }
+
+    private synchronized Optional<Step> change(ServiceName service, UnaryOperator<PrimaryDetector> change) {
+        PrimaryDetector before = finders.get(service);
+        if (before == null) {
+            return Optional.empty();
+        }
+        PrimaryDetector after = change.apply(before);
+        Map<ServiceName, PrimaryDetector> next = new HashMap<>(finders);
+        next.put(service, after);
+        finders = Map.copyOf(next);
+        return Optional.of(new Step(before, after));
+    }
+
+    /** Returns the present state of all detectors. */
+    public Snapshot snapshot() {
+        return new Snapshot(finders);
+    }
+
+    /** One service's detector before and after a signal. */
+    public record Step(PrimaryDetector before, PrimaryDetector after) {
+        /**
+         * Returns true if the signal changed something to act on: the saved decision, the primary in use, or whether
+         * the servers need fast polling.
+         */
+        public boolean matters() {
+            return !before.standing().equals(after.standing())
+                    || before.urgent() != after.urgent()
+                    || !before.primary().equals(after.primary());
+        }
+    }
+
+    /** The detectors of all services with a primary, at one moment. */
+    public record Snapshot(Map<ServiceName, PrimaryDetector> finders) {
+        public Snapshot {
+            finders = Map.copyOf(finders);
+        }
+
+        public Set<ServiceName> services() {
+            return finders.keySet();
+        }
+
+        /** Returns the events for the primaries that changed since the earlier snapshot. */
+        public List<Event> since(Snapshot before) {
+            return finders.entrySet().stream()
+                    .flatMap(entry ->
+                            PrimaryEvents.published(before.finders().get(entry.getKey()), entry.getValue()).stream())
+                    .toList();
+        }
+
+        public Map<ServiceName, Primary> primaries() {
+            Map<ServiceName, Primary> all = new HashMap<>();
+            finders.forEach((service, detector) -> all.put(service, detector.primary()));
+            return Map.copyOf(all);
+        }
+
+        /** Returns the services whose primary may change soon. */
+        public Set<ServiceName> urgent() {
+            return finders.entrySet().stream()
+                    .filter(entry -> entry.getValue().urgent())
+                    .map(Map.Entry::getKey)
+                    .collect(Collectors.toUnmodifiableSet());
+        }
+
+        /** Returns the addresses of the offered primaries. */
+        public Set<Endpoint> offered() {
+            return finders.values().stream()
+                    .flatMap(detector -> detector.offeredAt().stream())
+                    .collect(Collectors.toUnmodifiableSet());
+        }
+
+        /**
+         * Returns the full status of each service's primary.
+         *
+         * @param connector tells which Sentinels and servers are connected
+         */
+        public Map<ServiceName, PrimaryStatus> statuses(SentinelConnector connector) {
+            List<ConnectionStatus> sentinels = connector.sentinels();
+            List<ConnectionStatus> servers = connector.servers();
+            Map<Endpoint, Optional<MinReplicas>> minReplicas = connector.minReplicas();
+            Map<ServiceName, PrimaryStatus> all = new HashMap<>();
+            finders.forEach((service, detector) ->
+                    all.put(service, PrimaryStatus.of(detector, sentinels, servers, minReplicas)));
+            return Map.copyOf(all);
+        }
+
+        /** Returns the decisions that must survive a restart. */
+        public PrimaryStateFile memory() {
+            Map<ServiceName, SavedPrimary> all = new HashMap<>();
+            finders.forEach((service, detector) -> {
+                if (!(detector instanceof ConfiguredPrimary)) {
+                    all.put(service, SavedPrimary.of(detector));
+                }
+            });
+            return new PrimaryStateFile(all);
+        }
+    }
+}

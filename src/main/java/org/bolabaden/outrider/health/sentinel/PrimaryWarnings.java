@@ -1,0 +1,130 @@
+package org.bolabaden.outrider.health.sentinel;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.bolabaden.outrider.config.registry.Endpoint;
+import org.bolabaden.outrider.config.registry.ServiceName;
+import org.bolabaden.outrider.support.observe.Event;
+
+/**
+ * Warns of problems that last for a while: no primary is proven, no majority of the Sentinels is heard, or a Sentinel
+ * disagrees. Each problem is reported once. Confined to one thread.
+ */
+public final class PrimaryWarnings {
+    // An unknown primary is reported after this time; connecting and the first answers take under a second.
+    static final Duration UNKNOWN = Duration.ofSeconds(3);
+    static final Duration NO_QUORUM = Duration.ofSeconds(3);
+    // A disagreement is reported after this time; Sentinels exchange their configuration every 2 s.
+    static final Duration DISAGREES = Duration.ofSeconds(10);
+
+    private final Map<List<Object>, Instant> since = new HashMap<>();
+    private final Set<List<Object>> reported = new HashSet<>();
+    private final Set<ServiceName> minReplicasReported = new HashSet<>();
+
+    /** A present problem, with the event that reports it once it has lasted for {@code limit}. */
+    private record Wrong(Duration limit, Event event) {}
+
+    /**
+     * Returns the warnings that are due now.
+     *
+     * @param minReplicas how many replicas each offered primary needs to take a write, by address
+     */
+    public List<Event> look(
+            PrimaryTracker.Snapshot snapshot, Map<Endpoint, Optional<MinReplicas>> minReplicas, Instant now) {
+        List<Event> events = new ArrayList<>();
+        Map<List<Object>, Wrong> problems = new HashMap<>();
+        minReplicasReported.retainAll(snapshot.services());
+        snapshot.finders().forEach((service, detector) -> {
+            if (detector.primary() instanceof Primary.Unknown unknown) {
+                Event event = Event.warn("primary_unknown").service(service).reason(unknown.reason());
+                problems.put(List.of("unknown", service), new Wrong(UNKNOWN, event));
+            }
+            minReplicas(service, detector, minReplicas).ifPresent(events::add);
+            if (detector instanceof MasterTracker tracker) {
+                quorum(service, tracker, now, problems).ifPresent(events::add);
+                disagreements(service, tracker, problems);
+                if (tracker.refusesTheNamed() && tracker.ruling() instanceof FailoverDecision.Keep keep) {
+                    problems.put(List.of("refused", service), new Wrong(DISAGREES, notFollowed(service, keep)));
+                }
+            }
+        });
+        since.keySet().retainAll(problems.keySet());
+        reported.retainAll(problems.keySet());
+        problems.forEach((topic, one) -> {
+            Instant first = since.computeIfAbsent(topic, begins -> now);
+            if (!first.plus(one.limit()).isAfter(now) && reported.add(topic)) {
+                events.add(one.event());
+            }
+        });
+        return events;
+    }
+
+    private static Event notFollowed(ServiceName service, FailoverDecision.Keep keep) {
+        return Event.error("primary_not_followed")
+                .service(service)
+                .reason(keep.reason() + "; to follow the sentinels all the same, run 'outrider forget-primary "
+                        + service + "' on each node");
+    }
+
+    /** Notes a missing majority of the Sentinels, and returns an event when the majority is back. */
+    private Optional<Event> quorum(
+            ServiceName service, MasterTracker tracker, Instant now, Map<List<Object>, Wrong> problems) {
+        List<Object> topic = List.of("quorum", service);
+        if (!tracker.majorityAt().plus(NO_QUORUM).isAfter(now)) {
+            Event event = Event.warn("sentinel_no_quorum")
+                    .service(service)
+                    .reason(tracker.ruling().reason());
+            problems.put(topic, new Wrong(Duration.ZERO, event));
+            return Optional.empty();
+        }
+        return reported.contains(topic)
+                ? Optional.of(Event.info("sentinel_quorum")
+                        .service(service)
+                        .reason("a majority of the sentinels is heard again"))
+                : Optional.empty();
+    }
+
+    /** Notes each counted Sentinel that names another primary, or a later epoch, than the majority does. */
+    private static void disagreements(ServiceName service, MasterTracker tracker, Map<List<Object>, Wrong> problems) {
+        Map<SentinelId, Sentinel> sentinels = new HashMap<>(tracker.heard());
+        sentinels.keySet().retainAll(tracker.roster().members());
+        Map<Map.Entry<Endpoint, Epoch>, Long> counts = sentinels.values().stream()
+                .map(Sentinel::view)
+                .collect(Collectors.groupingBy(view -> Map.entry(view.address(), view.epoch()), Collectors.counting()));
+        counts.values().removeIf(count -> count < tracker.roster().majority());
+        counts.keySet()
+                .forEach(agreed -> sentinels.forEach((id, sentinel) -> {
+                    if (!sentinel.view().names(agreed.getKey())
+                            || sentinel.view().epoch().after(agreed.getValue())) {
+                        Event event = Event.warn("sentinel_disagrees")
+                                .service(service)
+                                .backend(sentinel.address())
+                                .reason("sentinel " + id
+                                        + " names another primary or a later epoch than the majority does");
+                        problems.put(List.of("dissent", service, id, sentinel.address()), new Wrong(DISAGREES, event));
+                    }
+                }));
+    }
+
+    private Optional<Event> minReplicas(
+            ServiceName service, PrimaryDetector detector, Map<Endpoint, Optional<MinReplicas>> known) {
+        Optional<MinReplicas> found =
+                detector.offeredAt().flatMap(address -> known.getOrDefault(address, Optional.empty()));
+        if (found.isEmpty() || found.get().set() || !minReplicasReported.add(service)) {
+            return Optional.empty();
+        }
+        return Optional.of(Event.info("min_replicas_unset")
+                .service(service)
+                .backend(detector.offeredAt().orElseThrow())
+                .reason("a primary that is cut off takes writes that will be lost: set min-replicas-to-write 1 and"
+                        + " min-replicas-max-lag 2 on every Redis of " + service));
+    }
+}

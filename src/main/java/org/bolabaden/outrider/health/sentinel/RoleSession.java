@@ -1,0 +1,200 @@
+package org.bolabaden.outrider.health.sentinel;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.ThreadLocalRandom;
+import org.bolabaden.outrider.support.observe.Cadence;
+import org.bolabaden.outrider.support.redis.ConnectionError;
+import org.bolabaden.outrider.support.redis.ConnectionTarget;
+import org.bolabaden.outrider.support.redis.RedisConnection;
+import org.bolabaden.outrider.support.redis.RedisConnector;
+import org.bolabaden.outrider.support.redis.RedisProtocolException;
+import org.bolabaden.outrider.support.redis.Reply;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Asks one Redis server for its ROLE: every second, every 200 ms if it is the offered primary, and every 25 ms when the
+ * primary may change soon. It asks one question at a time. A question without an answer in half a second ends the
+ * connection, because a stopped process keeps its connections open. Confined to its event loop.
+ */
+final class RoleSession {
+    private static final Duration CALM = Duration.ofSeconds(1);
+    // The interval of ROLE requests to the primary in use. It adds to the time that CutOffWatch needs to notice a
+    // network cut, during which the primary still takes writes.
+    private static final Duration OFFERED = Duration.ofMillis(200);
+    private static final Duration URGENT = Duration.ofMillis(25);
+    private static final Duration ANSWER = Duration.ofMillis(500);
+    private static final Duration LONGEST_WAIT = Duration.ofSeconds(2);
+    private static final Duration LONGEST_URGENT_WAIT = Duration.ofMillis(50);
+    // A server that breaks the protocol is not Redis and will hardly become one, so it is retried rarely.
+    private static final Duration LONGEST_WAIT_AFTER_PROTOCOL_ERROR = Duration.ofSeconds(30);
+
+    private final ConnectionTarget place;
+    private final RedisConnector dialer;
+    private final InstantSource clock;
+    private final RoleSet listener;
+
+    private Backoff backoff = Backoff.NONE;
+    private boolean urgent;
+    private boolean offered;
+    private @Nullable RedisConnection link;
+    private long timer = -1;
+    private int generation;
+    private long connectedAt;
+    private boolean closed;
+    private @Nullable PrimaryQuestions questions;
+
+    RoleSession(ConnectionTarget place, RedisConnector dialer, InstantSource clock, RoleSet listener) {
+        this.place = place;
+        this.dialer = dialer;
+        this.clock = clock;
+        this.listener = listener;
+    }
+
+    ConnectionTarget place() {
+        return place;
+    }
+
+    /**
+     * Sets how often the server is asked from now on.
+     *
+     * @param soon whether the primary may change soon
+     * @param primary whether this server is the offered primary
+     */
+    void setPace(boolean soon, boolean primary) {
+        boolean sooner = soon && !urgent;
+        urgent = soon;
+        if (primary && !offered) {
+            questions = null;
+        }
+        offered = primary;
+        // If a timer is waiting for the next ROLE request or connection attempt, make that attempt or request now.
+        if (sooner && timer >= 0) {
+            wake(Duration.ZERO);
+        }
+    }
+
+    void connect() {
+        if (closed) {
+            return;
+        }
+        int attempt = ++generation;
+        dialer.dial(place, attempt, ANSWER).onComplete(done -> {
+            if (closed || attempt != generation) {
+                if (done.succeeded()) {
+                    done.result().close();
+                }
+            } else if (done.succeeded()) {
+                link = done.result();
+                connectedAt = System.nanoTime();
+                done.result().listen(message -> {}, why -> lost(attempt, why));
+                ask();
+            } else {
+                lost(attempt, done.cause());
+            }
+        });
+    }
+
+    private void ask() {
+        RedisConnection open = link;
+        if (open == null) {
+            return;
+        }
+        int attempt = generation;
+        Instant asked = clock.instant();
+        open.ask(ANSWER, "ROLE").onComplete(done -> {
+            if (attempt != generation) {
+                return;
+            }
+            if (done.succeeded()) {
+                answered(attempt, done.result(), asked);
+            } else {
+                lost(attempt, done.cause());
+            }
+        });
+    }
+
+    private void answered(int attempt, Reply answer, Instant asked) {
+        List<String> words = answer.words();
+        Optional<RedisRole> role = ReplyParser.role(answer);
+        // A replica whose primary has no address still counts as a valid answer.
+        if (role.isEmpty() && (words.isEmpty() || !words.getFirst().equals("slave"))) {
+            lost(attempt, new RedisProtocolException("its answer to ROLE is not understood"));
+            return;
+        }
+        // Only a connection that lasted resets the backoff; else a server that answers and hangs up is redialled
+        // without a pause.
+        if (System.nanoTime() - connectedAt >= CALM.toNanos()) {
+            backoff = Backoff.NONE;
+        }
+        role.ifPresent(said -> listener.answered(this, said, asked));
+        askForFacts();
+        // Requests to the primary are not aligned with the other timers, because ReplicaAcks relies on at least 200 ms
+        // between them.
+        wake(urgent ? URGENT : offered ? OFFERED : Duration.ofMillis(Cadence.millisToNext(CALM)));
+    }
+
+    private void askForFacts() {
+        RedisConnection open = link;
+        if (open == null || !offered) {
+            return;
+        }
+        if (questions == null) {
+            questions = new PrimaryQuestions(open, change -> {
+                if (offered) {
+                    listener.learned(this, change);
+                }
+            });
+        }
+        questions.ask();
+    }
+
+    private void lost(int attempt, Throwable why) {
+        if (attempt != generation || closed) {
+            return;
+        }
+        hangUp();
+        listener.down(this, ConnectionError.why(why));
+        Duration longest = why instanceof RedisProtocolException
+                ? LONGEST_WAIT_AFTER_PROTOCOL_ERROR
+                : urgent ? LONGEST_URGENT_WAIT : LONGEST_WAIT;
+        wake(backoff.wait(longest, ThreadLocalRandom.current().nextDouble()));
+        backoff = backoff.failed();
+    }
+
+    /** Schedules the next question, or the next connection attempt if the server is not connected. */
+    private void wake(Duration in) {
+        if (timer >= 0) {
+            dialer.vertx().cancelTimer(timer);
+        }
+        timer = dialer.vertx().setTimer(Math.max(1, in.toMillis()), fired -> {
+            timer = -1;
+            if (link == null) {
+                connect();
+            } else {
+                ask();
+            }
+        });
+    }
+
+    private void hangUp() {
+        generation++;
+        RedisConnection open = link;
+        link = null;
+        questions = null;
+        if (open != null) {
+            open.close();
+        }
+    }
+
+    void close() {
+        closed = true;
+        if (timer >= 0) {
+            dialer.vertx().cancelTimer(timer);
+        }
+        hangUp();
+    }
+}

@@ -1,0 +1,60 @@
+package org.bolabaden.outrider.health.sentinel;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.bolabaden.outrider.config.registry.BackendId;
+import org.bolabaden.outrider.config.registry.Endpoint;
+import org.bolabaden.outrider.config.registry.SentinelSettings;
+import org.bolabaden.outrider.config.registry.ServiceName;
+import org.bolabaden.outrider.support.names.HostResolver;
+
+/**
+ * A service whose primary is tracked, with the Sentinels that report on it.
+ *
+ * @param master the master's name among the Sentinels
+ * @param sentinels the Sentinels' addresses, as configured
+ * @param listed the service's backends, by their address
+ * @param isolation how long the present primary stays while no majority is heard; empty means forever
+ */
+record TrackedMaster(
+        ServiceName service,
+        String master,
+        List<Endpoint> sentinels,
+        Map<Endpoint, BackendId> listed,
+        Optional<Duration> isolation) {
+    TrackedMaster {
+        sentinels = List.copyOf(sentinels);
+        listed = Map.copyOf(listed);
+    }
+
+    static TrackedMaster of(WatchedService watch, SentinelSettings settings) {
+        return new TrackedMaster(
+                watch.service(), settings.master(), settings.sentinels(), watch.listed(), settings.isolation());
+    }
+
+    /** Returns true if the event is about this master, or about the Sentinel itself. */
+    boolean concerns(SentinelEvent event) {
+        return !(event instanceof SentinelEvent.OfMaster own) || own.master().equals(master);
+    }
+
+    /** Returns the view with the primary's address spelled as in the registry, if it is a listed backend. */
+    MasterView canonical(MasterView view, HostResolver names) {
+        return new MasterView(names.canonical(view.address(), listed.keySet()), view.epoch(), view.flags());
+    }
+
+    /** Returns the event with the addresses of listed backends spelled as in the registry. */
+    SentinelEvent canonical(SentinelEvent event, HostResolver names) {
+        return switch (event) {
+            case SentinelEvent.SelectedReplica chosen ->
+                new SentinelEvent.SelectedReplica(chosen.master(), names.canonical(chosen.replica(), listed.keySet()));
+            case SentinelEvent.SwitchMaster switched ->
+                new SentinelEvent.SwitchMaster(
+                        switched.master(),
+                        names.canonical(switched.from(), listed.keySet()),
+                        names.canonical(switched.to(), listed.keySet()));
+            default -> event;
+        };
+    }
+}

@@ -1,0 +1,37 @@
+package org.bolabaden.outrider.health.sentinel;
+
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.bolabaden.outrider.config.registry.Backend;
+import org.bolabaden.outrider.config.registry.BackendId;
+import org.bolabaden.outrider.config.registry.Endpoint;
+import org.bolabaden.outrider.config.registry.PrimarySource;
+import org.bolabaden.outrider.config.registry.Service;
+import org.bolabaden.outrider.config.registry.ServiceName;
+
+/**
+ * A service that has at most one primary.
+ *
+ * @param source how the primary is found
+ * @param listed the service's backends by address; no other Redis server is ever connected to
+ */
+public record WatchedService(ServiceName service, PrimarySource source, Map<Endpoint, BackendId> listed) {
+    public WatchedService {
+        listed = Map.copyOf(listed);
+    }
+
+    /** Returns the service to watch, or empty if it has no primary. */
+    public static Optional<WatchedService> of(Service service) {
+        return source(service).map(source -> new WatchedService(service.name(), source, listed(service)));
+    }
+
+    private static Optional<PrimarySource> source(Service service) {
+        return service.primary();
+    }
+
+    private static Map<Endpoint, BackendId> listed(Service service) {
+        return service.backends().stream()
+                .collect(Collectors.toMap(Backend::address, Backend::id, (first, same) -> first));
+    }
+}

@@ -1,0 +1,410 @@
+package org.bolabaden.outrider.health.verdicts;
+
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+import org.bolabaden.outrider.config.registry.HealthRules.FlapDamping;
+import org.bolabaden.outrider.health.probe.FailureReason;
+import org.bolabaden.outrider.health.probe.ProbeResult;
+
+/**
+ * Everything that is known of one backend's health. It is immutable, and replaced with each check.
+ *
+ * @param state the state of the fall/rise machine
+ * @param verdict the verdict that follows from that state
+ * @param last the last check's result; empty before the first
+ * @param transitions how often the verdict became up and down since this process started
+ * @param latency how fast the backend answers
+ * @param flap its penalty for flapping
+ * @param silence its current streak of unanswered checks while it is up; empty if it has none, or the isolation guard
+ *     is off
+ * @param served whether it has served, and no proven check has found it dead since
+ */
+public record BackendHealth(
+        State state,
+        Verdict verdict,
+        Optional<ProbeResult> last,
+        Transitions transitions,
+        Latency latency,
+        FlapPenalty flap,
+        Optional<TimeoutStreak> silence,
+        boolean served) {
+
+    /**
+     * The fall/rise state machine of one backend: every state is a type, and {@link #next} is all there is to it.
+     *
+     * <pre>
+     *               pass                    fail                     fail, the fall-th in a row
+     *  Unverified ───────► Up ◄──────────────────────► Falling(1..) ──────────────────────────► Down
+     *      │                        pass                                                       │  ▲
+     *      │ fail                                                                         pass │  │ fail
+     *      └────────────────────────────► Down          Up ◄───────── Rising(1..) ◄────────────┘──┘
+     *                                                     pass, the rise-th in a row
+     * </pre>
+     *
+     * <p>HAProxy counts in the same way, but from its configuration a server starts as up and gets traffic before any
+     * check. Here the first check decides at once, in either direction, because no earlier evidence weighs against it.
+     */
+    public sealed interface State {
+        /** No check has finished yet. */
+        record Unverified() implements State {}
+
+        /** The backend is in rotation, and its last check passed. */
+        record Up() implements State {}
+
+        /**
+         * The backend is still in rotation, but its last checks failed.
+         *
+         * @param failures the failures in a row, at least 1 and below the fall threshold
+         */
+        record Falling(int failures) implements State {}
+
+        /**
+         * The backend stays in rotation although enough checks failed: they got no answer, and no other host answered
+         * either, so this node may be the one that is cut off ({@link TimeoutStreak}). Only the isolation guard leads
+         * to this state.
+         */
+        record Suspected() implements State {}
+
+        /**
+         * The backend stays in rotation although enough checks failed: it answers, and this check has never passed, so
+         * the check may be wrong ({@link FailureWeight}). A check that has passed before never leads to this state.
+         */
+        record Unpassed() implements State {}
+
+        /** The backend's node has no container for it now. The next check decides at once, as a first check does. */
+        record Absent() implements State {}
+
+        /** The backend is out of rotation, and its last check failed. */
+        record Down() implements State {}
+
+        /**
+         * The backend is still out of rotation, but its last checks passed.
+         *
+         * @param passes the passes in a row, at least 1 and below the rise threshold
+         */
+        record Rising(int passes) implements State {}
+
+        /** The state after one more check. */
+        default State next(boolean passed, Thresholds thresholds) {
+            return switch (this) {
+                case Unverified _, Suspected _, Absent _ -> passed ? new Up() : new Down();
+                case Up _, Unpassed _ -> passed ? new Up() : failed(1, thresholds);
+                case Falling falling -> passed ? new Up() : failed(falling.failures + 1, thresholds);
+                case Down _ -> passed ? passed(1, thresholds) : this;
+                case Rising rising -> passed ? passed(rising.passes + 1, thresholds) : new Down();
+            };
+        }
+
+        private static State failed(int times, Thresholds thresholds) {
+            return times >= thresholds.fall() ? new Down() : new Falling(times);
+        }
+
+        private static State passed(int times, Thresholds thresholds) {
+            return times >= thresholds.rise() ? new Up() : new Rising(times);
+        }
+
+        /** Returns the state after a failed check that must not take a serving backend out. */
+        default State excused(Thresholds thresholds) {
+            State next = next(status() == Verdict.Status.DOWN, thresholds);
+            return next.status() == status() && !(this instanceof Unpassed) ? next : new Unpassed();
+        }
+
+        /**
+         * Returns what the state means for traffic. It is never {@link Verdict.Status#HELD}, which depends on history.
+         */
+        default Verdict.Status status() {
+            return switch (this) {
+                case Unverified _ -> Verdict.Status.UNVERIFIED;
+                case Absent _ -> Verdict.Status.ABSENT;
+                case Up _, Falling _, Suspected _, Unpassed _ -> Verdict.Status.UP;
+                case Down _, Rising _ -> Verdict.Status.DOWN;
+            };
+        }
+
+        /** Whether the evidence points away from the verdict, so that the next check should come soon. */
+        default boolean undecided() {
+            return this instanceof Falling || this instanceof Rising;
+        }
+    }
+
+    /**
+     * The penalty of a backend that comes and goes: route flap damping (RFC 2439) on the state of the rise/fall
+     * machine.
+     *
+     * <p>Each change of that state adds 1000. A near miss, a run of failures or of passes that ended before it changed
+     * anything, adds 250: a backend that is restarted has none, one behind a link that loses packets has one every few
+     * seconds, and that tells the two apart. The penalty halves with each half-life. When it stands at the suppress
+     * limit or above as the backend goes down, the backend is held down: it is not trusted, although its checks may
+     * pass, until the penalty has decayed below the reuse limit. What happens meanwhile adds on, up to a ceiling, so
+     * that the wait from the last change on is bounded by {@link FlapDamping#longestHold}. Coming back never begins a
+     * hold-down.
+     *
+     * <p>Near misses are our addition, modelled on the RFC's smaller penalty for attribute changes. Without them only a
+     * half-life of many minutes keeps a link that loses every third check from changing the verdict three times in ten
+     * minutes, and then two restarts in five minutes would be punished for twenty.
+     *
+     * @param penalty the penalty at the time {@code at}; 0 or more
+     * @param at when it last changed
+     * @param halfLife the time in which the penalty halves
+     * @param heldDownSince since when the backend is held down; empty: it is not
+     */
+    public record FlapPenalty(double penalty, Instant at, Duration halfLife, Optional<Instant> heldDownSince) {
+        /** The penalty of a backend that has never flapped. */
+        static final FlapPenalty NONE = new FlapPenalty(0, Instant.EPOCH, Duration.ofSeconds(1), Optional.empty());
+
+        private static final double CHANGE = 1_000;
+        private static final double NEAR_MISS = 250;
+
+        /** What one check meant for the rise/fall machine. */
+        enum Step {
+            /**
+             * The check adds no flapping penalty. Examples are a first check, and a failure that this node's own
+             * network may have caused.
+             */
+            NONE(0),
+            /** A run of failures or passes ended before it changed the verdict. */
+            NEAR_MISS(FlapPenalty.NEAR_MISS),
+            /** The backend went down. */
+            FELL(CHANGE),
+            /** The backend came up. */
+            ROSE(CHANGE);
+
+            private final double cost;
+
+            Step(double cost) {
+                this.cost = cost;
+            }
+
+            static Step of(State before, State after) {
+                boolean moved = before instanceof State.Absent || after instanceof State.Absent;
+                if (before instanceof State.Unverified || after instanceof State.Suspected || moved) {
+                    return NONE;
+                }
+                if (before.status() != after.status()) {
+                    return after.status() == Verdict.Status.DOWN ? FELL : ROSE;
+                }
+                return before.undecided() && !after.undecided() ? NEAR_MISS : NONE;
+            }
+        }
+
+        /**
+         * The penalty after one more check.
+         *
+         * @param rules empty: flapping is not damped
+         */
+        FlapPenalty after(Step step, Instant now, Optional<FlapDamping> rules) {
+            if (rules.isEmpty()) {
+                return NONE;
+            }
+            if (step == Step.NONE && heldDownSince.isEmpty()) {
+                return this;
+            }
+            FlapDamping damping = rules.get();
+            double next = Math.min(damping.ceiling(), penalty(now) + step.cost);
+            Optional<Instant> held = heldDownSince.filter(since -> next >= damping.reuse());
+            if (heldDownSince.isEmpty() && step == Step.FELL && next >= damping.suppress()) {
+                held = Optional.of(now);
+            }
+            return new FlapPenalty(next, now, damping.halfLife(), held);
+        }
+
+        /** Returns what is left of the penalty at that time; less than 1 counts as 0. */
+        public double penalty(Instant now) {
+            if (penalty == 0) {
+                return 0;
+            }
+            // A clock that was set back must not make the penalty grow.
+            double elapsed = Math.max(0, Duration.between(at, now).toNanos());
+            double left = penalty * Math.pow(2, -elapsed / halfLife.toNanos());
+            return left < 1 ? 0 : left;
+        }
+
+        /** Returns how long the penalty takes to decay below the reuse limit, if nothing is added. */
+        Duration until(int reuse, Instant now) {
+            double halvings = Math.log(Math.max(1, penalty(now) / reuse)) / Math.log(2);
+            return Duration.ofMillis((long) Math.ceil(halvings * halfLife.toMillis()));
+        }
+
+        boolean heldDown() {
+            return heldDownSince.isPresent();
+        }
+    }
+
+    /**
+     * The rules by which a check's result is judged.
+     *
+     * @param thresholds how many checks in a row change a verdict
+     * @param flap how flapping is damped; empty if it is not
+     * @param guarded whether unanswered checks count only when the network is known to work
+     * @param credit how much a failure of this check counts
+     */
+    record Rules(Thresholds thresholds, Optional<FlapDamping> flap, boolean guarded, FailureWeight credit) {}
+
+    /**
+     * Counts the changes of a backend's verdict.
+     *
+     * @param up the changes to up
+     * @param down the changes to down, except from held, which is not news
+     */
+    public record Transitions(long up, long down) {
+        static final Transitions NONE = new Transitions(0, 0);
+
+        private Transitions and(Verdict.Status from, Verdict.Status to) {
+            return switch (to) {
+                case UP -> from == to ? this : new Transitions(up + 1, down);
+                case DOWN -> from == to || from == Verdict.Status.HELD ? this : new Transitions(up, down + 1);
+                case HELD, UNVERIFIED, ABSENT -> this;
+            };
+        }
+    }
+
+    /** Returns when the certificate that the last check saw expires; empty if the check made no TLS handshake. */
+    public Optional<Instant> certificateExpiry() {
+        return last.flatMap(check -> check.observed().certificateExpiry());
+    }
+
+    /** A backend of which nothing is known: no traffic before its first passed check. */
+    public static BackendHealth unverified(Instant now) {
+        return begun(
+                new State.Unverified(), now, "no check has finished yet", Optional.empty(), DecidingRule.FIRST_CHECK);
+    }
+
+    /**
+     * Returns the health of a backend that was serving when Outrider started. It stays up until checks say otherwise.
+     *
+     * @param address where HAProxy sends its sessions
+     */
+    public static BackendHealth adopted(Instant now, InetAddress address) {
+        return begun(
+                new State.Up(),
+                now,
+                "it was serving when Outrider started",
+                Optional.of(address),
+                DecidingRule.ADOPTED);
+    }
+
+    private static BackendHealth begun(
+            State state, Instant now, String reason, Optional<InetAddress> address, DecidingRule rule) {
+        return new BackendHealth(
+                state,
+                new Verdict(state.status(), now, reason, address, rule, Evidence.NONE),
+                Optional.empty(),
+                Transitions.NONE,
+                Latency.UNKNOWN,
+                FlapPenalty.NONE,
+                Optional.empty(),
+                state instanceof State.Up);
+    }
+
+    /** The HTTP status of the last check; 0: none. */
+    public int answer() {
+        return last.map(ProbeResult::status).orElse(0);
+    }
+
+    /**
+     * Returns the backend's health after one more check, judged by rise and fall alone.
+     *
+     * @param finished when the check ended
+     */
+    public BackendHealth after(ProbeResult result, Instant finished, Thresholds thresholds) {
+        return after(result, finished, new Rules(thresholds, Optional.empty(), false, FailureWeight.FULL));
+    }
+
+    /** Returns the backend's health after one more check, judged by the given rules. */
+    BackendHealth after(ProbeResult result, Instant finished, Rules rules) {
+        if (result.failure().filter(FailureReason::isForbidden).isPresent()) {
+            // A forbidden address is this node's own rule and cannot be a false alarm, so the backend is down at once.
+            return moved(new State.Down(), Optional.empty(), result, finished, rules);
+        }
+        if (result.failure().filter(FailureReason::isAbsence).isPresent()) {
+            return moved(new State.Absent(), Optional.empty(), result, finished, rules);
+        }
+        if (served && rules.credit().excuses(result)) {
+            return moved(state.excused(rules.thresholds()), Optional.empty(), result, finished, rules);
+        }
+        State next = state.next(result.passed(), rules.thresholds());
+        Optional<TimeoutStreak> streak = Optional.empty();
+        if (rules.guarded() && state.status() == Verdict.Status.UP && ReachabilityEvidence.silent(result)) {
+            TimeoutStreak silent = silence.orElseGet(() -> TimeoutStreak.begun(finished, verdict));
+            if (next.status() == Verdict.Status.DOWN) {
+                TimeoutStreak.Weight weight = silent.weight(result.at());
+                if (weight == TimeoutStreak.Weight.WORTHLESS) {
+                    // The network came back meanwhile, so this failure is the first of a new streak.
+                    silent = TimeoutStreak.begun(finished, silent.before());
+                    next = new State.Up().next(false, rules.thresholds());
+                }
+                boolean counts = weight == TimeoutStreak.Weight.COUNTS;
+                next = counts || next.status() == Verdict.Status.UP ? next : new State.Suspected();
+            }
+            streak = next.status() == Verdict.Status.UP ? Optional.of(silent) : Optional.empty();
+        }
+        return moved(next, streak, result, finished, rules);
+    }
+
+    /**
+     * Returns the backend's health after another host answered. A suspected backend goes down or is cleared; for any
+     * other, the evidence is kept until its streak of failures is judged.
+     */
+    BackendHealth heard(ReachabilityEvidence sign, Instant now, Rules rules) {
+        if (silence.isEmpty() || last.isEmpty()) {
+            return this;
+        }
+        TimeoutStreak streak = silence.get().with(sign);
+        if (!(state instanceof State.Suspected)) {
+            return new BackendHealth(state, verdict, last, transitions, latency, flap, Optional.of(streak), served);
+        }
+        return switch (streak.weight(last.get().at())) {
+            case UNKNOWN -> this;
+            case COUNTS -> moved(new State.Down(), Optional.empty(), last.get(), now, rules);
+            case WORTHLESS -> {
+                Verdict as = streak.before().at(verdict.address());
+                yield new BackendHealth(new State.Up(), as, last, transitions, latency, flap, Optional.empty(), served);
+            }
+        };
+    }
+
+    private BackendHealth moved(
+            State next, Optional<TimeoutStreak> streak, ProbeResult result, Instant now, Rules rules) {
+        Latency measured = next.status() == Verdict.Status.DOWN ? Latency.UNKNOWN : latency.after(result);
+        FlapPenalty flapped = flap.after(FlapPenalty.Step.of(state, next), now, rules.flap());
+        Verdict judged = new VerdictRules(this, next, flapped, result, rules).at(now);
+        judged = judged.at(address(result, judged));
+        Transitions counted = transitions.and(verdict.status(), judged.status());
+        boolean credited = rules.credit().proven();
+        boolean serves = next.status() == Verdict.Status.UP || (served && !credited);
+        return new BackendHealth(next, judged, Optional.of(result), counted, measured, flapped, streak, serves);
+    }
+
+    private Optional<InetAddress> address(ProbeResult result, Verdict judged) {
+        boolean adopted = verdict.adopted()
+                || silence.filter(streak -> streak.before().adopted()).isPresent();
+        // A backend that is up only because it served before Outrider started keeps the address that HAProxy uses. That
+        // is no worse than an address whose check has just failed.
+        return adopted && judged.up() && !result.passed()
+                ? verdict.address()
+                : result.address().map(InetSocketAddress::getAddress).or(verdict::address);
+    }
+
+    /** Returns the status if the last check agrees with it (up after a pass, down after a failure), else empty. */
+    Optional<Verdict.Status> settled() {
+        boolean up = state instanceof State.Up && verdict.status() == Verdict.Status.UP;
+        boolean down = state instanceof State.Down;
+        return up || down ? Optional.of(verdict.status()) : Optional.empty();
+    }
+
+    /**
+     * Returns true if this backend's checks go unanswered and no other host has answered since, so that this node's own
+     * network may be at fault.
+     */
+    boolean failedWithoutEvidence() {
+        return silence.filter(streak -> streak.worked().isEmpty()).isPresent();
+    }
+
+    /** Returns when the backend came back after being down; empty if it is not up, or was never down. */
+    public Optional<Instant> recovered() {
+        return verdict.up() && transitions.down() > 0 ? Optional.of(verdict.since()) : Optional.empty();
+    }
+}

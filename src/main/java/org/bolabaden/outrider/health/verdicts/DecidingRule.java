@@ -1,0 +1,28 @@
+package org.bolabaden.outrider.health.verdicts;
+
+import org.bolabaden.outrider.support.observe.Worded;
+
+/** The rules that can decide a verdict. Their names are public: the API and {@code explain} show them. */
+public enum DecidingRule implements Worded {
+    /** A backend gets no traffic before its first check, and that check decides at once. */
+    FIRST_CHECK,
+    /** Enough checks in a row failed to take the backend out. */
+    FALL,
+    /** Enough checks in a row passed to bring the backend back. */
+    RISE,
+    /** The backend flaps: see {@link BackendHealth.FlapPenalty}. */
+    FLAP,
+    /** No other host answers either, so the previous verdict stays: see {@link TimeoutStreak}. */
+    ISOLATION,
+    /**
+     * The verdict concerns a backend that serves or did serve, but whose health check has never passed and so may be
+     * misconfigured: see {@link FailureWeight}.
+     */
+    NEVER_PASSED,
+    /** The backend's node reports that it has no container for it. */
+    ABSENT,
+    /** The backend was serving when this process started. */
+    ADOPTED,
+    /** The verdict was not made on this node: it is an assumption, or another node's report. */
+    TOLD
+}

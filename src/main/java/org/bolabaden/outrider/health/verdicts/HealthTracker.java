@@ -1,0 +1,342 @@
+package org.bolabaden.outrider.health.verdicts;
+
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import java.util.function.DoubleSupplier;
+import java.util.stream.Collectors;
+import org.bolabaden.outrider.config.registry.Backend;
+import org.bolabaden.outrider.config.registry.BackendId;
+import org.bolabaden.outrider.config.registry.Check;
+import org.bolabaden.outrider.config.registry.Configuration;
+import org.bolabaden.outrider.config.registry.HealthRules;
+import org.bolabaden.outrider.config.registry.NodeSettings;
+import org.bolabaden.outrider.config.registry.ServiceName;
+import org.bolabaden.outrider.config.registry.Stage;
+import org.bolabaden.outrider.health.probe.FailureReason;
+import org.bolabaden.outrider.health.probe.ProbeListener;
+import org.bolabaden.outrider.health.probe.ProbeResult;
+import org.bolabaden.outrider.health.verdicts.BackendHealth.State;
+
+/**
+ * Keeps the health of every backend that the registry lists, and tells one listener of every change of a verdict.
+ *
+ * <p>Results arrive on the probe loop's thread, one at a time; answers of witnesses and {@link #replace} may come from
+ * others, and wait for each other. Readers see each backend whole and never wait: all of them swap immutable values in
+ * a concurrent map.
+ */
+public final class HealthTracker implements ProbeListener, Stage {
+    private static final int OTHERS = 4;
+
+    private final InstantSource clock;
+    private final DoubleSupplier random;
+    private final Consumer<VerdictChange> listener;
+    private final ReachabilityCheck reachability;
+    private final IsolationWatch watch;
+    private final Map<BackendId, BackendHealth> health = new ConcurrentHashMap<>();
+    private Map<BackendId, Backend> listed = Map.of();
+    // The checks that have passed for at least one backend of their service, and the backends for which they passed.
+    private final Set<Asked> passed = new HashSet<>();
+    private final Set<BackendId> passing = new HashSet<>();
+    private volatile Judgement judgement;
+    private volatile CheckPacing pacing = CheckPacing.CLOSE;
+
+    /**
+     * The settings by which verdicts are made and checks are paced.
+     *
+     * @param thresholds how many checks in a row change a verdict
+     * @param cadence how soon the next check comes
+     * @param flap how flapping is damped; empty if it is not
+     * @param guarded whether the isolation guard is on
+     */
+    public record Judgement(
+            Thresholds thresholds, CheckInterval cadence, Optional<HealthRules.FlapDamping> flap, boolean guarded) {
+        public static Judgement of(NodeSettings.HealthChecks settings) {
+            HealthRules rules = settings.judgement();
+            return new Judgement(
+                    new Thresholds(settings.consecutiveFailures(), settings.recovery()),
+                    new CheckInterval(settings.fastInterval(), settings.jitter(), rules.slowPace()),
+                    rules.flap(),
+                    rules.isolation().isPresent());
+        }
+
+        BackendHealth.Rules rules(boolean elsewhere, FailureWeight weight) {
+            return new BackendHealth.Rules(thresholds, flap, guarded && elsewhere, weight);
+        }
+    }
+
+    /** A check, and the service whose backends it checks. */
+    private record Asked(ServiceName service, Check check) {
+        static Asked of(Backend backend) {
+            return new Asked(backend.id().service(), backend.check());
+        }
+    }
+
+    /**
+     * Creates a tracker without backends.
+     *
+     * @param random supplies uniform numbers from 0 to 1, for the jitter
+     * @param listener is called on the thread that brought the result; must be quick, and must not wait for other users
+     *     of the tracker
+     * @param reachability finds out whether other hosts can be reached
+     */
+    public HealthTracker(
+            Judgement judgement,
+            InstantSource clock,
+            DoubleSupplier random,
+            Consumer<VerdictChange> listener,
+            ReachabilityCheck reachability) {
+        this.judgement = judgement;
+        this.clock = clock;
+        this.random = random;
+        this.listener = listener;
+        this.reachability = reachability;
+        this.watch = new IsolationWatch(reachability);
+    }
+
+    /** Sets the backends that are judged. Those that stay keep their health; new ones start unverified. */
+    public synchronized void replace(List<Backend> backends) {
+        Map<BackendId, Backend> next = new HashMap<>();
+        for (Backend backend : backends) {
+            next.put(backend.id(), backend);
+            health.computeIfAbsent(backend.id(), id -> BackendHealth.unverified(clock.instant()));
+        }
+        passing.removeIf(id -> !isAskedAsBefore(id, next));
+        listed = next;
+        passed.retainAll(backends.stream().map(Asked::of).collect(Collectors.toSet()));
+        health.keySet().retainAll(next.keySet());
+        watch.retain(next.keySet(), clock.instant());
+    }
+
+    /**
+     * Marks backends as up that already serve, unless a trustworthy check has judged them.
+     *
+     * @param serving where HAProxy sends each backend's sessions
+     * @return true if any backend was adopted
+     */
+    public synchronized boolean adopt(Map<BackendId, InetAddress> serving) {
+        boolean any = false;
+        for (Map.Entry<BackendId, InetAddress> one : serving.entrySet()) {
+            BackendHealth before = health.get(one.getKey());
+            any |= before != null
+                    && (before.state() instanceof State.Unverified || isInDoubt(one.getKey(), before))
+                    && health.replace(one.getKey(), before, BackendHealth.adopted(clock.instant(), one.getValue()));
+        }
+        return any;
+    }
+
+    private boolean isAskedAsBefore(BackendId id, Map<BackendId, Backend> next) {
+        Backend before = listed.get(id);
+        Backend after = next.get(id);
+        return before != null && after != null && before.check().equals(after.check());
+    }
+
+    /** Returns true if the backend answers, and is down only by a check that has never passed. */
+    private boolean isInDoubt(BackendId id, BackendHealth known) {
+        Backend backend = listed.get(id);
+        return backend != null
+                && known.state().status() == Verdict.Status.DOWN
+                && known.last().filter(failureWeight(backend)::excuses).isPresent();
+    }
+
+    private FailureWeight failureWeight(Backend backend) {
+        return new FailureWeight(passed.contains(Asked.of(backend)), Optional.of(backend.check()));
+    }
+
+    @Override
+    public void configure(Configuration running) {
+        configure(Judgement.of(running.settings().healthChecks()));
+        replace(running.registry().backends());
+    }
+
+    /** Uses these settings for verdicts from the next check on. */
+    public synchronized void configure(Judgement next) {
+        judgement = next;
+        if (!next.guarded()) {
+            watch.off(clock.instant());
+        }
+    }
+
+    @Override
+    public synchronized Duration onResult(Backend backend, ProbeResult result) {
+        BackendId id = backend.id();
+        BackendHealth known = health.get(id);
+        Duration interval = backend.check().schedule().interval();
+        if (known == null) {
+            // The backend left the registry while its check was running.
+            return interval;
+        }
+        if (isOvertaken(backend, result, known)) {
+            return judgement.cadence().delay(known.state(), Duration.ZERO, interval, random.getAsDouble());
+        }
+        Instant now = clock.instant();
+        // Whether the backend is remote matters only while some backend does not answer, so nearly all results skip
+        // that lookup.
+        boolean matters = watch.waits() || ReachabilityEvidence.silent(result);
+        boolean elsewhere = judgement.guarded() && matters && elsewhere(backend, result, known);
+        if (elsewhere && watch.waits()) {
+            ReachabilityEvidence.of(id.endpoint().host(), result, now).ifPresent(this::onReachable);
+        }
+        // The evidence just recorded may have changed this very backend's health, so it is read again.
+        BackendHealth before = health.getOrDefault(id, known);
+        if (result.passed() && passing.add(id)) {
+            passed.add(Asked.of(backend));
+        }
+        FailureWeight weight = result.passed() ? FailureWeight.FULL : failureWeight(backend);
+        BackendHealth after = before.after(result, now, judgement.rules(elsewhere, weight));
+        put(backend, before, after);
+        if (elsewhere && (after.failedWithoutEvidence() || before.failedWithoutEvidence())) {
+            watch.judged(id, after, now, this::hosts);
+        }
+        Duration lasting = Duration.between(after.verdict().since(), now);
+        double chance = random.getAsDouble();
+        Duration usual = judgement.cadence().delay(after.state(), lasting, interval, chance);
+        if (after.state() instanceof State.Falling
+                && result.failure()
+                        .filter(why -> why.kind().equals(FailureReason.Kind.REFUSED))
+                        .isPresent()) {
+            // A refusal cannot come from a lost packet or a server's pause, so it is confirmed twice as fast.
+            return Duration.ofNanos(usual.toNanos() / 2);
+        }
+        return after.settled()
+                .flatMap(status -> pacing.pace(id, status))
+                .map(seldom -> judgement.cadence().seldom(seldom, usual, chance))
+                .orElse(usual);
+    }
+
+    /** Returns true if the check timed out while a later one passed, so that it is not a failure in a row. */
+    private static boolean isOvertaken(Backend backend, ProbeResult result, BackendHealth known) {
+        return result.failure().filter(FailureReason::isTimeout).isPresent()
+                && known.last()
+                        .filter(last -> last.passed()
+                                && last.at().isAfter(result.at())
+                                // Ignore the timeout only if the passing check began while the failed one was running.
+                                // Otherwise all timeouts would be ignored after the clock was set back.
+                                && last.at()
+                                        .isBefore(result.at()
+                                                .plus(backend.check().schedule().timeout())))
+                        .isPresent();
+    }
+
+    /**
+     * Returns the delay of an extra, overlapping check for a backend that timed out and is two failures from going
+     * down. The last check then starts about halfway through the one before, which takes a hanging backend out sooner.
+     */
+    @Override
+    public Optional<Duration> oneMore(Backend backend, ProbeResult failed) {
+        State twoToGo = new State.Falling(judgement.thresholds().fall() - 2);
+        Duration timeout = backend.check().schedule().timeout();
+        Duration after = Duration.ofNanos(
+                Math.max(timeout.toNanos() / 2, judgement.cadence().fast().toNanos()));
+        return of(backend.id())
+                .filter(known -> known.state().equals(twoToGo) && after.compareTo(timeout) < 0)
+                .flatMap(known -> failed.failure())
+                .filter(FailureReason::isTimeout)
+                .map(any -> after);
+    }
+
+    /** Sets the pacing of checks, from each backend's next check on. */
+    public void setCheckPacing(CheckPacing next) {
+        pacing = next;
+    }
+
+    /** Records that another host answered, a backend or a witness. Any thread may call it. */
+    public synchronized void onReachable(ReachabilityEvidence sign) {
+        if (!watch.waits()) {
+            return;
+        }
+        Instant now = clock.instant();
+        for (BackendId id : watch.unheard()) {
+            BackendHealth before = health.get(id);
+            Backend backend = listed.get(id);
+            if (before != null && backend != null) {
+                put(backend, before, before.heard(sign, now, judgement.rules(true, failureWeight(backend))));
+            }
+        }
+        watch.onReachable(sign, now, id -> {
+            BackendHealth after = health.get(id);
+            return after != null && after.failedWithoutEvidence();
+        });
+    }
+
+    private boolean elsewhere(Backend backend, ProbeResult result, BackendHealth known) {
+        return reachability.isRemote(
+                backend, result.address().map(InetSocketAddress::getAddress).or(known.verdict()::address));
+    }
+
+    private void put(Backend backend, BackendHealth before, BackendHealth after) {
+        health.replace(backend.id(), after);
+        if (!after.verdict().equals(before.verdict())) {
+            listener.accept(new VerdictChange(backend, before.verdict(), after.verdict()));
+        }
+    }
+
+    /** The hosts of all backends that are not on this machine, sorted. */
+    private Collection<String> hosts() {
+        Set<String> hosts = new TreeSet<>();
+        listed.forEach((id, backend) -> {
+            BackendHealth known = health.get(id);
+            if (known != null && reachability.isRemote(backend, known.verdict().address())) {
+                hosts.add(id.endpoint().host());
+            }
+        });
+        return hosts;
+    }
+
+    /**
+     * Returns up to {@value #OTHERS} backends to check as a test of the network: each on another remote host, and each
+     * having answered its last check.
+     */
+    public synchronized List<BackendId> others() {
+        Set<String> hosts = new HashSet<>();
+        List<BackendId> others = new ArrayList<>();
+        for (Map.Entry<BackendId, Backend> entry : listed.entrySet()) {
+            BackendHealth known = health.get(entry.getKey());
+            if (others.size() < OTHERS
+                    && known != null
+                    && known.last()
+                            .filter(last -> !ReachabilityEvidence.silent(last))
+                            .isPresent()
+                    && reachability.isRemote(entry.getValue(), known.verdict().address())
+                    && hosts.add(entry.getKey().endpoint().host())) {
+                others.add(entry.getKey());
+            }
+        }
+        return others;
+    }
+
+    /** Returns the isolation if this node seems to be cut off, else empty. */
+    public Optional<Isolation> isolation() {
+        return watch.isolation();
+    }
+
+    /** Returns the backend's present health, or empty if it is not in the registry. */
+    public Optional<BackendHealth> of(BackendId backend) {
+        return Optional.ofNullable(health.get(backend));
+    }
+
+    /** Returns a copy of every backend's present health. */
+    public Map<BackendId, BackendHealth> snapshot() {
+        return Map.copyOf(health);
+    }
+
+    /** Returns a copy of every backend's verdict. */
+    public Map<BackendId, Verdict> verdicts() {
+        Map<BackendId, Verdict> verdicts = new HashMap<>();
+        health.forEach((id, known) -> verdicts.put(id, known.verdict()));
+        return verdicts;
+    }
+}

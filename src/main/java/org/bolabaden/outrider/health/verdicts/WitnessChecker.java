@@ -1,0 +1,133 @@
+package org.bolabaden.outrider.health.verdicts;
+
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
+import org.bolabaden.outrider.config.registry.Backend;
+import org.bolabaden.outrider.config.registry.Configuration;
+import org.bolabaden.outrider.config.registry.Endpoint;
+import org.bolabaden.outrider.config.registry.Stage;
+import org.bolabaden.outrider.health.probe.LocalNetwork;
+import org.bolabaden.outrider.health.probe.ProbeEngine;
+import org.bolabaden.outrider.health.probe.ProbeResult;
+import org.bolabaden.outrider.support.observe.Event;
+import org.bolabaden.outrider.support.observe.EventSink;
+import org.bolabaden.outrider.support.observe.Worker;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Probes {@link Witnesses} and other backends to find out whether this node is cut off, and knows this machine's own
+ * addresses. Its thread reads the interfaces and routes every {@link #LOOK}, and probes at most once in
+ * {@link #TOGETHER}, however many requests come.
+ */
+public final class WitnessChecker implements ReachabilityCheck, Stage {
+    private static final Duration LOOK = Duration.ofSeconds(10);
+    // The worker counts as stuck if one round of its loop takes longer. Normally it waits ten seconds and works for
+    // milliseconds.
+    private static final Duration LONGEST_TURN = Duration.ofMinutes(1);
+    // Requests to ask other hosts are batched for this time. TimeoutStreak.PROMPT relies on it.
+    private static final Duration TOGETHER = Duration.ofMillis(50);
+
+    private final EventSink events;
+    private final Supplier<Configuration> running;
+    private final AtomicBoolean wanted = new AtomicBoolean();
+    private final Worker worker;
+    private long looked = System.nanoTime();
+    private volatile LocalNetwork network = LocalNetwork.UNKNOWN.readAgain();
+    private volatile @Nullable Asked asked;
+
+    private record Asked(HealthTracker board, ProbeEngine engine) {}
+
+    public WitnessChecker(EventSink events, Supplier<Configuration> running) {
+        this.events = events;
+        this.running = running;
+        this.worker = new Worker(
+                "isolation",
+                LONGEST_TURN,
+                TOGETHER,
+                Duration.ZERO,
+                this::turn,
+                bug -> events.emit(Event.error("isolation_fault").reason(bug.toString())));
+    }
+
+    /** Wires the checker to the health tracker and the probe engine. Call this before it starts. */
+    public void connect(HealthTracker board, ProbeEngine engine) {
+        asked = new Asked(board, engine);
+    }
+
+    private Duration turn() throws InterruptedException {
+        if (System.nanoTime() - looked >= LOOK.toNanos()) {
+            looked = System.nanoTime();
+            network = network.readAgain();
+        }
+        if (wanted.getAndSet(false)) {
+            askNow();
+            Thread.sleep(TOGETHER);
+        }
+        return wanted.get() ? Duration.ZERO : LOOK;
+    }
+
+    @Override
+    public boolean isRemote(Backend backend, Optional<InetAddress> address) {
+        return !backend.local() && address.map(network::isRemote).orElse(true);
+    }
+
+    @Override
+    public List<String> witnesses() {
+        return endpoints().stream().map(Endpoint::toString).toList();
+    }
+
+    private List<Endpoint> endpoints() {
+        Configuration runs = running.get();
+        return Witnesses.of(runs.settings(), runs.registry(), network.gateways());
+    }
+
+    @Override
+    public void ask() {
+        wanted.set(true);
+        worker.wake();
+    }
+
+    private void askNow() {
+        Asked with = asked;
+        if (with == null) {
+            return;
+        }
+        with.board().others().forEach(with.engine()::probeSoon);
+        // A future that fails counts as no answer: the engine is closing, or too many checks are waiting.
+        endpoints()
+                .forEach(witness -> with.engine()
+                        .probeOnce(Witnesses.asked(witness))
+                        .thenAccept(result -> answered(with.board(), witness, result)));
+    }
+
+    private void answered(HealthTracker board, Endpoint witness, ProbeResult result) {
+        boolean elsewhere = result.address()
+                .map(InetSocketAddress::getAddress)
+                .filter(network::isRemote)
+                .isPresent();
+        if (elsewhere) {
+            ReachabilityEvidence.of(witness.toString(), result, Instant.now()).ifPresent(board::onReachable);
+        }
+    }
+
+    @Override
+    public void isolated(Isolation isolation) {
+        events.emit(Event.error("isolated").reason(isolation.reason()));
+    }
+
+    @Override
+    public void ended(Isolation isolation, String why) {
+        events.emit(Event.info("isolation_ended").reason(why).took(Duration.between(isolation.since(), Instant.now())));
+    }
+
+    @Override
+    public List<Worker> workers() {
+        return List.of(worker);
+    }
+}

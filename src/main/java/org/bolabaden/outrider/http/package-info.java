@@ -1,8 +1,0 @@
-/**
- * Sends HTTP requests over the network or a UNIX socket, within a deadline. The result is the response, or a readable
- * message that says why there is none.
- */
-@NullMarked
-package org.bolabaden.outrider.http;
-
-import org.jspecify.annotations.NullMarked;

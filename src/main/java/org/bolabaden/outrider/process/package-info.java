@@ -1,8 +1,0 @@
-/**
- * Runs other programs, and finds out which users own the processes that this one talks to. It knows nothing of their
- * purpose.
- */
-@NullMarked
-package org.bolabaden.outrider.process;
-
-import org.jspecify.annotations.NullMarked;

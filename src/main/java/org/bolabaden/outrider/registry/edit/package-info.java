@@ -1,5 +1,0 @@
-/** Writes a node into the files of a registry and takes it out again. The user's comments, order and spelling stay as they are. */
-@NullMarked
-package org.bolabaden.outrider.registry.edit;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,42 @@
+package org.bolabaden.outrider.report.api;
+
+import jakarta.ws.rs.NotFoundException;
+import java.util.Optional;
+import org.bolabaden.outrider.fleet.discovery.RequestTaker;
+import org.bolabaden.outrider.health.drain.TargetParser;
+import org.bolabaden.outrider.plan.ServicePlan;
+import org.bolabaden.outrider.report.stages.Stages;
+
+/** Finds the service that a caller means by a name, or by a host and a path. */
+final class AskedService {
+    private AskedService() {}
+
+    /**
+     * Returns the service with this name, or else the one that would get a request for this host and path.
+     *
+     * @throws NotFoundException if there is none; its message names the router that gets the request instead
+     */
+    static ServicePlan find(String asked, Stages stages) {
+        var plans = stages.plan().services();
+        return plans.values().stream()
+                .filter(plan -> plan.service().isCalled(asked))
+                .findFirst()
+                .or(() -> stages.discovery().taker(asked).flatMap(taker -> switch (taker) {
+                    case RequestTaker.OfService service -> Optional.ofNullable(plans.get(service.name()));
+                    case RequestTaker.OtherRouter router -> throw notServed(asked, router, stages);
+                }))
+                .orElseThrow(() -> new NotFoundException(TargetParser.noService(asked, stages.services())));
+    }
+
+    /**
+     * Returns the 404 error for a request that goes to a router without a service of Outrider's. A text without a path
+     * may also be a misspelt service name that a catch-all matched, so the message then covers both cases.
+     */
+    private static NotFoundException notServed(String asked, RequestTaker.OtherRouter router, Stages stages) {
+        return new NotFoundException(
+                asked.contains("/")
+                        ? "no service gets this request: it " + router.told()
+                        : TargetParser.noService(asked, stages.services()) + "; a request for that host "
+                                + router.told());
+    }
+}

@@ -1,0 +1,92 @@
+package org.bolabaden.outrider.report.api;
+
+import io.smallrye.common.annotation.Blocking;
+import io.vertx.core.http.HttpServerRequest;
+import jakarta.ws.rs.ClientErrorException;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.QueryParam;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.MediaType;
+import jakarta.ws.rs.core.Response;
+import java.time.Instant;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import org.bolabaden.outrider.apply.certificates.CertificateFacts;
+import org.bolabaden.outrider.apply.certificates.CertificateOrigin;
+import org.bolabaden.outrider.apply.certificates.KeyedCertificate;
+import org.bolabaden.outrider.apply.certificates.NameSet;
+import org.bolabaden.outrider.config.registry.CertificateSettings;
+import org.bolabaden.outrider.config.registry.HostPattern;
+import org.bolabaden.outrider.report.stages.Stages;
+import org.bolabaden.outrider.support.observe.PrintableText;
+import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.tags.Tag;
+import org.jboss.resteasy.reactive.ResponseStatus;
+import org.jspecify.annotations.Nullable;
+
+/** The API routes that list the certificates and force a renewal. */
+@Path("/api/v1/certificates")
+@Produces(MediaType.APPLICATION_JSON)
+@Tag(name = "Certificates Resource")
+public class CertificatesResource {
+    private static final int LONGEST_NAME = 253;
+
+    private final Stages stages;
+    private final WriteAccess guard;
+
+    CertificatesResource(Stages stages, WriteAccess guard) {
+        this.stages = stages;
+        this.guard = guard;
+    }
+
+    @GET
+    @Blocking
+    @Operation(
+            summary =
+                    "The certificates of the fleet and of this node's edge: names, expiry, origin, holders, last failure")
+    public CertificatesJson.Listing certificates() {
+        return CertificatesJson.of(stages, Instant.now());
+    }
+
+    /** Starts a renewal and returns at once. The order runs in the background. */
+    @POST
+    @Path("/renewals")
+    @Blocking
+    @ResponseStatus(202)
+    @Operation(summary = "Has this node order the certificate for a name now, or without a name all certificates")
+    public CertificatesJson.Renewals renew(
+            @Context HttpServerRequest request, @QueryParam("name") @Nullable String name) {
+        guard.require(request);
+        Optional<String> wanted = Optional.ofNullable(name)
+                .filter(text -> !text.isEmpty())
+                .map(text -> HostPattern.parse(text).orElse(text).toLowerCase(Locale.ROOT));
+        List<NameSet> renewing = stages.certificates().orderer().renew(wanted);
+        if (renewing.isEmpty()) {
+            throw new ClientErrorException(whyNot(wanted), Response.Status.CONFLICT);
+        }
+        return new CertificatesJson.Renewals(
+                renewing.stream().map(NameSet::names).toList());
+    }
+
+    private String whyNot(Optional<String> name) {
+        Optional<CertificateFacts> imported = stages.certificates().held().stream()
+                .map(KeyedCertificate::facts)
+                .filter(one -> one.origin().way() == CertificateOrigin.Way.IMPORTED)
+                .filter(one -> name.map(one.names()::covers).orElse(true))
+                .findFirst();
+        if (imported.isPresent()) {
+            return "the certificate for " + imported.get().names() + " was "
+                    + imported.get().origin() + ": renew it there, with the program that fills certificates.import_dir";
+        }
+        if (stages.settings().certificates().flatMap(CertificateSettings::email).isEmpty()) {
+            return "this node orders no certificates: set certificates.email in watcher.yaml";
+        }
+        return "this node orders no certificate"
+                + name.map(text -> " for " + PrintableText.escaped(text, LONGEST_NAME))
+                        .orElse("") + ": 'outrider certificates' lists the names";
+    }
+}

@@ -1,0 +1,76 @@
+package org.bolabaden.outrider.report.api;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import io.smallrye.mutiny.Uni;
+import jakarta.ws.rs.WebApplicationException;
+import jakarta.ws.rs.core.HttpHeaders;
+import jakarta.ws.rs.core.Response;
+import java.util.List;
+import java.util.Optional;
+import org.jboss.logging.Logger;
+import org.jboss.resteasy.reactive.server.ServerExceptionMapper;
+
+/**
+ * Turns every error into problem JSON (RFC 9457). The details of an internal error are logged, not sent to the client.
+ */
+class ErrorResponses {
+    private static final Logger LOG = Logger.getLogger(ErrorResponses.class);
+    static final String MEDIA_TYPE = "application/problem+json";
+
+    @ServerExceptionMapper
+    Response refused(WebApplicationException refused) {
+        Response problem = problem(refused.getResponse().getStatus(), Optional.ofNullable(refused.getMessage()));
+        // Keep the WWW-Authenticate header, which says what credentials are required and carries the nonce for peers.
+        List<Object> wanted = refused.getResponse().getHeaders().get(HttpHeaders.WWW_AUTHENTICATE);
+        if (wanted != null) {
+            problem.getHeaders().put(HttpHeaders.WWW_AUTHENTICATE, wanted);
+        }
+        return problem;
+    }
+
+    /**
+     * Delays the refusal without blocking a thread, so that a client that keeps guessing tokens gets one answer a
+     * second on each connection.
+     */
+    @ServerExceptionMapper
+    Uni<Response> guessed(TooManyWrongTokensException guessed) {
+        Uni<Response> answer = Uni.createFrom().item(refused(guessed));
+        return guessed.pause().isZero() ? answer : answer.onItem().delayIt().by(guessed.pause());
+    }
+
+    @ServerExceptionMapper
+    Response failed(RuntimeException failed) {
+        LOG.error("a request failed", failed);
+        return problem(500, Optional.empty());
+    }
+
+    /** Returns problem JSON for code that responds outside the REST layer. */
+    static String json(int status, String detail) {
+        return JsonNodeFactory.instance
+                .objectNode()
+                .put("type", "about:blank")
+                .put("title", title(status))
+                .put("status", status)
+                .put("detail", detail)
+                .toString();
+    }
+
+    private static String title(int status) {
+        return switch (status) {
+            // Response.Status has no constant for 421.
+            case 421 -> "Misdirected Request";
+            default ->
+                Optional.ofNullable(Response.Status.fromStatusCode(status))
+                        .map(Response.Status::getReasonPhrase)
+                        .orElse("Error");
+        };
+    }
+
+    private static Response problem(int status, Optional<String> detail) {
+        String title = title(status);
+        return Response.status(status)
+                .type(MEDIA_TYPE)
+                .entity(new StatusJson.Problem("about:blank", title, status, detail.orElse(title)))
+                .build();
+    }
+}

@@ -1,0 +1,34 @@
+package org.bolabaden.outrider.report.api;
+
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.ws.rs.ServiceUnavailableException;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/**
+ * Limits the number of event streams, since each is a connection that never ends. Commands on the UNIX socket have a
+ * separate limit of the same size, so that other clients cannot crowd them out.
+ */
+@ApplicationScoped
+class EventStreamLimit {
+    static final int MOST = 64;
+
+    private final AtomicInteger anybody = new AtomicInteger();
+    private final AtomicInteger commands = new AtomicInteger();
+
+    /**
+     * Admits one more event stream.
+     *
+     * @param operator whether the client is connected over the command socket
+     * @return an action to run once when the client disconnects
+     * @throws ServiceUnavailableException when there are too many streams
+     */
+    Runnable enter(boolean operator) {
+        AtomicInteger present = operator ? commands : anybody;
+        if (present.incrementAndGet() > MOST) {
+            present.decrementAndGet();
+            throw new ServiceUnavailableException(
+                    MOST + " clients follow the events already: close one, or read the list without following");
+        }
+        return present::decrementAndGet;
+    }
+}

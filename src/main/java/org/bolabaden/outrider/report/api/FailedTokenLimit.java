@@ -1,0 +1,71 @@
+package org.bolabaden.outrider.report.api;
+
+import java.net.Inet6Address;
+import java.net.InetAddress;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Arrays;
+import java.util.HexFormat;
+import java.util.LinkedHashMap;
+import java.util.Map;
+
+/**
+ * Limits wrong tokens per address: sixty at once, and one more every second. A client beyond that gets a delayed
+ * refusal that says so. A sidecar with the wrong peer token polls every two seconds, and never reaches the limit.
+ *
+ * <p>Only the last {@value #MOST} addresses are remembered. IPv6 addresses are grouped by their first 64 bits, which
+ * identify a site. The caller supplies the time.
+ */
+final class FailedTokenLimit {
+    static final int AT_ONCE = 60;
+    static final int MOST = 1_024;
+    private static final Duration REFILL = Duration.ofSeconds(1);
+    private static final Duration WHOLE = REFILL.multipliedBy(AT_ONCE);
+    private static final int SITE = 8;
+
+    // Maps each address to the time at which its bucket is full again. The least recently used address is forgotten
+    // first.
+    private final Map<String, Instant> fullAt = new LinkedHashMap<>(16, 0.75f, true);
+
+    /** Returns whether the address has exceeded its limit of wrong tokens. */
+    synchronized boolean isExhausted(String address, Instant now) {
+        Instant full = fullAt.get(site(address));
+        return full != null && full.isAfter(now.plus(WHOLE).minus(REFILL));
+    }
+
+    /**
+     * Counts a wrong token from an address.
+     *
+     * @return whether this token made the address reach the limit
+     */
+    synchronized boolean failed(String address, Instant now) {
+        boolean before = isExhausted(address, now);
+        String site = site(address);
+        Instant full = fullAt.getOrDefault(site, now);
+        Instant latest = now.plus(WHOLE);
+        Instant from = full.isBefore(now) ? now : full;
+        Instant next = from.plus(REFILL);
+        fullAt.put(site, next.isAfter(latest) ? latest : next);
+        if (fullAt.size() > MOST) {
+            fullAt.remove(fullAt.keySet().iterator().next());
+        }
+        return !before && isExhausted(address, now);
+    }
+
+    /** How many addresses are remembered. */
+    synchronized int remembered() {
+        return fullAt.size();
+    }
+
+    /** Returns the site of an address: the address itself for IPv4, and its first 64 bits for IPv6. */
+    static String site(String address) {
+        try {
+            InetAddress literal = InetAddress.ofLiteral(address);
+            return literal instanceof Inet6Address
+                    ? HexFormat.of().formatHex(Arrays.copyOf(literal.getAddress(), SITE))
+                    : literal.getHostAddress();
+        } catch (IllegalArgumentException noAddress) {
+            return address;
+        }
+    }
+}

@@ -1,0 +1,109 @@
+package org.bolabaden.outrider.report.api;
+
+import io.quarkus.runtime.annotations.RegisterForReflection;
+import jakarta.ws.rs.BadRequestException;
+import jakarta.ws.rs.DefaultValue;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.NotFoundException;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.QueryParam;
+import jakarta.ws.rs.core.MediaType;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import org.bolabaden.outrider.health.drain.DrainTarget;
+import org.bolabaden.outrider.health.drain.TargetParser;
+import org.bolabaden.outrider.report.history.Incident;
+import org.bolabaden.outrider.report.history.Uptime;
+import org.bolabaden.outrider.report.overview.Overview;
+import org.bolabaden.outrider.report.stages.Stages;
+import org.eclipse.microprofile.openapi.annotations.tags.Tag;
+
+/** The API routes for the overall verdict, past incidents and uptime. */
+@Path("/api/v1")
+@Produces(MediaType.APPLICATION_JSON)
+@Tag(name = "History Resource")
+public class HistoryResource {
+    private static final int MOST = 1_000;
+
+    private final Stages stages;
+
+    /** The uptimes of services and of nodes, by name. */
+    @RegisterForReflection
+    public record Uptimes(Map<String, Uptime> services, Map<String, Uptime> nodes) {}
+
+    HistoryResource(Stages stages) {
+        this.stages = stages;
+    }
+
+    /** Returns the overall verdict in one sentence, and its causes. */
+    @GET
+    @Path("/overview")
+    public OverviewJson overview() {
+        return OverviewJson.of(stages.overview());
+    }
+
+    /**
+     * Lists the ongoing incidents, then the most recently ended ones.
+     *
+     * @param about a service or a node; absent for all
+     */
+    @GET
+    @Path("/incidents")
+    public List<Incident> incidents(
+            @QueryParam("about") Optional<String> about, @QueryParam("limit") @DefaultValue("50") int limit) {
+        if (limit < 1 || limit > MOST) {
+            throw new BadRequestException("limit is " + limit + ", expected 1 to " + MOST);
+        }
+        return stages.history().incidents(about.map(this::fullName), limit);
+    }
+
+    /**
+     * Returns the uptime over a day, a month and a year.
+     *
+     * @param about a service or a node; absent for all
+     */
+    @GET
+    @Path("/uptime")
+    @Gzipped
+    public Uptimes uptime(@QueryParam("about") Optional<String> about) {
+        Overview overview = stages.overview();
+        Optional<String> name = about.map(this::fullName);
+        return new Uptimes(
+                each(overview.services().keySet(), name, stages.history()::ofService),
+                each(overview.nodes().keySet(), name, stages.history()::ofNode));
+    }
+
+    private static Map<String, Uptime> each(Set<String> names, Optional<String> only, Function<String, Uptime> uptime) {
+        Map<String, Uptime> found = new LinkedHashMap<>();
+        names.stream()
+                .filter(name -> only.orElse(name).equals(name))
+                .forEach(name -> found.put(name, uptime.apply(name)));
+        return found;
+    }
+
+    /**
+     * Resolves a service or node to its full name. One that has left the registry is still accepted if it has
+     * incidents.
+     */
+    private String fullName(String written) {
+        return switch (new TargetParser(stages.services(), Optional.empty()).find(written)) {
+            case TargetParser.Found found ->
+                found.target() instanceof DrainTarget.OfBackend of
+                        ? of.backend().service().value()
+                        : found.target().toString();
+            case TargetParser.Ambiguous _ -> written;
+            case TargetParser.Unknown unknown -> {
+                if (!stages.overview().nodes().containsKey(written)
+                        && stages.history().incidents(Optional.of(written), 1).isEmpty()) {
+                    throw new NotFoundException(unknown.message());
+                }
+                yield written;
+            }
+        };
+    }
+}

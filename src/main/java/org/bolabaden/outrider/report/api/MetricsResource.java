@@ -1,0 +1,54 @@
+package org.bolabaden.outrider.report.api;
+
+import io.prometheus.client.CollectorRegistry;
+import io.prometheus.client.exporter.common.TextFormat;
+import io.smallrye.common.annotation.Blocking;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.core.StreamingOutput;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.OutputStreamWriter;
+import java.io.UncheckedIOException;
+import java.io.Writer;
+import java.nio.charset.StandardCharsets;
+import org.bolabaden.outrider.report.stages.Stages;
+import org.bolabaden.outrider.support.observe.PrometheusTextWriter;
+import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.tags.Tag;
+
+/** {@code /metrics}: the meters of Micrometer, then the series of backends and services, written as they are read. */
+@Path("/metrics")
+@Tag(name = "Metrics Resource")
+public class MetricsResource {
+    private final Stages stages;
+    private final CollectorRegistry meters;
+
+    MetricsResource(Stages stages, CollectorRegistry meters) {
+        this.stages = stages;
+        this.meters = meters;
+    }
+
+    /** Returns all series in Prometheus' text format. A client may read as slowly as it likes, and costs one buffer. */
+    @GET
+    @Blocking
+    @Produces(TextFormat.CONTENT_TYPE_004)
+    @Operation(summary = "Metrics for Prometheus")
+    public StreamingOutput metrics() {
+        return this::write;
+    }
+
+    private void write(OutputStream out) throws IOException {
+        Writer writer = new OutputStreamWriter(out, StandardCharsets.UTF_8);
+        TextFormat.write004(writer, meters.metricFamilySamples());
+        writer.flush();
+        PrometheusTextWriter exposition = new PrometheusTextWriter(out);
+        try {
+            stages.series().get().forEach(source -> source.write(exposition));
+            exposition.flush();
+        } catch (UncheckedIOException gone) {
+            throw gone.getCause();
+        }
+    }
+}

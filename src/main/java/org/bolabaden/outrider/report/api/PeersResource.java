@@ -1,0 +1,112 @@
+package org.bolabaden.outrider.report.api;
+
+import io.smallrye.common.annotation.Blocking;
+import io.vertx.core.http.HttpServerRequest;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.HeaderParam;
+import jakarta.ws.rs.NotFoundException;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.HttpHeaders;
+import jakarta.ws.rs.core.MediaType;
+import jakarta.ws.rs.core.Response;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import org.bolabaden.outrider.config.registry.NodeName;
+import org.bolabaden.outrider.fleet.peers.NodeReport;
+import org.bolabaden.outrider.fleet.peers.NodeReportJson;
+import org.bolabaden.outrider.fleet.peers.PeerExchange;
+import org.bolabaden.outrider.fleet.peers.proof.AnswerProof;
+import org.bolabaden.outrider.report.stages.Stages;
+import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.tags.Tag;
+import org.jspecify.annotations.Nullable;
+
+/** The API routes for this sidecar's report to its peers, and for what the peers have reported. */
+@Path("/api/v1")
+@Produces(MediaType.APPLICATION_JSON)
+@Tag(name = "Peers Resource")
+public class PeersResource {
+    /** The path that peers poll. */
+    static final String LOCAL = "/api/v1/local";
+
+    private static final int OK = 200;
+    private static final int NOT_MODIFIED = 304;
+
+    private final Stages stages;
+    private final PeerAuthentication authentication;
+    // The serialised reports are cached for all peers, which poll every two seconds while a report rarely changes.
+    private final Map<NodeName, Written> written = new ConcurrentHashMap<>();
+
+    private record Written(NodeReport view, String body, String tag) {}
+
+    PeersResource(Stages stages, PeerAuthentication authentication) {
+        this.stages = stages;
+        this.authentication = authentication;
+    }
+
+    /** Lists the peers as this node sees them. */
+    @GET
+    @Path("/peers")
+    @Operation(summary = "The sidecars of the other nodes, as they are seen from here")
+    public List<PeerJson.Peer> peers() {
+        return PeerJson.peers(stages);
+    }
+
+    /** Returns this node's report to a peer, or relays the report of a third node that the peer names. */
+    @GET
+    @Path("/local")
+    @Blocking
+    @Operation(
+            summary = "What this node tells its peers: drains, what it sees down, its registry; for those who know the"
+                    + " token of peers.token_file, where one is set")
+    public Response local(
+            @Context HttpServerRequest request, @HeaderParam(HttpHeaders.IF_NONE_MATCH) @Nullable String known) {
+        PeerAuthentication.Visitor visitor = authentication.admit(request);
+        NodeReport own = stages.report();
+        visitor.requireMeans(own.node());
+        Written now = written(Optional.ofNullable(request.getHeader(PeerExchange.ABOUT))
+                .map(this::heardOf)
+                .orElse(own));
+        boolean same = now.tag().equals(known);
+        Response.ResponseBuilder answer =
+                same ? Response.notModified() : Response.ok(now.body(), MediaType.APPLICATION_JSON_TYPE);
+        answer.header(HttpHeaders.ETAG, now.tag());
+        visitor.proof(same ? NOT_MODIFIED : OK, now.tag(), same ? "" : now.body())
+                .ifPresent(proof -> answer.header(AnswerProof.HEADER, proof));
+        return answer.build();
+    }
+
+    /**
+     * Returns another node's report only if this node reaches it directly, so that no report circulates or outlives its
+     * node.
+     */
+    private NodeReport heardOf(String node) {
+        return stages.peers().fleet().members().stream()
+                .filter(peer -> peer.node().value().equals(node) && peer.answersDirectly())
+                .flatMap(peer -> peer.view().stream())
+                .map(view -> view.toldAt(Instant.now()))
+                .findFirst()
+                .orElseThrow(() -> new NotFoundException("this sidecar does not reach the one that is asked for"));
+    }
+
+    private Written written(NodeReport view) {
+        Written last = written.get(view.node());
+        if (last == null || !last.view().equals(view)) {
+            byte[] bytes = NodeReportJson.write(view);
+            last = new Written(view, new String(bytes, StandardCharsets.UTF_8), tag(bytes, view));
+            written.put(view.node(), last);
+        }
+        return last;
+    }
+
+    private static String tag(byte[] bytes, NodeReport view) {
+        return WaitingPeers.tag(UUID.nameUUIDFromBytes(bytes).toString(), view);
+    }
+}

@@ -1,0 +1,50 @@
+package org.bolabaden.outrider.report.api;
+
+import io.smallrye.common.annotation.Blocking;
+import io.vertx.core.http.HttpServerRequest;
+import jakarta.ws.rs.DELETE;
+import jakarta.ws.rs.NotFoundException;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.core.Context;
+import org.bolabaden.outrider.config.registry.ServiceName;
+import org.bolabaden.outrider.health.drain.TargetParser;
+import org.bolabaden.outrider.report.stages.OperatorActions;
+import org.bolabaden.outrider.report.stages.Stages;
+import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
+import org.eclipse.microprofile.openapi.annotations.tags.Tag;
+
+/** The API route for the Redis primaries that this node has saved. */
+@Path("/api/v1/primaries")
+@Tag(name = "Primaries Resource")
+public class PrimariesResource {
+    private final Stages stages;
+    private final OperatorActions operator;
+    private final WriteAccess guard;
+
+    PrimariesResource(Stages stages, OperatorActions operator, WriteAccess guard) {
+        this.stages = stages;
+        this.operator = operator;
+        this.guard = guard;
+    }
+
+    /** Forgets the service's saved primary, and then determines the primary afresh, as a new node would. */
+    @DELETE
+    @Path("/{service}")
+    @Blocking
+    @Operation(summary = "Forgets the saved primary of a service")
+    @APIResponse(responseCode = "204", description = "It is forgotten")
+    @APIResponse(responseCode = "404", description = "No such service, or it has no saved primary")
+    public void forget(@Context HttpServerRequest request, @PathParam("service") String service) {
+        guard.require(request);
+        ServiceName name = stages.services().services().keySet().stream()
+                .filter(known -> known.value().equals(service))
+                .findFirst()
+                .orElseThrow(() -> new NotFoundException(TargetParser.noService(service, stages.services())));
+        if (!operator.forgetPrimary(name)) {
+            throw new NotFoundException(
+                    name + " has no saved primary: only a service with 'sentinel' or 'primary: role' has one");
+        }
+    }
+}

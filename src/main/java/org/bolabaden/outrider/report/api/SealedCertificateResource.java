@@ -1,0 +1,70 @@
+package org.bolabaden.outrider.report.api;
+
+import io.smallrye.common.annotation.Blocking;
+import io.vertx.core.http.HttpServerRequest;
+import jakarta.ws.rs.BadRequestException;
+import jakarta.ws.rs.ForbiddenException;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.NotFoundException;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.MediaType;
+import java.io.IOException;
+import java.security.GeneralSecurityException;
+import java.util.Objects;
+import org.bolabaden.outrider.config.registry.NodeSettings;
+import org.bolabaden.outrider.fleet.peers.proof.PeerKey;
+import org.bolabaden.outrider.fleet.peers.proof.Seal;
+import org.bolabaden.outrider.report.stages.Stages;
+import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.tags.Tag;
+
+/** Hands a certificate and its key to a peer, sealed. No other route returns a private key. */
+@Path("/api/v1/local/certificates")
+@Tag(name = "Peers Resource")
+public class SealedCertificateResource {
+    private final Stages stages;
+    private final PeerAuthentication authentication;
+
+    SealedCertificateResource(Stages stages, PeerAuthentication authentication) {
+        this.stages = stages;
+        this.authentication = authentication;
+    }
+
+    /** Returns a sealed certificate to a peer that lacks it. */
+    @GET
+    @Path("/{fingerprint}")
+    @Blocking
+    @Produces(MediaType.TEXT_PLAIN)
+    @Operation(
+            summary = "A certificate with its key, sealed for the sidecar that asks; never for a bearer token or the"
+                    + " command socket")
+    public String sealed(@Context HttpServerRequest request, @PathParam("fingerprint") String fingerprint) {
+        String askersKey = Objects.requireNonNullElse(request.getHeader(Seal.HEADER), "");
+        PeerAuthentication.Proven asked =
+                authentication.admitProof(request, Seal.keyOf(token(), fingerprint, askersKey));
+        String text = stages.certificates()
+                .textForPeer(fingerprint)
+                .orElseThrow(() -> new NotFoundException("this node holds no certificate with that fingerprint"));
+        try {
+            return new Seal().close(text, asked.key(), asked.question(), askersKey);
+        } catch (GeneralSecurityException unusable) {
+            throw new BadRequestException(Seal.HEADER + " is not an X25519 key");
+        }
+    }
+
+    private PeerKey token() {
+        NodeSettings settings = stages.settings();
+        if (settings.certificates().isEmpty()) {
+            throw new NotFoundException("this node shares no certificates: its watcher.yaml has no certificates:");
+        }
+        try {
+            return stages.peers().token().keyForCertificates(settings.peers().tokenFile());
+        } catch (IOException unfit) {
+            throw new ForbiddenException(
+                    "this node shares no certificates: its peers.token_file is missing, unreadable or too short");
+        }
+    }
+}

@@ -1,0 +1,67 @@
+package org.bolabaden.outrider.report.api;
+
+import io.smallrye.common.annotation.Blocking;
+import io.vertx.core.http.HttpServerRequest;
+import jakarta.ws.rs.BadRequestException;
+import jakarta.ws.rs.ForbiddenException;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.NotFoundException;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.MediaType;
+import java.io.IOException;
+import java.security.GeneralSecurityException;
+import java.util.Objects;
+import org.bolabaden.outrider.fleet.peers.proof.PeerKey;
+import org.bolabaden.outrider.fleet.peers.proof.Seal;
+import org.bolabaden.outrider.report.stages.Stages;
+import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.tags.Tag;
+
+/** Hands the files of the registry to a peer. They are sealed, because they may have the hashes of passwords. */
+@Path(Seal.REGISTRY)
+@Tag(name = "Peers Resource")
+public class SealedRegistryResource {
+    private final Stages stages;
+    private final PeerAuthentication authentication;
+
+    SealedRegistryResource(Stages stages, PeerAuthentication authentication) {
+        this.stages = stages;
+        this.authentication = authentication;
+    }
+
+    /** Returns the sealed registry to a peer whose edition is older than this node's. */
+    @GET
+    @Blocking
+    @Produces(MediaType.TEXT_PLAIN)
+    @Operation(
+            summary =
+                    "The files of the registry, sealed for the sidecar that asks; with method: peers in distribution.yaml")
+    public String edition(@Context HttpServerRequest request) {
+        String askersKey = Objects.requireNonNullElse(request.getHeader(Seal.HEADER), "");
+        PeerAuthentication.Proven asked =
+                authentication.admitProof(request, Seal.keyOf(token(), Seal.REGISTRY, askersKey));
+        try {
+            return new Seal().close(stages.editions().textForPeer(), asked.key(), asked.question(), askersKey);
+        } catch (IOException unreadable) {
+            throw new NotFoundException("this node cannot read its copy of the registry in state_dir");
+        } catch (GeneralSecurityException unusable) {
+            throw new BadRequestException(Seal.HEADER + " is not an X25519 key");
+        }
+    }
+
+    private PeerKey token() {
+        if (stages.editions().edition().isEmpty()) {
+            throw new NotFoundException("this node passes no registry on: its distribution.yaml has not method: peers");
+        }
+        try {
+            return stages.peers()
+                    .token()
+                    .keyForCertificates(stages.settings().peers().tokenFile());
+        } catch (IOException unfit) {
+            throw new ForbiddenException(
+                    "this node passes no registry on: its peers.token_file is missing, unreadable or too short");
+        }
+    }
+}

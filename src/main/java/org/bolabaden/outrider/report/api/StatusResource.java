@@ -1,0 +1,107 @@
+package org.bolabaden.outrider.report.api;
+
+import com.fasterxml.jackson.databind.PropertyNamingStrategies;
+import io.quarkus.runtime.annotations.RegisterForReflection;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.NotFoundException;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.QueryParam;
+import jakarta.ws.rs.core.MediaType;
+import java.util.List;
+import java.util.Set;
+import org.bolabaden.outrider.health.sentinel.MinReplicas;
+import org.bolabaden.outrider.health.verdicts.Isolation;
+import org.bolabaden.outrider.plan.Proxies;
+import org.bolabaden.outrider.report.stages.Stages;
+import org.eclipse.microprofile.openapi.annotations.tags.Tag;
+
+/** The read-only API routes for what this sidecar knows and has decided. */
+// The native executable must know these classes: Quarkus looks up the naming strategy of application.properties by
+// name, and the others are serialised directly.
+@RegisterForReflection(
+        targets = {
+            PropertyNamingStrategies.SnakeCaseStrategy.class,
+            Isolation.class,
+            MinReplicas.class,
+            Proxies.Out.class
+        })
+@Path("/api/v1")
+@Produces(MediaType.APPLICATION_JSON)
+@Tag(name = "Status Resource")
+public class StatusResource {
+    private final Stages stages;
+
+    StatusResource(Stages stages) {
+        this.stages = stages;
+    }
+
+    @GET
+    @Path("/status")
+    public StatusJson.Status status() {
+        return StatusJson.status(stages);
+    }
+
+    @GET
+    @Path("/services")
+    public List<ServiceJson.Service> services() {
+        return ServiceJson.services(stages);
+    }
+
+    @GET
+    @Path("/services/{name}")
+    public ServiceJson.Service service(String name) {
+        return ServiceJson.service(name, stages);
+    }
+
+    @GET
+    @Path("/backends")
+    public List<ServiceJson.Backend> backends() {
+        return services().stream()
+                .flatMap(service -> service.backends().stream())
+                .toList();
+    }
+
+    @GET
+    @Path("/plan")
+    public ServiceJson.Plan plan() {
+        return ServiceJson.plan(stages);
+    }
+
+    /** Returns the routes found in container labels, their nodes, and this node's routers that are not shared. */
+    @GET
+    @Path("/discovered")
+    public DiscoveredJson.Discovered discovered() {
+        return DiscoveredJson.discovered(stages);
+    }
+
+    /** Returns the registry in force, and how it got to this node. */
+    @GET
+    @Path("/registry")
+    public StatusJson.RegistryStatus registry() {
+        return StatusJson.registry(stages);
+    }
+
+    /** Returns this node's public DNS records: what they should be, what the zone has, and the last change. */
+    @GET
+    @Path("/dns")
+    public DnsJson.Dns dns() {
+        return stages.records()
+                .status()
+                .map(DnsJson::dns)
+                .orElseThrow(() -> new NotFoundException("watcher.yaml has no dns: this node keeps no public records"));
+    }
+
+    /**
+     * Returns the data for the status page, kept small because it is fetched often.
+     *
+     * @param services the services to include, or none for all; a name that is not in the registry is left out
+     * @param latency whether each backend comes with the durations of its last checks
+     */
+    @GET
+    @Path("/page")
+    @Gzipped
+    public PageJson.Page page(@QueryParam("service") Set<String> services, @QueryParam("latency") boolean latency) {
+        return PageJson.page(stages, services, latency);
+    }
+}

@@ -1,0 +1,95 @@
+package org.bolabaden.outrider.report.api;
+
+import io.vertx.core.Context;
+import io.vertx.core.Vertx;
+import io.vertx.core.http.HttpServerRequest;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Pattern;
+import org.bolabaden.outrider.fleet.discovery.DiscoveryStage;
+import org.bolabaden.outrider.fleet.discovery.NodeOffers;
+import org.bolabaden.outrider.fleet.peers.NodeReport;
+import org.bolabaden.outrider.fleet.peers.PeerExchange;
+import org.bolabaden.outrider.report.stages.Stages;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Holds the long polls of peers that want to learn at once when this node's offered routes change. The requests wait
+ * here before they enter the {@link AnswerQueue}, so that they hold neither a thread nor another client's turn.
+ */
+@ApplicationScoped
+class WaitingPeers {
+    /**
+     * The longest wait, which equals the longest interval that a peer may have between polls ({@code peers.interval}).
+     */
+    private static final long LONGEST_MILLIS = 60_000;
+
+    private static final Pattern MILLIS = Pattern.compile("[0-9]{1,9}");
+
+    private final Vertx vertx;
+    private final DiscoveryStage discovery;
+    private final Set<Waiting> waiting = ConcurrentHashMap.newKeySet();
+
+    private record Waiting(Context loop, Runnable next) {}
+
+    WaitingPeers(Vertx vertx, Stages stages) {
+        this.vertx = vertx;
+        this.discovery = stages.discovery();
+        discovery.onNews(() -> waiting.forEach(this::goOn));
+    }
+
+    /**
+     * Continues a request at once, unless it is a long poll from a peer that already knows this node's offers. Call it
+     * on the request's event loop.
+     */
+    void await(HttpServerRequest request, Runnable next) {
+        long millis = patience(request);
+        if (millis == 0) {
+            next.run();
+            return;
+        }
+        Waiting one = new Waiting(vertx.getOrCreateContext(), next);
+        waiting.add(one);
+        // Compare only after the request is registered, so that a change at this very moment is not missed.
+        if (knows(
+                request.getHeader("If-None-Match"),
+                discovery.own(),
+                discovery.vouching().routes())) {
+            vertx.setTimer(millis, over -> goOn(one));
+        } else {
+            goOn(one);
+        }
+    }
+
+    private void goOn(Waiting one) {
+        if (waiting.remove(one)) {
+            one.loop().runOnContext(now -> one.next().run());
+        }
+    }
+
+    private static long patience(HttpServerRequest request) {
+        return Optional.ofNullable(request.getHeader(PeerExchange.WAIT))
+                .filter(wanted -> request.path().equals(PeersResource.LOCAL)
+                        && MILLIS.matcher(wanted).matches())
+                .map(wanted -> Math.min(Long.parseLong(wanted), LONGEST_MILLIS))
+                .orElse(0L);
+    }
+
+    /**
+     * Returns the ETag of this node's report to its peers. It ends in a hash of the offered routes and of which are
+     * healthy, so that a long poll can tell whether the peer already knows both.
+     */
+    static String tag(String content, NodeReport view) {
+        return '"' + content + end(view.offers(), view.vouched());
+    }
+
+    private static boolean knows(@Nullable String tag, Optional<NodeOffers> offers, Set<String> vouched) {
+        return tag != null && tag.endsWith(end(offers, vouched));
+    }
+
+    private static String end(Optional<NodeOffers> offers, Set<String> vouched) {
+        return "-" + Integer.toHexString(31 * offers.hashCode() + vouched.hashCode()) + '"';
+    }
+}

@@ -1,0 +1,138 @@
+package org.bolabaden.outrider.report.frontdoor;
+
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.KeyStore;
+import java.security.cert.CertificateParsingException;
+import java.security.cert.X509Certificate;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import javax.net.ssl.TrustManager;
+import javax.net.ssl.TrustManagerFactory;
+import javax.net.ssl.X509TrustManager;
+import org.bolabaden.outrider.config.registry.HostName;
+import org.bolabaden.outrider.support.observe.PrintableText;
+import org.bolabaden.outrider.support.tls.PemFiles;
+
+/** Judges the certificate that a proxy shows for a name as a browser does, and says how to mend a fault. */
+final class CertificateFaults {
+    private static final Integer DNS_NAME = 2;
+    private static final int LONGEST_NAME = 120;
+    private static final String BEHIND_A_CDN =
+            " If a CDN or a tunnel hides it from visitors, set health_checks.front_door to {certificates: off}.";
+
+    private CertificateFaults() {}
+
+    /**
+     * Returns the first fault of the certificate chain.
+     *
+     * @param proxy the proxy's name, for messages
+     * @param trusted tells whether a known authority has signed the chain
+     */
+    static Optional<DoorFault> of(
+            String proxy, String host, ShownChain shown, Predicate<ShownChain> trusted, Instant now) {
+        if (shown.chain().isEmpty()) {
+            return Optional.of(new DoorFault(
+                    "no_certificate",
+                    "no certificate",
+                    proxy + " refuses the TLS handshake",
+                    "Give " + proxy + " a certificate for the name. Its log says why an order has failed.",
+                    true));
+        }
+        X509Certificate leaf = shown.chain().getFirst();
+        if (!HostName.isAddress(host) && !covers(leaf, host)) {
+            return Optional.of(new DoorFault(
+                    "wrong_certificate",
+                    "a certificate for another name",
+                    proxy + " shows " + quoted(leaf.getSubjectX500Principal().getName()) + ", which browsers refuse",
+                    "Give " + proxy + " a certificate for the name. Its log says why an order has failed."
+                            + BEHIND_A_CDN,
+                    false));
+        }
+        return outOfDate(proxy, leaf, now).or(() -> trusted.test(shown) ? Optional.empty() : untrusted(proxy, leaf));
+    }
+
+    private static Optional<DoorFault> outOfDate(String proxy, X509Certificate leaf, Instant now) {
+        Instant from = leaf.getNotBefore().toInstant().truncatedTo(ChronoUnit.SECONDS);
+        Instant until = leaf.getNotAfter().toInstant().truncatedTo(ChronoUnit.SECONDS);
+        if (now.isAfter(until)) {
+            return Optional.of(new DoorFault(
+                    "expired",
+                    "an expired certificate",
+                    "the certificate that " + proxy + " shows ended at " + until,
+                    "Renew the certificate, and have " + proxy + " load it.",
+                    true));
+        }
+        return now.isBefore(from)
+                ? Optional.of(new DoorFault(
+                        "not_yet_valid",
+                        "a certificate that is not valid yet",
+                        "the certificate that " + proxy + " shows begins at " + from,
+                        "Check this machine's clock, and that of the certificate's issuer.",
+                        false))
+                : Optional.empty();
+    }
+
+    private static Optional<DoorFault> untrusted(String proxy, X509Certificate leaf) {
+        return Optional.of(new DoorFault(
+                "untrusted",
+                "an untrusted certificate",
+                "the certificate that " + proxy + " shows is signed by "
+                        + quoted(leaf.getIssuerX500Principal().getName()) + ", which is no known authority",
+                "Give " + proxy + " the whole chain of a public authority. If your visitors trust this one, name it in"
+                        + " health_checks.front_door.ca_file." + BEHIND_A_CDN,
+                false));
+    }
+
+    private static String quoted(String name) {
+        return "'" + PrintableText.line(name, LONGEST_NAME) + "'";
+    }
+
+    /**
+     * Returns true if the certificate covers the host. As in browsers, the common name is ignored and * is one label.
+     */
+    private static boolean covers(X509Certificate leaf, String host) {
+        String wildcard = host.indexOf('.') < 0 ? "*" : "*" + host.substring(host.indexOf('.'));
+        try {
+            return Stream.ofNullable(leaf.getSubjectAlternativeNames())
+                    .flatMap(Collection::stream)
+                    .filter(name -> DNS_NAME.equals(name.getFirst()))
+                    .map(name -> String.valueOf(name.get(1)))
+                    .anyMatch(name -> name.equalsIgnoreCase(host) || name.equalsIgnoreCase(wildcard));
+        } catch (CertificateParsingException broken) {
+            return false;
+        }
+    }
+
+    /** Returns true if an authority of those files, or else of the system, has signed the chain. Reads the files. */
+    static boolean isTrusted(ShownChain shown, List<Path> files) {
+        return files.stream().anyMatch(file -> accepts(() -> PemFiles.authorities(file), shown))
+                || accepts(CertificateFaults::ofTheSystem, shown);
+    }
+
+    private interface Authorities {
+        TrustManager[] read() throws GeneralSecurityException;
+    }
+
+    private static boolean accepts(Authorities authorities, ShownChain shown) {
+        try {
+            // With the auth type "UNKNOWN", the JDK checks the key's usage as for TLS 1.3.
+            ((X509TrustManager) authorities.read()[0])
+                    .checkServerTrusted(shown.chain().toArray(X509Certificate[]::new), "UNKNOWN");
+            return true;
+        } catch (GeneralSecurityException | PemFiles.UnreadableException refused) {
+            return false;
+        }
+    }
+
+    private static TrustManager[] ofTheSystem() throws GeneralSecurityException {
+        TrustManagerFactory factory = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
+        factory.init((KeyStore) null);
+        return factory.getTrustManagers();
+    }
+}

@@ -1,0 +1,74 @@
+package org.bolabaden.outrider.report.frontdoor;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.CertificateSettings;
+import org.bolabaden.outrider.config.registry.Configuration;
+import org.bolabaden.outrider.config.registry.DiscoverySettings;
+import org.bolabaden.outrider.config.registry.Endpoint;
+import org.bolabaden.outrider.config.registry.FrontDoorRules;
+import org.bolabaden.outrider.config.registry.HostName;
+import org.bolabaden.outrider.config.registry.NodeSettings;
+import org.bolabaden.outrider.fleet.traefik.TraefikApi;
+import org.bolabaden.outrider.fleet.traefik.TraefikPoller;
+import org.bolabaden.outrider.fleet.traefik.model.EntryPoint;
+
+/** Where this node's proxies take HTTPS, as far as its settings and Traefik say. Pure. */
+public final class DoorAddresses {
+    private static final String HAPROXY_HTTP = "builtin:haproxy-http";
+    private static final Set<String> EVERY_ADDRESS = Set.of("", "*", "0.0.0.0");
+
+    private DoorAddresses() {}
+
+    /** Returns where HAProxy takes HTTPS, or empty if Outrider writes no HTTPS bind for it. */
+    public static Optional<Endpoint> ofHaproxy(NodeSettings settings) {
+        boolean bound =
+                settings.templates().stream().anyMatch(one -> one.input().equals(HAPROXY_HTTP))
+                        && (settings.haproxy().certificate().isPresent()
+                                || settings.certificates().isPresent());
+        String bind = settings.haproxy().httpsBind().replaceFirst("^[a-z0-9]+@", "");
+        int colon = bind.lastIndexOf(':');
+        String host = bind.substring(0, colon).replaceAll("[\\[\\]]", "");
+        return Optional.of(new Endpoint(
+                        host.equals("::") ? "::1" : EVERY_ADDRESS.contains(host) ? "127.0.0.1" : host,
+                        Integer.parseInt(bind.substring(colon + 1))))
+                .filter(_ -> bound);
+    }
+
+    /**
+     * Returns where Traefik takes HTTPS. With discovery that is the node's edge, which may be a published port;
+     * otherwise it is the entry point's port at the host of Traefik's API.
+     */
+    static Optional<Endpoint> ofTraefik(Configuration running, EntryPoint entryPoint) {
+        NodeSettings settings = running.settings();
+        if (settings.discovery().isPresent()) {
+            return Optional.of(TraefikPoller.edge(running))
+                    .filter(edge -> "https".equals(edge.getScheme()))
+                    .map(Endpoint::of);
+        }
+        boolean everywhere =
+                EVERY_ADDRESS.contains(entryPoint.host()) || entryPoint.host().equals("::");
+        return TraefikApi.address(settings.traefik())
+                .map(api -> everywhere ? Endpoint.of(api).host() : entryPoint.host())
+                .filter(host -> HostName.isValid(host) && entryPoint.port() > 0)
+                .map(host -> new Endpoint(host, entryPoint.port()));
+    }
+
+    /** The files with the authorities that the user has named for the nodes' certificates. */
+    static List<Path> authorities(Configuration running) {
+        NodeSettings settings = running.settings();
+        return Stream.of(
+                        settings.healthChecks().frontDoor().flatMap(FrontDoorRules::caFile).stream(),
+                        settings.discovery().flatMap(DiscoverySettings::caFile).stream(),
+                        settings.certificates().flatMap(CertificateSettings::caFile).stream(),
+                        running.registry().backends().stream()
+                                .filter(backend -> backend.url().isPresent())
+                                .flatMap(backend -> backend.upstreamTls().ca().stream()))
+                .flatMap(files -> files)
+                .distinct()
+                .toList();
+    }
+}

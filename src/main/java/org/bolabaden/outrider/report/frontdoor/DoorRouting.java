@@ -1,0 +1,126 @@
+package org.bolabaden.outrider.report.frontdoor;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import org.bolabaden.outrider.fleet.traefik.AllRouters;
+import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
+import org.bolabaden.outrider.report.frontdoor.RouterTable.Fate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Knows what this node's Traefik does with each name. It reads all routers when a name, Outrider's file or Traefik has
+ * changed, while a name has a fault, and every five minutes. Not thread-safe.
+ */
+final class DoorRouting {
+    private static final Duration SHORTEST_PAUSE = Duration.ofSeconds(1);
+    private static final Duration LONGEST_PAUSE = Duration.ofMinutes(5);
+    // The pause is ten times as long as the last reading, since thousands of routers cost Traefik tenths of a second.
+    private static final int SHARE = 10;
+    // A fault counts only after this time, since Traefik loads a changed file after up to 2 s
+    // (providersThrottleDuration).
+    private static final Duration LASTING = Duration.ofSeconds(3);
+    private static final Duration BETWEEN_OLD_FAULTS = Duration.ofSeconds(3);
+
+    private final AllRouters source;
+    private List<ServedName> names = List.of();
+    private @Nullable TraefikConfig traefik;
+    private Map<ServedName, Fate> fates = Map.of();
+    private Map<ServedName, Long> wrongSince = Map.of();
+    private Map<ServedName, DoorFault> faults = Map.of();
+    private long read = System.nanoTime() - LONGEST_PAUSE.toNanos();
+    private long fileModified;
+    private long fileChanged = read;
+    private long pause = SHORTEST_PAUSE.toNanos();
+
+    DoorRouting(AllRouters source) {
+        this.source = source;
+    }
+
+    /**
+     * Returns the host names that Traefik persistently fails to route, each with its fault; none while Traefik's API
+     * does not answer. Blocks while it reads the API.
+     *
+     * @param now Traefik's configuration apart from Outrider's; the same instance while nothing has changed
+     * @param file the file that Outrider writes for Traefik
+     */
+    @SuppressWarnings("ReferenceEquality")
+    Map<ServedName, DoorFault> look(List<ServedName> wanted, TraefikConfig now, Path file) throws InterruptedException {
+        long age = System.nanoTime() - read;
+        long modified = file.toFile().lastModified();
+        if (modified != fileModified) {
+            fileModified = modified;
+            fileChanged = System.nanoTime();
+        }
+        boolean changed = !wanted.equals(names) || traefik == null || now.http() != traefik.http();
+        boolean due = changed
+                || read - fileChanged < LASTING.toNanos()
+                || wrongSince.size() > faults.size()
+                || age >= (faults.isEmpty() ? LONGEST_PAUSE : BETWEEN_OLD_FAULTS).toNanos();
+        if (due && age >= pause) {
+            read(wanted, now, file);
+        }
+        return faults;
+    }
+
+    private void read(List<ServedName> wanted, TraefikConfig now, Path file) throws InterruptedException {
+        Optional<AllRouters.Reading> reading = wanted.isEmpty() ? Optional.empty() : source.read();
+        read = System.nanoTime();
+        pause = Math.max(
+                SHORTEST_PAUSE.toNanos(),
+                SHARE * reading.map(one -> one.took().toNanos()).orElse(0L));
+        names = wanted;
+        traefik = reading.isPresent() || wanted.isEmpty() ? now : null;
+        Map<ServedName, Fate> found = new LinkedHashMap<>();
+        reading.map(one -> new RouterTable(one.routers(), now))
+                .ifPresent(table -> wanted.forEach(name -> found.put(name, table.fate(name))));
+        fates = found;
+        judge(now, file);
+    }
+
+    private void judge(TraefikConfig now, Path file) {
+        Map<ServedName, Long> wrong = new LinkedHashMap<>();
+        fates.forEach((name, fate) -> {
+            if (!(fate instanceof Fate.Routed)) {
+                wrong.put(name, wrongSince.getOrDefault(name, read));
+            }
+        });
+        wrongSince = wrong;
+        String text = wrong.isEmpty() ? "" : text(file);
+        RoutingFaults routingFaults =
+                new RoutingFaults(file, host -> text.contains("Host(`" + host + "`)"), now.unreadableFiles());
+        Map<ServedName, DoorFault> lasting = new LinkedHashMap<>();
+        wrong.forEach((name, since) -> routingFaults
+                .of(name, Objects.requireNonNull(fates.get(name)))
+                .filter(_ -> read - since >= LASTING.toNanos())
+                .ifPresent(fault -> lasting.put(name, fault)));
+        faults = lasting;
+    }
+
+    private static String text(Path file) {
+        try {
+            return Files.readString(file);
+        } catch (IOException missing) {
+            return "";
+        }
+    }
+
+    /** Returns the {@link System#nanoTime()} at which the routers were last read. */
+    long lastRead() {
+        return read;
+    }
+
+    /** Returns the entry point at which Traefik serves the host name over HTTPS; empty if it does not. */
+    Optional<String> secureEntryPoint(ServedName name) {
+        return fates.get(name) instanceof Fate.Routed routed
+                        && routed.entrance().tls()
+                ? Optional.of(routed.entrance().entryPoint())
+                : Optional.empty();
+    }
+}

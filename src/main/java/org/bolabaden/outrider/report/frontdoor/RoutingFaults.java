@@ -1,0 +1,89 @@
+package org.bolabaden.outrider.report.frontdoor;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import org.bolabaden.outrider.fleet.traefik.model.Protocol;
+import org.bolabaden.outrider.fleet.traefik.model.Router;
+import org.bolabaden.outrider.report.frontdoor.RouterTable.Fate;
+import org.bolabaden.outrider.support.observe.PrintableText;
+import org.bolabaden.outrider.support.observe.ShownRule;
+
+/**
+ * Says why a request does not reach its router, and what to do. Pure.
+ *
+ * @param file the file that Outrider writes for Traefik
+ * @param written tells whether that file has a router for a host
+ * @param unreadable the files beside it that Outrider cannot read either
+ */
+record RoutingFaults(Path file, Predicate<String> written, List<String> unreadable) {
+    private static final int LONGEST_ERROR = 200;
+    private static final Pattern ABOUT_A_RULE = Pattern.compile("\\b(rule|matcher|regexp)\\b");
+
+    Optional<DoorFault> of(ServedName name, Fate fate) {
+        return switch (fate) {
+            case Fate.Routed _ -> Optional.empty();
+            case Fate.Taken taken -> Optional.of(taken(taken.by()));
+            case Fate.Disabled disabled -> Optional.of(disabled(disabled.router()));
+            case Fate.Unknown _ -> Optional.of(written.test(name.host()) ? notLoaded() : notWritten());
+        };
+    }
+
+    /** Describes the fault of a catch-all router. Its rule is not quoted, since it may hold a secret key. */
+    private static DoorFault taken(Router by) {
+        String router = "the router " + PrintableText.line(by.shortName(), LONGEST_ERROR);
+        if (by.protocol() == Protocol.TCP) {
+            return new DoorFault(
+                    "catch_all",
+                    "a catch-all in the way",
+                    router + " takes every connection at the entry point",
+                    "Give that TCP router an entry point of its own.",
+                    true);
+        }
+        return new DoorFault(
+                "catch_all",
+                "a catch-all in the way",
+                router + " comes first with its priority of " + by.priority() + ", and gets the requests",
+                by.provider().equals("internal")
+                        ? "That router is Traefik's own, for a redirection or the API. Serve the name at another entry point."
+                        : "Give that router 'priority: 1', or narrow its rule.",
+                true);
+    }
+
+    private static DoorFault disabled(Router router) {
+        String errors = String.join("; ", router.definition().at("error").texts());
+        // Traefik's error about a rule may quote the rule, or a single value of it, and a value may be a secret.
+        boolean ofRule = errors.contains(router.ruleText())
+                || (ABOUT_A_RULE.matcher(errors).find()
+                        && !ShownRule.of(router.ruleText()).equals(router.ruleText()));
+        String message = ofRule ? "its rule is wrong" : PrintableText.line(errors, LONGEST_ERROR);
+        return new DoorFault(
+                "disabled",
+                "a router that Traefik has disabled",
+                "Traefik says: " + message,
+                "Add or correct what Traefik names. Its log and its dashboard show the router.",
+                true);
+    }
+
+    private DoorFault notLoaded() {
+        return new DoorFault(
+                "not_loaded",
+                "no router in Traefik",
+                "Traefik has not loaded " + file
+                        + (unreadable.isEmpty() ? "" : ", and " + unreadable.getFirst() + " beside it cannot be read"),
+                "Traefik's log says why. One file that Traefik cannot use stops all files of the directory: correct or remove it."
+                        + " If the log is silent, check that providers.file.directory is this directory, with 'watch: true'.",
+                true);
+    }
+
+    private DoorFault notWritten() {
+        return new DoorFault(
+                "not_written",
+                "no router in Traefik",
+                "Outrider has written none into " + file,
+                "'outrider lint' and 'outrider discovered' say why.",
+                true);
+    }
+}

@@ -1,0 +1,61 @@
+package org.bolabaden.outrider.report.frontdoor;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.DiscoveredRoute;
+import org.bolabaden.outrider.config.registry.NodeSettings;
+import org.bolabaden.outrider.config.registry.Section;
+import org.bolabaden.outrider.config.registry.Service;
+import org.bolabaden.outrider.plan.Plan;
+import org.bolabaden.outrider.plan.ServerPlan;
+
+/**
+ * A host name that the plan serves.
+ *
+ * @param path a path that its service accepts
+ * @param written false if the name comes from labels, so that only Traefik serves it
+ * @param entryPoints the entry points for visitors; empty if they are unknown
+ */
+record ServedName(String service, String host, String path, boolean written, Set<String> entryPoints) {
+    /**
+     * Returns the plan's host names. Wildcards cannot be asked for, and a service without a serving backend is down
+     * anyway, so both are left out.
+     */
+    static List<ServedName> of(Plan plan, NodeSettings.Traefik settings) {
+        return plan.services().values().stream()
+                .filter(planned -> planned.service().section() == Section.HTTP)
+                .filter(planned -> planned.servers().stream().anyMatch(ServerPlan::serving))
+                .flatMap(planned -> of(planned.service(), settings))
+                .toList();
+    }
+
+    private static Stream<ServedName> of(Service service, NodeSettings.Traefik settings) {
+        String name = service.name().value();
+        if (service.route().isPresent()) {
+            DiscoveredRoute route = service.route().get();
+            return Stream.of(new ServedName(
+                    name,
+                    route.host(),
+                    route.path(),
+                    false,
+                    both(route.here().secure(), route.here().plain())));
+        }
+        String path = service.site().reach().paths().stream().findFirst().orElse("/");
+        return service.hosts().stream()
+                .filter(host -> !host.isWild())
+                .map(host -> new ServedName(
+                        name,
+                        host.text().toLowerCase(Locale.ROOT),
+                        path,
+                        true,
+                        both(settings.httpsEntryPoint(), settings.httpEntryPoint())));
+    }
+
+    private static Set<String> both(Optional<String> one, Optional<String> other) {
+        return Stream.concat(one.stream(), other.stream()).collect(Collectors.toSet());
+    }
+}

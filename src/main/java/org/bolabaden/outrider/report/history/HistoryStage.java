@@ -1,0 +1,294 @@
+package org.bolabaden.outrider.report.history;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.function.ToIntFunction;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.BackendId;
+import org.bolabaden.outrider.config.registry.Stage;
+import org.bolabaden.outrider.health.verdicts.Verdict;
+import org.bolabaden.outrider.report.overview.Condition;
+import org.bolabaden.outrider.report.overview.Overview;
+import org.bolabaden.outrider.support.files.AtomicFile;
+import org.bolabaden.outrider.support.files.DurableDirectory;
+import org.bolabaden.outrider.support.files.StateFile;
+import org.bolabaden.outrider.support.observe.Event;
+import org.bolabaden.outrider.support.observe.EventJson;
+import org.bolabaden.outrider.support.observe.EventLog;
+import org.bolabaden.outrider.support.observe.Traffic;
+import org.bolabaden.outrider.support.observe.Trouble;
+import org.bolabaden.outrider.support.observe.Worker;
+
+/**
+ * Samples the overview every few seconds, and keeps incidents, uptime and events in {@code state_dir/history}. Readers
+ * never wait for a write.
+ */
+public final class HistoryStage implements Stage {
+    private static final Duration INTERVAL = Duration.ofSeconds(2);
+    // A power cut loses at most this much of the uptime. Writing more often would wear an SD card for nothing.
+    private static final Duration BETWEEN_WRITES = Duration.ofMinutes(5);
+    static final long INCIDENT_BYTES = 2_000_000;
+    private static final int MOST_UNWRITTEN = 5_000;
+    private static final int BACKENDS_PER_INTERVAL = 500;
+    private static final int MOST_INTERVALS = 15;
+    // While all is well and no event comes, a sample finds nothing new, so only every fourth sample is taken.
+    private static final int RESTING_INTERVALS = 4;
+    private static final String OPEN = "open.json";
+
+    private final Path directory;
+    private final Supplier<Sample> samples;
+    private final InstantSource clock;
+    private final Worker worker;
+    private final StateFile disk;
+    private final Journal journal;
+    private final KeptEvents events;
+    private final Uptimes uptimes;
+    private final Map<String, Instant> down;
+    private final ReentrantLock writing = new ReentrantLock();
+    // The next three fields are guarded by this object's lock.
+    private final OpenIncidents open;
+    private final List<Incident> unwritten = new ArrayList<>();
+    private final Map<String, LastMinute> traffic = new HashMap<>();
+    // The next fields are used only by the thread that writes.
+    private StillOpen written;
+    private Instant uptimeWritten;
+    private boolean begun;
+    // The last sample, if it had no fault. Only the worker's thread uses this field and the next.
+    private Optional<Sample> lastHealthySample = Optional.empty();
+    private Optional<Instant> skippedUntil = Optional.empty();
+    private final AtomicInteger quietTurns = new AtomicInteger();
+
+    private volatile Map<String, Condition> services = Map.of();
+
+    /**
+     * One sample of the node's state.
+     *
+     * @param micros how long the checks of a service take; 0 if none passes
+     * @param counters by proxy and service
+     * @param unproven the backends that no check has found alive, by {@code service/host:port}, each with the time
+     *     since which it is down, if it is
+     */
+    public record Sample(
+            Overview overview,
+            ToIntFunction<String> micros,
+            Map<String, Map<String, Traffic>> counters,
+            Map<String, Optional<Instant>> unproven,
+            int backends) {}
+
+    /**
+     * Reads the incidents that were open when the last process ended. The other files are read when they are needed.
+     */
+    public HistoryStage(Path stateDirectory, String node, Supplier<Sample> samples, EventLog log, InstantSource clock) {
+        this.directory = stateDirectory.resolve("history");
+        this.samples = samples;
+        this.clock = clock;
+        Trouble damage = new Trouble(log);
+        Consumer<String> damaged =
+                why -> damage.begins(() -> Event.warn("state_unreadable").reason(why));
+        disk = new StateFile(log, "incidents and uptime after a restart");
+        journal = new Journal(directory.resolve("incidents.jsonl"), INCIDENT_BYTES);
+        events = new KeptEvents(directory.resolve("events.jsonl"), log, new EventJson(node));
+        uptimes = new Uptimes(new UptimeFiles(directory, damaged));
+        written = StillOpen.read(directory.resolve(OPEN), damaged);
+        uptimeWritten = clock.instant();
+        down = new ConcurrentHashMap<>(written.down());
+        open = new OpenIncidents(written.incidents(), written.seen(), clock.instant());
+        log.witness(event -> quietTurns.set(0));
+        worker = new Worker(
+                "history",
+                BETWEEN_WRITES,
+                INTERVAL,
+                Duration.ofSeconds(1),
+                this::turn,
+                bug -> log.emit(Event.warn("internal_fault").reason("history: " + bug)));
+    }
+
+    // The history's worker has no heartbeat: a disk that hangs here is no reason to restart the process that steers the
+    // proxies.
+    @Override
+    public void start() {
+        worker.start();
+    }
+
+    private Duration turn() {
+        if (!begun) {
+            begun = true;
+            clearUnfinished();
+            // The first sample waits, so that the first health checks run before it.
+            return INTERVAL.dividedBy(2);
+        }
+        int quiet = quietTurns.incrementAndGet();
+        if (lastHealthySample.isPresent() && quiet > RESTING_INTERVALS && quiet % RESTING_INTERVALS != 0) {
+            skippedUntil = Optional.of(clock.instant());
+            return INTERVAL;
+        }
+        Sample sample = look();
+        lastHealthySample =
+                Optional.of(sample).filter(seen -> seen.overview().causes().isEmpty());
+        // Sample the history less often when there are many backends, so that it stays cheap beside their health
+        // checks.
+        return INTERVAL.multipliedBy(Math.clamp(sample.backends() / BACKENDS_PER_INTERVAL, 1, MOST_INTERVALS));
+    }
+
+    /**
+     * Removes the temporary files of a process that died while writing. Most history files are not written again for a
+     * long time, or ever.
+     */
+    private void clearUnfinished() {
+        writing.lock();
+        try {
+            AtomicFile.clear(directory);
+        } catch (IOException notThere) {
+            // Ignore a failed clean-up: the next write reports what is wrong with the history directory.
+        } finally {
+            writing.unlock();
+        }
+    }
+
+    Sample look() {
+        writing.lock();
+        try {
+            countSkippedTurns();
+            Sample sample = samples.get();
+            Instant now = clock.instant();
+            take(sample, now);
+            disk.write(() -> write(
+                    now,
+                    uptimes.isAnotherDay(now)
+                            || Duration.between(uptimeWritten, now).abs().compareTo(BETWEEN_WRITES) >= 0));
+            uptimes.count(sample.overview(), sample.micros(), now);
+            return sample;
+        } finally {
+            writing.unlock();
+        }
+    }
+
+    /**
+     * Counts the time in which samples were skipped as healthy, so that a fault which the next sample finds is not
+     * dated back into it.
+     */
+    private void countSkippedTurns() {
+        skippedUntil
+                .filter(until -> !uptimes.isAnotherDay(until))
+                .ifPresent(until -> lastHealthySample.ifPresent(
+                        sample -> uptimes.count(sample.overview(), sample.micros(), until)));
+        skippedUntil = Optional.empty();
+    }
+
+    private synchronized void take(Sample sample, Instant now) {
+        services = sample.overview().services();
+        down.keySet().retainAll(sample.unproven().keySet());
+        sample.unproven().forEach((backend, since) -> since.ifPresent(at -> down.putIfAbsent(backend, at)));
+        unwritten.addAll(open.see(sample.overview().causes(), now));
+        unwritten.subList(0, Math.max(0, unwritten.size() - MOST_UNWRITTEN)).clear();
+        sample.counters()
+                .forEach((proxy, read) ->
+                        traffic.computeIfAbsent(proxy, any -> new LastMinute()).see(read, now));
+    }
+
+    private void write(Instant now, boolean all) throws IOException {
+        DurableDirectory.makePrivate(directory);
+        journal.append(
+                unwritten.stream().map(incident -> incident.json().toString()).toList());
+        StillOpen still;
+        synchronized (this) {
+            unwritten.clear();
+            still = new StillOpen(now, open.lasting(), Map.copyOf(down));
+        }
+        if (still.differsFrom(written) || (all && !still.incidents().isEmpty())) {
+            still.write(directory.resolve(OPEN));
+            written = still;
+        }
+        events.write();
+        if (all) {
+            uptimes.write();
+            uptimeWritten = now;
+        }
+    }
+
+    /** Returns the overview with each cause dated to the time at which it began. */
+    public synchronized Overview dated(Overview overview) {
+        return overview.with(open::dated);
+    }
+
+    /** Returns since when the backend has had that verdict. For a backend that is down, the time survives restarts. */
+    public Instant since(BackendId backend, Verdict verdict) {
+        return verdict.status() == Verdict.Status.DOWN
+                ? down.getOrDefault(backend.toString(), verdict.since())
+                : verdict.since();
+    }
+
+    /**
+     * Returns the open incidents, then the ended ones from the newest. If a service or node is named, returns only its
+     * incidents.
+     */
+    public List<Incident> incidents(Optional<String> about, int limit) {
+        List<Incident> recent;
+        synchronized (this) {
+            recent = Stream.concat(open.lasting().stream(), unwritten.reversed().stream())
+                    .toList();
+        }
+        Predicate<Incident> wanted = one ->
+                about.isEmpty() || one.node().equals(about) || one.services().contains(about.get());
+        List<Incident> kept = journal.newestFirst(about.orElse(""))
+                .flatMap(line -> Incident.read(line).stream())
+                .filter(wanted)
+                .limit(limit)
+                .toList();
+        return Stream.concat(recent.stream().filter(wanted), kept.stream())
+                .distinct()
+                .limit(limit)
+                .toList();
+    }
+
+    public Uptime ofService(String name) {
+        return uptimes.of(Uptimes.SERVICE + name, clock.instant());
+    }
+
+    public Uptime ofNode(String name) {
+        return uptimes.of(Uptimes.NODE + name, clock.instant());
+    }
+
+    /** Returns the service's condition in the last sample. */
+    public Condition condition(String service) {
+        return services.getOrDefault(service, Condition.UNKNOWN);
+    }
+
+    /** Returns the service's traffic at this node's proxies in the last minute; empty if no proxy reports it. */
+    public synchronized Optional<Traffic> traffic(String service) {
+        return traffic.values().stream()
+                .flatMap(proxy -> proxy.of(service).stream())
+                .reduce(Traffic::plus);
+    }
+
+    /** The last events as lines, the oldest first, those of earlier processes included. */
+    public List<String> events(int limit) {
+        return events.last(limit);
+    }
+
+    @Override
+    public void close() {
+        worker.close();
+        if (writing.tryLock()) {
+            try {
+                disk.write(() -> write(clock.instant(), true));
+            } finally {
+                writing.unlock();
+            }
+        }
+    }
+}

@@ -1,0 +1,90 @@
+package org.bolabaden.outrider.report.history;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.bolabaden.outrider.report.overview.Cause;
+import org.bolabaden.outrider.report.overview.Condition;
+
+/** Tracks the faults that last now, and since when. Pure; not thread-safe. */
+final class OpenIncidents {
+    // A shorter fault is no incident: the backends of a dying node fall one after the other, and each is a cause of its
+    // own for a moment.
+    static final Duration SHORTEST = Duration.ofSeconds(5);
+    // How long after a restart the previous process's incidents stay open without being seen again. It takes up to six
+    // requests to learn that a peer still does not answer.
+    static final Duration SETTLING = Duration.ofSeconds(20);
+
+    private final Map<String, Entry> open = new LinkedHashMap<>();
+    private final Instant started;
+
+    /**
+     * One open incident.
+     *
+     * @param noticed when it was first seen
+     * @param seen when it was last seen
+     * @param earlier true if only an earlier process has seen it
+     */
+    private record Entry(Incident incident, Instant noticed, Instant seen, boolean earlier) {
+        boolean counts() {
+            return !seen.isBefore(noticed.plus(SHORTEST));
+        }
+    }
+
+    /**
+     * Continues the incidents that an earlier process left open.
+     *
+     * @param seen when that process last saw them
+     */
+    OpenIncidents(List<Incident> earlier, Instant seen, Instant started) {
+        this.started = started;
+        earlier.forEach(incident -> open.put(incident.key(), new Entry(incident, Instant.MIN, seen, true)));
+    }
+
+    /**
+     * Records the present causes, and returns the incidents that have ended. A cause whose condition is well is only a
+     * note, and no incident.
+     */
+    List<Incident> see(List<Cause> causes, Instant now) {
+        Map<String, Entry> gone = new LinkedHashMap<>(open);
+        for (Cause cause : causes) {
+            if (cause.condition() == Condition.WELL) {
+                continue;
+            }
+            Entry before = gone.remove(cause.key());
+            open.put(
+                    cause.key(),
+                    before == null
+                            ? new Entry(Incident.of(cause), now, now, false)
+                            : new Entry(
+                                    before.counts() ? before.incident.goesOn(cause) : Incident.of(dated(cause)),
+                                    before.noticed,
+                                    now,
+                                    false));
+        }
+        gone.values().removeIf(entry -> entry.earlier && now.isBefore(started.plus(SETTLING)));
+        open.keySet().removeAll(gone.keySet());
+        return gone.values().stream()
+                .filter(Entry::counts)
+                .map(entry -> entry.incident.over(entry.earlier ? entry.seen : now))
+                .toList();
+    }
+
+    /** Returns the faults that have lasted long enough to count as incidents, the newest first. */
+    List<Incident> lasting() {
+        return open.values().stream()
+                .filter(Entry::counts)
+                .map(Entry::incident)
+                .sorted(Comparator.comparing(Incident::began).reversed())
+                .toList();
+    }
+
+    /** Returns the cause with the time at which it began, even if that was before this process started. */
+    Cause dated(Cause cause) {
+        Entry known = open.get(cause.key());
+        return known == null ? cause : cause.began(known.incident.began());
+    }
+}

@@ -1,0 +1,101 @@
+package org.bolabaden.outrider.report.notify;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Optional;
+import org.bolabaden.outrider.support.observe.Event;
+
+/**
+ * Formats a message as Alertmanager alerts. A problem fires until it is over or no longer repeated. A one-off event
+ * fires for five minutes.
+ */
+public final class AlertmanagerBody {
+    private static final Duration NEWS = Duration.ofMinutes(5);
+    private static final Duration FOR_GOOD = Duration.ofDays(365);
+    // An alert expires after this many missed repeats, as in Prometheus.
+    private static final int MISSED_REPEATS = 4;
+
+    private AlertmanagerBody() {}
+
+    /**
+     * Returns the request body for Alertmanager.
+     *
+     * @param repeatAfter how often an open problem is sent again; zero for never
+     */
+    public static String of(Message message, Duration repeatAfter) {
+        ArrayNode alerts = JsonNodeFactory.instance.arrayNode();
+        if (message.test()) {
+            add(
+                    alerts,
+                    message,
+                    new MessageLine(
+                            MessageLine.Kind.NEWS,
+                            Event.Level.INFO,
+                            "test",
+                            Optional.empty(),
+                            Optional.empty(),
+                            MessageText.lines(message).getFirst(),
+                            message.at(),
+                            Optional.empty(),
+                            1),
+                    Event.Level.INFO,
+                    NEWS);
+        }
+        for (MessageLine line : message.items()) {
+            switch (line.kind()) {
+                case BAD, STILL ->
+                    add(
+                            alerts,
+                            message,
+                            line,
+                            line.level(),
+                            repeatAfter.isZero() ? FOR_GOOD : repeatAfter.multipliedBy(MISSED_REPEATS));
+                case NEWS -> add(alerts, message, line, line.level(), NEWS);
+                // Resolve the alert at every severity, because a problem that got worse has fired with each of them.
+                case OVER ->
+                    EnumSet.range(Event.Level.INFO, line.level())
+                            .forEach(level -> add(alerts, message, line, level, Duration.ZERO));
+                case BRIEF -> {}
+            }
+        }
+        return alerts.toString();
+    }
+
+    private static void add(ArrayNode alerts, Message message, MessageLine line, Event.Level level, Duration lasts) {
+        // Alertmanager identifies an alert by its labels, so they must stay the same while a problem's events change.
+        ProblemKey key = ProblemKey.of(new Event(
+                level,
+                line.event(),
+                line.service(),
+                line.backend(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.of(line.reason()),
+                Optional.empty()));
+        ObjectNode alert = alerts.addObject()
+                .put(
+                        "startsAt",
+                        Collections.min(List.of(line.since(), message.at())).toString())
+                .put("endsAt", message.at().plus(lasts).toString());
+        ObjectNode labels = alert.putObject("labels")
+                .put("alertname", "outrider_" + key.kind())
+                .put("instance", message.node())
+                .put(
+                        "severity",
+                        switch (level) {
+                            case INFO -> "info";
+                            case WARN -> "warning";
+                            case ERROR -> "critical";
+                        });
+        key.service().ifPresent(service -> labels.put("service", service));
+        key.backend().ifPresent(backend -> labels.put("backend", backend));
+        alert.putObject("annotations")
+                .put("summary", line.event().replace('_', ' '))
+                .put("description", line.reason());
+    }
+}

@@ -1,0 +1,24 @@
+package org.bolabaden.outrider.report.notify;
+
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * A notification as an email.
+ *
+ * @param subject one line
+ * @param body plain text; carriage returns are added when it is encoded
+ */
+public record MailText(String subject, String body) {
+    private static final int LONGEST_SUBJECT = 200;
+    private static final int LONGEST_BODY = 100_000;
+
+    /** Formats a message as an email. */
+    public static MailText of(Message message) {
+        List<String> lines = Stream.concat(MessageText.lines(message).stream(), MessageText.remarks(message).stream())
+                .toList();
+        return new MailText(
+                "[outrider] " + MessageText.shortened(MessageText.title(message), LONGEST_SUBJECT),
+                MessageText.fitting(lines, LONGEST_BODY) + "\n");
+    }
+}

@@ -1,0 +1,71 @@
+package org.bolabaden.outrider.report.notify;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.Receiver.Ntfy;
+import org.bolabaden.outrider.support.observe.Event;
+
+/**
+ * Formats a message for ntfy. It is published as JSON, which allows UTF-8 everywhere, unlike headers. ntfy turns a
+ * message of more than 4,096 bytes into an attachment.
+ */
+public final class NtfyBody {
+    private static final int MOST_BYTES = 4_096;
+    private static final int LONGEST_TITLE = 250;
+    private static final int USUAL = 3;
+    private static final int HIGH = 4;
+    private static final int HIGHEST = 5;
+
+    private NtfyBody() {}
+
+    /**
+     * Returns the request body for ntfy.
+     *
+     * @param topic the topic's name
+     */
+    public static String of(Message message, Ntfy how, String topic) {
+        ObjectNode body = JsonNodeFactory.instance
+                .objectNode()
+                .put("topic", topic)
+                .put("title", MessageText.shortened(MessageText.title(message), LONGEST_TITLE))
+                .put("message", text(message))
+                .put("priority", priority(message, how));
+        ArrayNode tags = body.putArray("tags");
+        tags.add(tag(message.level()));
+        how.tags().forEach(tags::add);
+        return body.toString();
+    }
+
+    private static int priority(Message message, Ntfy how) {
+        return switch (message.level()) {
+            case INFO -> USUAL;
+            case WARN -> how.priority().orElse(HIGH);
+            case ERROR -> how.priority().orElse(HIGHEST);
+        };
+    }
+
+    private static String tag(Event.Level level) {
+        return switch (level) {
+            case INFO -> "white_check_mark";
+            case WARN -> "warning";
+            case ERROR -> "rotating_light";
+        };
+    }
+
+    /** Shortens the text until it fits ntfy's limit, which counts bytes; a character takes up to four. */
+    private static String text(Message message) {
+        List<String> lines = Stream.concat(MessageText.remarks(message).stream(), MessageText.lines(message).stream())
+                .toList();
+        int most = MOST_BYTES;
+        String text = MessageText.fitting(lines, most);
+        while (text.getBytes(StandardCharsets.UTF_8).length > MOST_BYTES) {
+            most = most * 9 / 10;
+            text = MessageText.fitting(lines, most);
+        }
+        return text;
+    }
+}

@@ -1,0 +1,140 @@
+package org.bolabaden.outrider.report.notify;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.bolabaden.outrider.support.observe.Event;
+
+/**
+ * A kind of problem, which begins with one event and ends with its counterpart. {@link #ALL} is the only table of them;
+ * docs/events.md shows it. An event that is in no row has no end, and is sent as a one-off event.
+ *
+ * @param name the kind's unique name
+ * @param scope what tells two problems of the kind apart
+ * @param opens the events that begin one
+ * @param closes the events that end one
+ */
+record ProblemKind(String name, Scope scope, List<String> opens, List<String> closes) {
+    static final ProblemKind RECEIVER = new ProblemKind(
+            "receiver", Scope.BACKEND, List.of("notification_failed"), List.of("notification_recovered"));
+
+    // This event can open or close a problem: a backend that is released from a hold-down is either up or still down.
+    private static final String RELEASED = "backend_released";
+    private static final ProblemKind BACKEND = new ProblemKind(
+            "backend", Scope.BACKEND, List.of("backend_down", "backend_held"), List.of("backend_up", RELEASED));
+    private static final ProblemKind PRIMARY = new ProblemKind(
+            "primary",
+            Scope.SERVICE,
+            List.of("primary_withheld", "primary_unknown", "primary_contested"),
+            List.of("primary_offered"));
+    private static final ProblemKind REGISTRY = new ProblemKind(
+            "registry",
+            Scope.NODE,
+            List.of(
+                    "registry_rejected",
+                    "registry_held",
+                    "registry_last_good",
+                    "registry_rolled_back",
+                    "registry_reload_failed"),
+            List.of("registry_loaded"));
+    static final ProblemKind OUTPUT = new ProblemKind(
+            "output",
+            Scope.OUTPUT,
+            List.of(
+                    "output_rejected",
+                    "output_not_adopted",
+                    "output_edited",
+                    "output_not_written",
+                    "output_pending",
+                    "output_not_run",
+                    "reload_failed"),
+            List.of("output_recovered", "output_written", "output_adopted"));
+
+    /** All kinds of problem. */
+    static final List<ProblemKind> ALL = List.of(
+            BACKEND,
+            new ProblemKind("outlier", Scope.BACKEND, List.of("backend_ejected"), List.of("backend_readmitted")),
+            new ProblemKind("failing", Scope.SERVICE, List.of("site_failing"), List.of("site_recovered")),
+            new ProblemKind("front_door", Scope.SERVICE, List.of("front_door_failed"), List.of("front_door_recovered")),
+            new ProblemKind("panic", Scope.SERVICE, List.of("panic"), List.of("panic_ended")),
+            new ProblemKind("isolation", Scope.NODE, List.of("isolated"), List.of("isolation_ended")),
+            PRIMARY,
+            new ProblemKind("sessions", Scope.BACKEND, List.of("sessions_not_cut"), List.of("sessions_cut")),
+            new ProblemKind("sentinel", Scope.BACKEND, List.of("sentinel_lost"), List.of("sentinel_found")),
+            new ProblemKind("quorum", Scope.SERVICE, List.of("sentinel_no_quorum"), List.of("sentinel_quorum")),
+            new ProblemKind("haproxy", Scope.NODE, List.of("haproxy_down"), List.of("haproxy_up")),
+            new ProblemKind("traefik", Scope.NODE, List.of("traefik_down"), List.of("traefik_up")),
+            new ProblemKind(
+                    "old_workers", Scope.NODE, List.of("old_workers_unreachable"), List.of("old_workers_reachable")),
+            new ProblemKind(
+                    "check", Scope.BACKEND, List.of("haproxy_check_disagrees"), List.of("haproxy_check_agrees")),
+            REGISTRY,
+            new ProblemKind("distribution", Scope.NODE, List.of("registry_fetch_failed"), List.of("registry_fetched")),
+            new ProblemKind("conflict", Scope.NODE, List.of("registry_conflict"), List.of("registry_conflict_ended")),
+            OUTPUT,
+            new ProblemKind("router", Scope.SERVICE, List.of("router_held"), List.of("router_released")),
+            new ProblemKind("route", Scope.SERVICE, List.of("route_contested"), List.of("route_settled")),
+            new ProblemKind("dns", Scope.NODE, List.of("dns_failed"), List.of("dns_recovered")),
+            new ProblemKind("edge", Scope.NODE, List.of("edge_unhealthy"), List.of("edge_healthy")),
+            new ProblemKind(
+                    "certificate", Scope.OUTPUT, List.of("certificate_trouble"), List.of("certificate_trouble_ended")),
+            new ProblemKind(
+                    "order", Scope.NODE, List.of("certificate_order_failed"), List.of("certificate_order_recovered")),
+            RECEIVER);
+
+    private static final Map<String, ProblemKind> BY_EVENT = byEvent();
+
+    /** What tells two problems of the same kind apart. */
+    enum Scope {
+        NODE,
+        SERVICE,
+        /** There is one problem for each backend, Sentinel or receiver that the event's backend field names. */
+        BACKEND,
+        /** There is one problem for each file, whose name begins the event's reason. */
+        OUTPUT
+    }
+
+    ProblemKind {
+        opens = List.copyOf(opens);
+        closes = List.copyOf(closes);
+    }
+
+    private static Map<String, ProblemKind> byEvent() {
+        Map<String, ProblemKind> map = new HashMap<>();
+        ALL.forEach(family -> {
+            family.opens.forEach(event -> map.put(event, family));
+            family.closes.forEach(event -> map.put(event, family));
+        });
+        return Map.copyOf(map);
+    }
+
+    /** Returns the kind of problem that an event belongs to, or empty for a one-off event. */
+    static Optional<ProblemKind> of(Event event) {
+        return Optional.ofNullable(BY_EVENT.get(event.name()));
+    }
+
+    /** Returns whether an event of this kind opens or closes its problem. */
+    EventRole role(Event event) {
+        boolean releasedDown = event.name().equals(RELEASED) && !event.to().equals(Optional.of("up"));
+        if (releasedDown || opens.contains(event.name())) {
+            return EventRole.OPENS;
+        }
+        return equals(PRIMARY) || equals(REGISTRY) ? EventRole.CLOSES_WITH_NEWS : EventRole.CLOSES;
+    }
+
+    /** Returns the key of the problem that an event of this kind concerns. */
+    ProblemKey subject(Event event) {
+        return switch (scope) {
+            case NODE -> new ProblemKey(name, Optional.empty(), Optional.empty());
+            case SERVICE -> new ProblemKey(name, event.service(), Optional.empty());
+            case BACKEND -> new ProblemKey(name, event.service(), event.backend());
+            case OUTPUT -> new ProblemKey(name, Optional.empty(), event.reason().map(ProblemKind::file));
+        };
+    }
+
+    private static String file(String reason) {
+        int end = reason.indexOf(": ");
+        return end < 0 ? reason : reason.substring(0, end);
+    }
+}

@@ -1,0 +1,252 @@
+package org.bolabaden.outrider.report.notify;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.support.observe.Event;
+
+/**
+ * Tracks what one receiver has been told, and what is still to be sent. It depends only on events and times, and is
+ * not thread-safe.
+ *
+ * <p>It stores no messages, only the state of each problem. A message is the difference between that state and what
+ * the receiver was last told. So an undelivered message needs no queue: the next attempt reports the state by then.
+ *
+ * <ul>
+ *   <li>The first item starts a wait of {@code group_for}, and items that arrive meanwhile join the same message.
+ *   <li>A problem is reported once, and its end only if the problem was. A problem that ends before it is reported gets
+ *       no message, only a line in the next one within an hour. The third time, it does cause a message.
+ *   <li>A reported problem that ends and returns before its end was reported counts as unchanged.
+ *   <li>An open problem is reported again after {@code repeat_after}.
+ *   <li>A message beyond the {@link MessageRateLimit} waits, and then sums up what has happened.
+ * </ul>
+ */
+public final class ProblemTracker {
+    private static final int BRIEF_TIMES_TO_TELL = 3;
+    private static final Duration BRIEF_KEPT = Duration.ofHours(1);
+    // Problems and events beyond these limits are only counted. A mass failure of 1,000 backends fits, and gives one
+    // message of counts and some names.
+    private static final int MOST_PROBLEMS = 10_000;
+    private static final int MOST_NEWS = 200;
+
+    private final String node;
+    private final Map<ProblemKey, Problem> problems = new LinkedHashMap<>();
+    private final Map<ProblemKey, Counted> news = new LinkedHashMap<>();
+    private final Map<ProblemKey, Counted> briefs = new LinkedHashMap<>();
+    private ReceiverRules rules;
+    private MessageRateLimit allowance;
+    private Optional<Instant> waitingSince = Optional.empty();
+    private long missed;
+
+    /**
+     * An event or brief problem with the number of times that it occurred.
+     *
+     * @param problem the last occurrence
+     */
+    private record Counted(Problem problem, int times) {
+        static Counted again(Counted before, Counted one) {
+            return new Counted(one.problem(), before.times() + 1);
+        }
+
+        boolean isForgotten(Instant now) {
+            return times < BRIEF_TIMES_TO_TELL && !problem.since().isAfter(now.minus(BRIEF_KEPT));
+        }
+
+        MessageLine item(MessageLine.Kind kind) {
+            return problem.item(kind, times);
+        }
+    }
+
+    /** Creates the tracker for a receiver that has been told nothing yet. */
+    public ProblemTracker(String node, ReceiverRules rules, Instant now) {
+        this.node = node;
+        this.rules = rules;
+        this.allowance = MessageRateLimit.full(rules.pace().mostPerHour(), now);
+    }
+
+    /** Applies changed rules for the receiver. What it has been told is still remembered. */
+    public void follow(ReceiverRules changed) {
+        rules = changed;
+    }
+
+    /** Records an event, if it concerns the receiver. */
+    public void heard(Event event, Instant at) {
+        if (!rules.concerns(event)) {
+            return;
+        }
+        switch (ProblemKey.role(event)) {
+            case OPENS -> opens(event, at);
+            case CLOSES -> closes(ProblemKey.of(event), at, event.reason());
+            case CLOSES_WITH_NEWS -> {
+                if (!closes(ProblemKey.of(event), at, event.reason()) && rules.isTold(event)) {
+                    news(event, at);
+                }
+            }
+            case NEWS -> news(event, at);
+        }
+        waitFrom(at);
+    }
+
+    /** Records that a number of events were dropped before they reached the tracker. */
+    public void missed(long events, Instant at) {
+        missed += events;
+        waitFrom(at);
+    }
+
+    /**
+     * Ends the problems of everything that is no longer configured.
+     *
+     * @param listed tests whether a service, one of its backends, a rendered file or a receiver is still configured
+     */
+    public void retain(Predicate<Listed> listed, Instant at) {
+        List<ProblemKey> gone = problems.keySet().stream()
+                .filter(subject -> subject.isListed() && !listed.test(new Listed(subject.service(), subject.backend())))
+                .toList();
+        gone.forEach(subject -> closes(subject, at, Optional.of("no longer listed")));
+        waitFrom(at);
+    }
+
+    /**
+     * Identifies what a problem is about: a service, or one of its backends. Without a service, {@code backend} holds
+     * the name of a rendered file or a receiver, as in events.
+     */
+    public record Listed(Optional<String> service, Optional<String> backend) {}
+
+    private void opens(Event event, Instant at) {
+        ProblemKey subject = ProblemKey.of(event);
+        Problem known = problems.get(subject);
+        if (known != null) {
+            problems.put(subject, known.goesOn(event));
+        } else if (problems.size() < MOST_PROBLEMS) {
+            problems.put(subject, Problem.open(event, at));
+        } else {
+            missed++;
+        }
+    }
+
+    /** Ends a problem. Returns whether there was one that the receiver was told of, or would have been. */
+    private boolean closes(ProblemKey subject, Instant at, Optional<String> reason) {
+        Problem known = problems.get(subject);
+        if (known == null) {
+            return false;
+        }
+        Problem over = known.isOver() ? known : known.over(at, reason);
+        if (over.told().isPresent()) {
+            problems.put(subject, over);
+        } else {
+            problems.remove(subject);
+            brief(subject, over, at);
+        }
+        return true;
+    }
+
+    private void news(Event event, Instant at) {
+        ProblemKey subject = ProblemKey.of(event);
+        if (news.containsKey(subject) || news.size() < MOST_NEWS) {
+            news.merge(subject, new Counted(Problem.open(event, at), 1), Counted::again);
+        } else {
+            missed++;
+        }
+    }
+
+    private void brief(ProblemKey subject, Problem over, Instant at) {
+        briefs.values().removeIf(brief -> brief.isForgotten(at));
+        if (briefs.containsKey(subject) || briefs.size() < MOST_NEWS) {
+            briefs.merge(subject, new Counted(over, 1), Counted::again);
+        }
+    }
+
+    /** Starts the grouping wait at the first item that is worth a message, and cancels it if no such item is left. */
+    private void waitFrom(Instant at) {
+        waitingSince = isWorthAMessage() ? Optional.of(waitingSince.orElse(at)) : Optional.empty();
+    }
+
+    private boolean isWorthAMessage() {
+        return missed > 0
+                || !news.isEmpty()
+                || problems.values().stream().anyMatch(Problem::isUntold)
+                || briefs.values().stream().anyMatch(brief -> brief.times() >= BRIEF_TIMES_TO_TELL);
+    }
+
+    /**
+     * Returns when the next message is due, not before {@code now}. It is empty if none is due until another event
+     * occurs.
+     */
+    public Optional<Instant> due(Instant now) {
+        return Stream.concat(waitingSince.map(since -> grouped(since, now)).stream(), repetition().stream())
+                .min(Instant::compareTo)
+                .map(at -> at.isBefore(now) ? now : at)
+                .map(at -> later(at, allowance.next(now, rules.pace().mostPerHour())));
+    }
+
+    /** Returns when the grouping wait ends. If the clock was put back since it began, it ends at once. */
+    private Instant grouped(Instant since, Instant now) {
+        return since.isAfter(now) ? now : since.plus(rules.pace().groupFor());
+    }
+
+    private Optional<Instant> repetition() {
+        Duration after = rules.pace().repeatAfter();
+        return after.isZero()
+                ? Optional.empty()
+                : problems.values().stream()
+                        .filter(problem -> !problem.isOver())
+                        .flatMap(problem -> problem.told().stream())
+                        .min(Instant::compareTo)
+                        .map(told -> told.plus(after));
+    }
+
+    private static Instant later(Instant one, Instant other) {
+        return one.isAfter(other) ? one : other;
+    }
+
+    /** Returns the message to send now. It counts as delivered only once {@link #told} is called. */
+    public Message message(Instant now) {
+        List<MessageLine> items = new ArrayList<>();
+        problems.values().forEach(problem -> item(problem, now).ifPresent(items::add));
+        news.values().forEach(counted -> items.add(counted.item(MessageLine.Kind.NEWS)));
+        briefs.values().stream()
+                .filter(brief -> !brief.isForgotten(now))
+                .forEach(brief -> items.add(brief.item(MessageLine.Kind.BRIEF)));
+        int open = (int)
+                problems.values().stream().filter(problem -> !problem.isOver()).count();
+        return new Message(node, now, items, open, missed, heldBack(now), false);
+    }
+
+    private Optional<MessageLine> item(Problem problem, Instant now) {
+        if (problem.isOver()) {
+            return Optional.of(problem.item(MessageLine.Kind.OVER, 1));
+        }
+        if (problem.isUntold()) {
+            return Optional.of(problem.item(MessageLine.Kind.BAD, 1));
+        }
+        Duration after = rules.pace().repeatAfter();
+        return problem.told()
+                .filter(told -> !after.isZero() && !now.isBefore(told.plus(after)))
+                .map(told -> problem.item(MessageLine.Kind.STILL, 1));
+    }
+
+    private Optional<Duration> heldBack(Instant now) {
+        // A short delay beyond the grouping wait is normal thread scheduling, and is not reported.
+        return waitingSince
+                .map(since -> Duration.between(since.plus(rules.pace().groupFor()), now))
+                .filter(late -> late.compareTo(Duration.ofSeconds(30)) > 0);
+    }
+
+    /** Records that the message was delivered. */
+    public void told(Message message) {
+        Instant now = message.at();
+        problems.values().removeIf(Problem::isOver);
+        problems.replaceAll((subject, problem) -> item(problem, now).isPresent() ? problem.toldAt(now) : problem);
+        news.clear();
+        briefs.clear();
+        missed = 0;
+        waitingSince = Optional.empty();
+        allowance = allowance.spent(now, rules.pace().mostPerHour());
+    }
+}

@@ -1,0 +1,88 @@
+package org.bolabaden.outrider.report.notify.send;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.http.HttpClientOptions;
+import io.vertx.core.http.RequestOptions;
+import io.vertx.core.net.PemTrustOptions;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Optional;
+import org.bolabaden.outrider.support.http.HttpCaller;
+
+/** Posts one message over HTTP, and interprets the response. */
+final class HttpPost {
+    private static final int TOO_MANY = 429;
+    private static final int LONGEST_READ = 4_096;
+    private static final double LONGEST_PAUSE_SECONDS = 3_600;
+    private static final ObjectMapper JSON = new ObjectMapper();
+
+    private final HttpCaller http;
+
+    HttpPost(Vertx vertx, Duration deadline) {
+        this.http = new HttpCaller(vertx, deadline, LONGEST_READ);
+    }
+
+    /** Sends the request. The future fails if no response comes. */
+    Future<Outcome> send(ChannelRequest asked, Optional<Path> ca) {
+        RequestOptions request = HttpCaller.request(asked.method(), asked.url())
+                .putHeader("Content-Type", "application/json; charset=utf-8");
+        asked.headers().forEach(request::putHeader);
+        HttpClientOptions tls = new HttpClientOptions();
+        ca.ifPresent(file -> tls.setTrustOptions(new PemTrustOptions().addCertPath(file.toString())));
+        return http.send(request, asked.body(), tls).map(HttpPost::judge);
+    }
+
+    static Outcome judge(HttpCaller.Answer answer) {
+        String words = "HTTP " + answer.status() + told(answer.body());
+        if (answer.status() >= 200 && answer.status() < 300) {
+            return new Outcome.Delivered(words);
+        }
+        if (answer.status() >= 300 && answer.status() < 400) {
+            return Outcome.Failed.because(words + "; redirects are not followed, expected the URL that they lead to");
+        }
+        return new Outcome.Failed(words, pause(answer), answer.status() == TOO_MANY);
+    }
+
+    private static String told(String body) {
+        return body.isBlank() ? "" : ": " + body;
+    }
+
+    /**
+     * Returns the pause that the receiver asks for. Slack and ntfy give it in a header, in whole seconds; Discord,
+     * Telegram and Matrix give it in their JSON.
+     */
+    private static Optional<Duration> pause(HttpCaller.Answer answer) {
+        return retryAfterInBody(answer.body())
+                .or(() -> answer.retryAfter().flatMap(HttpPost::seconds))
+                .filter(seconds -> seconds >= 0)
+                .map(seconds -> Duration.ofMillis((long) Math.ceil(Math.min(seconds, LONGEST_PAUSE_SECONDS) * 1_000)));
+    }
+
+    private static Optional<Double> retryAfterInBody(String body) {
+        if (!body.startsWith("{")) {
+            return Optional.empty();
+        }
+        try {
+            JsonNode said = JSON.readTree(body);
+            if (said.path("retry_after_ms").isNumber()) {
+                return Optional.of(said.path("retry_after_ms").asDouble() / 1_000);
+            }
+            JsonNode value = said.findPath("retry_after");
+            return value.isNumber() ? Optional.of(value.asDouble()) : Optional.empty();
+        } catch (JsonProcessingException notJson) {
+            return Optional.empty();
+        }
+    }
+
+    private static Optional<Double> seconds(String text) {
+        try {
+            return Optional.of(Double.parseDouble(text.strip()));
+        } catch (NumberFormatException date) {
+            return Optional.empty();
+        }
+    }
+}

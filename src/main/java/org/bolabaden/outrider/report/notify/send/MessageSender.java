@@ -1,0 +1,161 @@
+package org.bolabaden.outrider.report.notify.send;
+
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import java.io.IOException;
+import java.net.URI;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import org.bolabaden.outrider.config.registry.Receiver;
+import org.bolabaden.outrider.config.registry.Receiver.Discord;
+import org.bolabaden.outrider.config.registry.Receiver.Email;
+import org.bolabaden.outrider.config.registry.Receiver.Ntfy;
+import org.bolabaden.outrider.config.registry.Receiver.Slack;
+import org.bolabaden.outrider.config.registry.Receiver.Token;
+import org.bolabaden.outrider.config.registry.Receiver.Webhook;
+import org.bolabaden.outrider.report.notify.MailText;
+import org.bolabaden.outrider.report.notify.Message;
+import org.bolabaden.outrider.report.notify.NtfyBody;
+import org.bolabaden.outrider.report.notify.SlackBody;
+import org.bolabaden.outrider.report.notify.WebhookBody;
+import org.bolabaden.outrider.support.http.HttpCaller;
+import org.bolabaden.outrider.support.observe.PrintableText;
+import org.bolabaden.outrider.support.observe.ProgramOutput;
+
+/** Delivers one message to one receiver, in that receiver's format and within a deadline. */
+public final class MessageSender {
+    private static final int LONGEST_TOLD = 220;
+    private static final Duration HTTP_DEADLINE = Duration.ofSeconds(5);
+    // Mail gets a longer deadline, because servers make unknown clients wait for the greeting; postscreen takes six
+    // seconds.
+    private static final Duration MAIL_DEADLINE = Duration.ofSeconds(30);
+
+    private final HttpPost http;
+    private final Mail mail;
+
+    /**
+     * Creates a sender that opens its own connections.
+     *
+     * @param vertx the Vert.x instance to use, which the sender does not close
+     */
+    public MessageSender(Vertx vertx) {
+        http = new HttpPost(vertx, HTTP_DEADLINE);
+        mail = new Mail(vertx, MAIL_DEADLINE);
+    }
+
+    /**
+     * Sends a message, and waits until it is delivered or refused, or the deadline passes: five seconds, or thirty for
+     * mail. A receiver's failure is returned, never thrown.
+     *
+     * @throws InterruptedException when the thread is asked to stop
+     */
+    public Outcome deliver(Message message, Receiver receiver) throws InterruptedException {
+        return deliver(Delivery.first(message), receiver);
+    }
+
+    Outcome deliver(Delivery delivery, Receiver receiver) throws InterruptedException {
+        SecretFiles secrets = new SecretFiles();
+        Duration within = receiver.target() instanceof Email ? MAIL_DEADLINE : HTTP_DEADLINE;
+        return switch (attempt(delivery, receiver, secrets, within)) {
+            case Outcome.Delivered taken -> new Outcome.Delivered(told(taken.words(), secrets));
+            case Outcome.PartlyDelivered partly -> partly;
+            case Outcome.Failed failed ->
+                new Outcome.Failed(
+                        told(failed.words(), secrets) + remedy(failed.words()), failed.retryAfter(), failed.limited());
+        };
+    }
+
+    private static String remedy(String words) {
+        if (words.startsWith("HTTP 401") || words.startsWith("HTTP 403")) {
+            return "; renew its token, or the URL that has one";
+        }
+        if (words.startsWith("HTTP 404") || words.startsWith("HTTP 410")) {
+            return "; it may have been deleted: correct its URL";
+        }
+        if (words.startsWith("AUTH ")) {
+            return "; correct user and password_file";
+        }
+        return words.contains("SSL") ? "; see that its certificate is valid, and of an authority in ca" : "";
+    }
+
+    /**
+     * Removes secrets from a receiver's answer and then shortens it. In the other order, part of a secret could remain.
+     */
+    static String told(String words, SecretFiles secrets) {
+        String clean = secrets.without(words);
+        // A receiver's HTTP response also has everything hidden that looks like a secret. Other text is Outrider's own,
+        // and that filter could hide a file name in it.
+        return PrintableText.line(
+                clean.startsWith("HTTP ") ? ProgramOutput.ofAny().shown(clean) : clean, LONGEST_TOLD);
+    }
+
+    private Outcome attempt(Delivery delivery, Receiver receiver, SecretFiles secrets, Duration within)
+            throws InterruptedException {
+        try {
+            return HttpCaller.await(send(delivery, receiver, secrets), within);
+        } catch (IOException failed) {
+            return Outcome.Failed.because(HttpCaller.words(failed));
+        } catch (IllegalArgumentException impossible) {
+            return Outcome.Failed.because("cannot be sent: " + HttpCaller.words(impossible));
+        }
+    }
+
+    private Future<Outcome> send(Delivery delivery, Receiver receiver, SecretFiles secrets) throws IOException {
+        Message message = delivery.message();
+        return switch (receiver.target()) {
+            case Webhook hook -> webhook(message, receiver, hook, secrets);
+            case Ntfy ntfy -> ntfy(message, receiver, ntfy, secrets);
+            case Discord discord ->
+                http.send(ChannelRequest.toDiscord(message, secrets.url(discord.url())), receiver.ca());
+            case Slack slack ->
+                http.send(
+                        ChannelRequest.post(secrets.url(slack.url()), Map.of(), SlackBody.of(message)), receiver.ca());
+            case Receiver.Channel channel ->
+                http.send(ChannelRequest.of(delivery, channel, receiver.pace(), secrets), receiver.ca())
+                        .map(outcome -> channel.service() == Receiver.Messenger.APPRISE
+                                ? AppriseAnswer.judge(outcome)
+                                : outcome);
+            case Email email -> mail.send(email, receiver.ca(), MailText.of(message), message.node(), secrets);
+        };
+    }
+
+    private Future<Outcome> webhook(Message message, Receiver receiver, Webhook hook, SecretFiles secrets)
+            throws IOException {
+        String body = WebhookBody.of(message);
+        Map<String, String> headers = new LinkedHashMap<>();
+        if (hook.token().isPresent()) {
+            Token token = hook.token().get();
+            String secret = secrets.secret(token.file());
+            headers.put(
+                    token.header().orElse("Authorization"), token.header().isPresent() ? secret : "Bearer " + secret);
+        }
+        if (hook.signatureFile().isPresent()) {
+            String key = secrets.secret(hook.signatureFile().get());
+            headers.put("X-Outrider-Signature", WebhookBody.signature(body, key));
+        }
+        return http.send(ChannelRequest.post(secrets.url(hook.url()), headers, body), receiver.ca());
+    }
+
+    /**
+     * Publishes to ntfy. The topic is the last segment of the URL's path, and the JSON is posted to the path above it.
+     */
+    private Future<Outcome> ntfy(Message message, Receiver receiver, Ntfy ntfy, SecretFiles secrets)
+            throws IOException {
+        URI url = secrets.url(ntfy.url());
+        String path = url.getPath() == null ? "" : url.getPath();
+        int slash = path.lastIndexOf('/');
+        String topic = path.substring(slash + 1);
+        if (topic.isEmpty()) {
+            return Future.succeededFuture(
+                    Outcome.Failed.because("the URL has no topic, expected one such as https://ntfy.sh/TOPIC"));
+        }
+        Map<String, String> headers = ntfy.tokenFile().isPresent()
+                ? Map.of(
+                        "Authorization",
+                        "Bearer " + secrets.secret(ntfy.tokenFile().get()))
+                : Map.of();
+        URI publish = url.resolve(path.substring(0, slash + 1));
+        return http.send(ChannelRequest.post(publish, headers, NtfyBody.of(message, ntfy, topic)), receiver.ca());
+    }
+}

@@ -1,0 +1,107 @@
+package org.bolabaden.outrider.report.notify.send;
+
+import java.time.InstantSource;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.bolabaden.outrider.config.registry.Configuration;
+import org.bolabaden.outrider.config.registry.NodeSettings;
+import org.bolabaden.outrider.config.registry.Receiver;
+import org.bolabaden.outrider.config.registry.Registry;
+import org.bolabaden.outrider.config.registry.Stage;
+import org.bolabaden.outrider.report.notify.ProblemTracker;
+import org.bolabaden.outrider.support.observe.EventLog;
+import org.bolabaden.outrider.support.observe.RecordedEvent;
+
+/** The stage that notifies all receivers. It follows the event log, and the settings as they change. */
+public final class Notifications implements Stage {
+    private final String node;
+    private final MessageSender sender;
+    private final InstantSource clock;
+    private final EventLog events;
+    private final DeliveryCounts counts;
+    private final Runnable unfollow;
+    private volatile Map<String, ReceiverWorker> receiverWorkers = Map.of();
+
+    /** Subscribes to the event log. No receiver is notified before {@link #follow} is called. */
+    public Notifications(
+            String node, MessageSender sender, InstantSource clock, EventLog events, DeliveryCounts counts) {
+        this.node = node;
+        this.sender = sender;
+        this.clock = clock;
+        this.events = events;
+        this.counts = counts;
+        this.unfollow = events.witness(this::heard);
+    }
+
+    private void heard(RecordedEvent event) {
+        receiverWorkers.values().forEach(worker -> worker.heard(event));
+    }
+
+    @Override
+    public void configure(Configuration running) {
+        follow(running.settings().receivers());
+        dropUnlisted(running.settings(), running.registry());
+    }
+
+    /** Sets the receivers that are notified from now on. */
+    public synchronized void follow(List<Receiver> receivers) {
+        Map<String, ReceiverWorker> next = new LinkedHashMap<>();
+        receivers.forEach(receiver -> next.put(receiver.name(), workerFor(receiver)));
+        Map<String, ReceiverWorker> before = receiverWorkers;
+        receiverWorkers = next;
+        before.forEach((name, worker) -> {
+            if (!next.containsKey(name)) {
+                worker.close();
+                counts.end(name);
+            }
+        });
+    }
+
+    private ReceiverWorker workerFor(Receiver receiver) {
+        ReceiverWorker known = receiverWorkers.get(receiver.name());
+        if (known == null) {
+            counts.begin(receiver.name());
+            return new ReceiverWorker(receiver, node, sender, clock, events, counts);
+        }
+        if (!known.receiver().equals(receiver)) {
+            known.change(receiver);
+        }
+        return known;
+    }
+
+    /** Ends the open problems of everything that the new settings and registry no longer list. */
+    public void dropUnlisted(NodeSettings settings, Registry registry) {
+        Set<ProblemTracker.Listed> listed = listed(settings, registry);
+        receiverWorkers.values().forEach(worker -> worker.dropUnlisted(listed::contains));
+    }
+
+    private static Set<ProblemTracker.Listed> listed(NodeSettings settings, Registry registry) {
+        Set<ProblemTracker.Listed> all = new HashSet<>();
+        settings.receivers().forEach(receiver -> all.add(unserved(receiver.name())));
+        settings.templates()
+                .forEach(template -> all.add(unserved(template.output().toString())));
+        registry.services().values().forEach(service -> {
+            Optional<String> name = Optional.of(service.name().value());
+            all.add(new ProblemTracker.Listed(name, Optional.empty()));
+            service.backends()
+                    .forEach(backend -> all.add(new ProblemTracker.Listed(
+                            name, Optional.of(backend.id().endpoint().toString()))));
+        });
+        return all;
+    }
+
+    private static ProblemTracker.Listed unserved(String what) {
+        return new ProblemTracker.Listed(Optional.empty(), Optional.of(what));
+    }
+
+    /** Stops all receivers' threads. A message that is being sent may be lost. */
+    @Override
+    public void close() {
+        unfollow.run();
+        receiverWorkers.values().forEach(ReceiverWorker::close);
+    }
+}

@@ -1,0 +1,66 @@
+package org.bolabaden.outrider.report.overview;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import org.bolabaden.outrider.report.overview.Facts.OfBackend;
+import org.bolabaden.outrider.report.overview.Facts.OfService;
+
+/** One cause for all backends of a node that are down by the same {@link CheckFault}. */
+final class CheckFaultCauses {
+    static final String KIND = "check";
+
+    private record Place(String node, CheckFault fault) {}
+
+    private record Victims(List<OfBackend> backends, Set<String> down) {}
+
+    private CheckFaultCauses() {}
+
+    static List<Cause> of(Facts facts, OverviewWords words, ServiceCauses judged) {
+        Map<Place, Victims> found = new LinkedHashMap<>();
+        for (OfService service : facts.services()) {
+            boolean down = judged.conditions().get(service.name()) == Condition.DOWN
+                    && service.deadProxy().isEmpty();
+            for (OfBackend backend : service.backends()) {
+                if (backend.hasCheckFault() && !facts.isOutOfSight(backend.node())) {
+                    Victims victims = found.computeIfAbsent(
+                            new Place(backend.node(), backend.fault().orElseThrow()),
+                            any -> new Victims(new ArrayList<>(), new LinkedHashSet<>()));
+                    victims.backends().add(backend);
+                    if (down) {
+                        victims.down().add(service.name());
+                    }
+                }
+            }
+        }
+        return found.entrySet().stream()
+                .map(one -> cause(
+                        words,
+                        one.getKey(),
+                        one.getValue().backends(),
+                        judged.withDependents(one.getValue().down())))
+                .toList();
+    }
+
+    private static Cause cause(OverviewWords words, Place place, List<OfBackend> backends, List<String> down) {
+        return new Cause(
+                KIND,
+                place.node() + "/" + place.fault().name().toLowerCase(Locale.ROOT),
+                down.isEmpty() ? Condition.TROUBLE : Condition.DOWN,
+                place.fault().title(words.node(place.node())),
+                OverviewWords.count(backends.size(), "backend") + ", " + words.affected(down),
+                backends.getFirst().name() + ": " + backends.getFirst().why(),
+                place.fault().next(),
+                backends.stream()
+                        .map(OfBackend::since)
+                        .min(Comparator.naturalOrder())
+                        .orElseThrow(),
+                Cause.About.ofNode(place.node()),
+                down);
+    }
+}

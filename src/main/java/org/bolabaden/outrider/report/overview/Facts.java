@@ -1,0 +1,150 @@
+package org.bolabaden.outrider.report.overview;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.bolabaden.outrider.health.drain.Drain;
+import org.bolabaden.outrider.health.verdicts.Isolation;
+import org.bolabaden.outrider.health.verdicts.Verdict;
+
+/**
+ * The inputs from which an overview is made.
+ *
+ * @param nodes all nodes, this one first
+ * @param noted causes that need no reasoning, such as a refused file
+ */
+public record Facts(
+        Instant now,
+        List<OfNode> nodes,
+        List<OfService> services,
+        List<Drain> drains,
+        Optional<Isolation> isolation,
+        List<Cause> noted) {
+    /** The proxies' names, as causes and the nodes' reports spell them. */
+    public static final String HAPROXY = "HAProxy";
+
+    public static final String TRAEFIK = "Traefik";
+
+    /** The words that a peer's fault message contains if an Outrider with another name answers at its address. */
+    public static final String OTHER_NAME = "it is the sidecar of ";
+
+    /** Whether a node's Outrider answers. */
+    public enum Contact {
+        ANSWERS,
+        /** The last request to the node failed, or none was sent yet. */
+        DOUBTFUL,
+        SILENT,
+        /** The node is only a host with backends, and no peer. */
+        NONE
+    }
+
+    /**
+     * The facts about one node.
+     *
+     * @param since when its contact last changed
+     * @param why why it does not answer
+     * @param deadProxies why each of its dead proxies counts as dead, by the proxy's name
+     * @param planned whether it is drained or in a maintenance window
+     * @param link this node's detour around a missing link to it; empty if the link works, or no other node reaches it
+     *     either
+     */
+    public record OfNode(
+            String name,
+            Contact contact,
+            Instant since,
+            String why,
+            Map<String, String> deadProxies,
+            boolean planned,
+            Optional<MissingLink> link) {
+
+        /** Creates the overview's facts about a node, with no known break in the network path to it. */
+        public OfNode(
+                String name,
+                Contact contact,
+                Instant since,
+                String why,
+                Map<String, String> deadProxies,
+                boolean planned) {
+            this(name, contact, since, why, deadProxies, planned, Optional.empty());
+        }
+    }
+
+    /**
+     * A missing link to a node that a third node still reaches.
+     *
+     * @param way the third node
+     * @param requests true if visitors' requests take that detour; otherwise only the reports of the node's Outrider do
+     */
+    public record MissingLink(String way, boolean requests) {}
+
+    /**
+     * The facts about one service.
+     *
+     * @param site whether it speaks HTTP
+     * @param backends without those that are absent
+     * @param deadProxy this node's proxy that its visitors need, if that is dead
+     */
+    public record OfService(
+            String name,
+            boolean site,
+            List<OfBackend> backends,
+            List<String> dependsOn,
+            Optional<String> panic,
+            Optional<String> deadProxy) {}
+
+    /**
+     * The facts about one backend.
+     *
+     * @param status its status by Outrider's checks; also down if the proxy has taken it out
+     * @param serving whether it gets new sessions
+     * @param silent true if not even its host answers
+     * @param planned whether it is drained or in a maintenance window
+     * @param fault why its checks fail, if that is no fault of the backend
+     */
+    public record OfBackend(
+            String name,
+            String node,
+            Verdict.Status status,
+            boolean serving,
+            boolean silent,
+            boolean planned,
+            Instant since,
+            String why,
+            Optional<CheckFault> fault) {
+
+        /** Creates the facts of a backend whose checks have no {@link CheckFault}. */
+        public OfBackend(
+                String name,
+                String node,
+                Verdict.Status status,
+                boolean serving,
+                boolean silent,
+                boolean planned,
+                Instant since,
+                String why) {
+            this(name, node, status, serving, silent, planned, since, why, Optional.empty());
+        }
+
+        boolean hasCheckFault() {
+            return fault.isPresent() && isDown() && !planned;
+        }
+
+        boolean isDown() {
+            return status == Verdict.Status.DOWN;
+        }
+
+        boolean isTrouble() {
+            return !planned && (isDown() || status == Verdict.Status.HELD);
+        }
+    }
+
+    OfNode self() {
+        return nodes.getFirst();
+    }
+
+    /** Returns true if this node is isolated, so that its knowledge of that other node is out of date. */
+    boolean isOutOfSight(String node) {
+        return isolation.isPresent() && !node.equals(self().name());
+    }
+}

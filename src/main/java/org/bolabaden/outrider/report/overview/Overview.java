@@ -1,0 +1,49 @@
+package org.bolabaden.outrider.report.overview;
+
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+
+/**
+ * The condition of all services and nodes, as one node sees it.
+ *
+ * @param headline the one sentence at the top
+ * @param causes the worst first
+ */
+public record Overview(
+        Condition condition,
+        String headline,
+        List<Cause> causes,
+        Map<String, Condition> services,
+        Map<String, Condition> nodes) {
+    private static final Comparator<Cause> WORST_FIRST = Comparator.comparing(Cause::condition)
+            .thenComparing(cause -> -cause.down().size())
+            .thenComparing(cause -> cause.about().service().isPresent());
+
+    /** Derives the causes from the symptoms, in a time proportional to the number of backends. */
+    public static Overview of(Facts facts) {
+        OverviewWords words = new OverviewWords(facts);
+        ServiceCauses services = new ServiceCauses(facts, words);
+        NodeCauses nodes = new NodeCauses(facts, words, services);
+        List<Cause> causes = Stream.of(
+                        nodes.causes(),
+                        CheckFaultCauses.of(facts, words, services),
+                        facts.noted(),
+                        services.causes(nodes.failed()))
+                .flatMap(List::stream)
+                .sorted(WORST_FIRST)
+                .toList();
+        Map<String, Condition> conditions = new LinkedHashMap<>(services.conditions());
+        facts.noted().forEach(cause -> cause.down().forEach(service -> conditions.replace(service, Condition.DOWN)));
+        Headline top = Headline.of(facts, words, causes, conditions);
+        return new Overview(top.condition(), top.text(), causes, conditions, nodes.conditions());
+    }
+
+    /** Returns the overview with the change applied to each cause. */
+    public Overview with(UnaryOperator<Cause> change) {
+        return new Overview(condition, headline, causes.stream().map(change).toList(), services, nodes);
+    }
+}

@@ -1,0 +1,31 @@
+package org.bolabaden.outrider.report.stages;
+
+import java.util.Optional;
+import org.bolabaden.outrider.health.probe.FailureReason;
+import org.bolabaden.outrider.report.overview.CheckFault;
+
+/** Recognises health checks that failed for a reason outside the checked backend. */
+final class CheckFaults {
+    private CheckFaults() {}
+
+    /**
+     * Returns the fault outside the backend that explains a failed check; empty if the backend itself is to blame.
+     *
+     * @param node whether the backend's host is a node; any other host may be a container, whose name goes when it
+     *     stops
+     */
+    static Optional<CheckFault> of(FailureReason why, boolean node) {
+        if (why.isOfOwnFile()) {
+            return Optional.of(CheckFault.UNREADABLE_FILE);
+        }
+        if (why.kind().equals(FailureReason.Kind.DNS)) {
+            return Optional.of(CheckFault.UNRESOLVED_NAME).filter(any -> node && !why.isForbidden());
+        }
+        return switch (why.kind().equals(FailureReason.Kind.TLS) ? why.detail() : "") {
+            case "untrusted" -> Optional.of(CheckFault.UNTRUSTED_CERTIFICATE);
+            case "expired", "expires_soon", "not_yet_valid" -> Optional.of(CheckFault.OUTDATED_CERTIFICATE);
+            case "name_mismatch" -> Optional.of(CheckFault.OTHER_NAME_IN_CERTIFICATE);
+            default -> Optional.empty();
+        };
+    }
+}

@@ -1,0 +1,131 @@
+package org.bolabaden.outrider.report.stages;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.bolabaden.outrider.apply.dns.DnsStatus;
+import org.bolabaden.outrider.config.distribution.DistributionStatus;
+import org.bolabaden.outrider.config.registry.Service;
+import org.bolabaden.outrider.config.registry.load.ListenAdvice;
+import org.bolabaden.outrider.config.registry.load.OwnPortWarning;
+import org.bolabaden.outrider.config.registry.load.UnreadRegistry;
+import org.bolabaden.outrider.fleet.discovery.DiscoveryStatus;
+import org.bolabaden.outrider.fleet.discovery.NodeHop;
+import org.bolabaden.outrider.report.overview.Cause;
+
+/** Collects what is wrong with this node's files and with external services, each with its next step. */
+final class ConfigurationCauses {
+    private final List<Cause> causes = new ArrayList<>();
+    private final Instant now;
+
+    private ConfigurationCauses(Instant now) {
+        this.now = now;
+    }
+
+    static List<Cause> of(Stages stages, Instant now) {
+        ConfigurationCauses found = new ConfigurationCauses(now);
+        if (stages.registry().isHeld()) {
+            found.add(
+                    "registry_held",
+                    stages.registry().error(),
+                    "a change that removes most services is held",
+                    "Put them back. If it is meant: 'outrider render --allow-shrink'.");
+        } else {
+            found.add(
+                    "registry",
+                    stages.registry().error(),
+                    "an earlier registry runs",
+                    "Correct the files: 'outrider lint' names each mistake.");
+        }
+        DistributionStatus distribution = stages.distribution().status();
+        found.add(
+                "distribution",
+                distribution.remoteError(),
+                "git fetch failed",
+                "Look at the repository, and at distribution.yaml.");
+        found.add(
+                "edition",
+                stages.editions().fault(),
+                "the registry does not travel between the nodes",
+                "Mend what is named. 'outrider peers' shows which nodes run another version.");
+        found.add(
+                "conflict",
+                distribution.conflicts().stream().reduce((one, other) -> one + ", " + other),
+                "two nodes edited the registry, and one edit is set aside",
+                "Merge it into the original, then delete it.");
+        found.add(
+                "unread",
+                UnreadRegistry.of(stages.settings()),
+                "an edit of services.yaml is not read",
+                "Move the file as is said, or delete it. bootstrap.sh then makes the link again.");
+        found.add(
+                "dns",
+                stages.records().status().flatMap(DnsStatus::complaint),
+                "the public DNS records are not right",
+                "'outrider dns plan' shows what differs.");
+        stages.discovery()
+                .status()
+                .fault()
+                .filter(any -> stages.traefik().silence().isEmpty())
+                .ifPresent(fault -> found.causes.add(OutputCauses.ofDiscovery(fault, now)));
+        found.add(
+                "listen",
+                ListenAdvice.of(stages.settings(), stages.services())
+                        .filter(any -> stages.settings().discovery().isPresent()),
+                "the other nodes cannot reach this node's Outrider",
+                "Set api.listen in watcher.yaml, and restart Outrider.");
+        found.add(stages.discovery().status());
+        found.add(
+                "stuck",
+                stages.faults().keySet().stream().reduce((one, other) -> one + ", " + other),
+                "a part of Outrider hangs",
+                "Restart Outrider. The proxies go on meanwhile.");
+        stages.outputs().statuses().forEach(output -> OutputCauses.of(output).ifPresent(found.causes::add));
+        stages.services().services().values().forEach(found::addOwnPort);
+        return found.causes;
+    }
+
+    private void add(String kind, Optional<String> why, String title, String next) {
+        why.ifPresent(reason -> causes.add(Cause.ofConfiguration(kind, "", title, reason, next, now)));
+    }
+
+    private void add(DiscoveryStatus discovery) {
+        add(
+                "hop",
+                discovery.hops().stream()
+                        .filter(NodeHop::broken)
+                        .map(NodeHop::reason)
+                        .findFirst(),
+                discovery.unserved().isEmpty()
+                        ? "other nodes' containers do not see the visitor's address"
+                        : "this node does not serve all names of the other nodes",
+                "'outrider discovered' lists the hops, and the names that are not served here.");
+        add(
+                "edge",
+                discovery.refused().stream().findFirst(),
+                "a node names an edge that is not its own",
+                "Correct discovery.edge on that node.");
+        add(
+                "shared",
+                discovery.excused().stream().reduce((one, other) -> one + "; " + other),
+                "a shared name may let strangers in through another node",
+                "Set up the PROXY hop, or name the middleware under discovery.harmless: 'outrider lint' has the lines.");
+    }
+
+    /**
+     * Reports a service whose port a local server holds, but only if it has a primary: its clients would write to a
+     * replica once the primary moves. For other services it may be intended.
+     */
+    private void addOwnPort(Service service) {
+        OwnPortWarning.of(service)
+                .filter(any -> service.primary().isPresent())
+                .ifPresent(why -> causes.add(Cause.ofService(
+                        "own_port",
+                        service.name().value(),
+                        service.name() + " has no failover on this node",
+                        why,
+                        "Let the local server and HAProxy listen at different addresses or ports.",
+                        now)));
+    }
+}

@@ -1,0 +1,68 @@
+package org.bolabaden.outrider.report.stages;
+
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.Optional;
+import org.bolabaden.outrider.apply.render.OutputStatus;
+import org.bolabaden.outrider.fleet.traefik.RunningTraefik;
+import org.bolabaden.outrider.report.overview.Cause;
+
+/**
+ * Says why a rendered file is not in force, or why Traefik's routers are not read, with the step that mends just that.
+ */
+final class OutputCauses {
+    private OutputCauses() {}
+
+    static Optional<Cause> of(OutputStatus output) {
+        return switch (output.state()) {
+            case LIVE, CHECKING -> Optional.empty();
+            case PENDING -> cause(output, "is not what its proxy runs", "Have the proxy load the file.");
+            case HELD ->
+                cause(
+                        output,
+                        "has content that is not Outrider's",
+                        "'outrider render --diff' shows what would be lost.");
+            case REJECTED ->
+                cause(
+                        output,
+                        "is not up to date",
+                        "Correct the template or the registry: 'outrider lint' names the mistake.");
+            case FAILED ->
+                output.isUnwritable()
+                        ? cause(
+                                output,
+                                "cannot be written",
+                                writable(String.valueOf(
+                                        output.template().output().getParent())))
+                        : cause(output, "was not loaded by its proxy", "Look at the proxy's log.");
+        };
+    }
+
+    private static Optional<Cause> cause(OutputStatus output, String title, String next) {
+        Path file = output.template().output();
+        String reason = output.reason().orElse("");
+        return Optional.of(Cause.ofConfiguration(
+                "output",
+                file.toString(),
+                file.getFileName() + " " + title,
+                reason.startsWith(file.toString()) ? reason : file + ": " + reason,
+                next,
+                output.since()));
+    }
+
+    /** Returns the status entry, with its remedy, that says why discovery cannot read Traefik's API. */
+    static Cause ofDiscovery(String fault, Instant now) {
+        String next = "Set discovery.traefik in watcher.yaml to an address at which Traefik's API answers.";
+        if (fault.contains(RunningTraefik.ROUTER_NOT_WRITTEN)) {
+            next = writable("Traefik's dynamic directory");
+        } else if (fault.contains(RunningTraefik.API_OFF)) {
+            next = "Switch Traefik's API on, or correct discovery.traefik in watcher.yaml.";
+        }
+        return Cause.ofConfiguration("discovery", "", "new containers are not found", fault, next, now);
+    }
+
+    private static String writable(String directory) {
+        return "See that " + directory
+                + " exists, is mounted where Outrider runs, has room, and may be written by Outrider's user.";
+    }
+}

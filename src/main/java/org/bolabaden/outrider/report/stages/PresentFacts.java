@@ -1,0 +1,219 @@
+package org.bolabaden.outrider.report.stages;
+
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.Backend;
+import org.bolabaden.outrider.config.registry.BackendId;
+import org.bolabaden.outrider.config.registry.NodeName;
+import org.bolabaden.outrider.config.registry.Section;
+import org.bolabaden.outrider.config.registry.Service;
+import org.bolabaden.outrider.config.registry.ServiceName;
+import org.bolabaden.outrider.fleet.peers.NodeReport;
+import org.bolabaden.outrider.fleet.peers.Peer;
+import org.bolabaden.outrider.health.probe.FailureReason;
+import org.bolabaden.outrider.health.probe.ProbeResult;
+import org.bolabaden.outrider.health.sentinel.DataLoss;
+import org.bolabaden.outrider.health.verdicts.BackendHealth;
+import org.bolabaden.outrider.health.verdicts.Verdict;
+import org.bolabaden.outrider.plan.EventSilences;
+import org.bolabaden.outrider.plan.Plan;
+import org.bolabaden.outrider.plan.Proxies;
+import org.bolabaden.outrider.plan.ServerPlan;
+import org.bolabaden.outrider.plan.ServicePlan;
+import org.bolabaden.outrider.report.history.HistoryStage;
+import org.bolabaden.outrider.report.overview.Cause;
+import org.bolabaden.outrider.report.overview.Facts;
+import org.bolabaden.outrider.report.overview.Overview;
+
+/** Collects the facts for an overview from the stages. It asks no proxy and no peer. */
+final class PresentFacts {
+    private static final Set<FailureReason.Kind> NO_HOST =
+            Set.of(FailureReason.Kind.CONNECT_TIMEOUT, FailureReason.Kind.UNREACHABLE);
+
+    private final Stages stages;
+    private final Instant now = Instant.now();
+    private final Plan plan;
+    private final Map<BackendId, BackendHealth> health;
+    private final Map<String, String> deadProxies;
+    private final EventSilences planned;
+    private final NodeName self;
+
+    PresentFacts(Stages stages) {
+        this.stages = stages;
+        plan = stages.plan();
+        health = stages.health().snapshot();
+        deadProxies = stages.deadProxies();
+        planned = EventSilences.planned(stages.services(), stages.drains().inForce(), now);
+        self = stages.services().nameOf(stages.settings().node());
+    }
+
+    Overview overview() {
+        Proxies proxies = stages.proxies();
+        return Overview.of(new Facts(
+                now,
+                nodes(),
+                plan.services().values().stream()
+                        .map(service -> service(service, proxies.served(service)))
+                        .toList(),
+                planned.drains().all(),
+                stages.health().isolation(),
+                Stream.of(
+                                stages.primaries().dataLosses().stream().map(PresentFacts::cause),
+                                ConfigurationCauses.of(stages, now).stream(),
+                                stages.noted().causes(now).stream())
+                        .flatMap(causes -> causes)
+                        .toList()));
+    }
+
+    private static Cause cause(DataLoss loss) {
+        return Cause.ofService(
+                "data_loss",
+                loss.service().value(),
+                loss.service() + " lost data in a restart",
+                loss.reason(),
+                "Check that server's volume and its 'appendonly' setting, and restore a backup.",
+                loss.at());
+    }
+
+    HistoryStage.Sample sample() {
+        Map<String, Optional<Instant>> unproven = new HashMap<>();
+        health.forEach((backend, known) -> {
+            Verdict verdict = known.verdict();
+            if (verdict.status() == Verdict.Status.DOWN) {
+                unproven.put(backend.toString(), Optional.of(verdict.since()));
+            } else if (verdict.status() == Verdict.Status.UNVERIFIED || verdict.adopted()) {
+                unproven.put(backend.toString(), Optional.empty());
+            }
+        });
+        Map<String, Integer> micros = new HashMap<>();
+        plan.services().forEach((name, service) -> micros.put(name.value(), micros(service)));
+        return new HistoryStage.Sample(
+                overview(),
+                name -> micros.getOrDefault(name, 0),
+                Map.of(
+                        Facts.HAPROXY,
+                        stages.haproxy()
+                                .map(stage -> stage.traffic(plan.services().keySet()))
+                                .orElse(Map.of()),
+                        Facts.TRAEFIK,
+                        stages.traefikMetrics().traffic()),
+                unproven,
+                health.size());
+    }
+
+    private int micros(ServicePlan service) {
+        return (int) (service.servers().stream()
+                        .filter(ServerPlan::serving)
+                        .flatMap(server ->
+                                Optional.ofNullable(health.get(server.backend().id()))
+                                        .flatMap(BackendHealth::last)
+                                        .stream())
+                        .filter(ProbeResult::passed)
+                        .mapToLong(result -> result.timings().total())
+                        .average()
+                        .orElse(0)
+                / 1_000);
+    }
+
+    private List<Facts.OfNode> nodes() {
+        Set<NodeName> names = new LinkedHashSet<>(List.of(self));
+        names.addAll(stages.services().nodes().keySet());
+        stages.services().backends().forEach(backend -> names.add(backend.node()));
+        stages.peers().fleet().members().forEach(peer -> names.add(peer.node()));
+        return names.stream().map(this::node).toList();
+    }
+
+    private Facts.OfNode node(NodeName name) {
+        boolean away = planned.reason(name).isPresent();
+        if (name.equals(self)) {
+            return new Facts.OfNode(name.value(), Facts.Contact.ANSWERS, now, "", deadProxies, away);
+        }
+        return stages.peers()
+                .fleet()
+                .of(name)
+                .map(peer -> new Facts.OfNode(
+                        name.value(),
+                        contact(peer),
+                        peer.since(),
+                        peer.fault().orElse(""),
+                        peer.view()
+                                .filter(any -> peer.up())
+                                .map(NodeReport::deadProxies)
+                                .orElse(Map.of()),
+                        away,
+                        link(peer)))
+                .orElseGet(() -> new Facts.OfNode(name.value(), Facts.Contact.NONE, now, "", Map.of(), away));
+    }
+
+    /**
+     * Returns the node through which a peer is reached or heard, if it is not directly. A detour through a node that is
+     * itself silent rests on an old report, and is ignored.
+     */
+    private Optional<Facts.MissingLink> link(Peer peer) {
+        return stages.discovery()
+                .detour(peer.node())
+                .filter(way -> stages.peers().fleet().of(way).filter(Peer::up).isPresent())
+                .map(way -> new Facts.MissingLink(way.value(), true))
+                .or(() -> peer.heardOnlyBy().map(way -> new Facts.MissingLink(way.value(), false)));
+    }
+
+    private static Facts.Contact contact(Peer peer) {
+        if (peer.contact() == Peer.Contact.DOWN) {
+            return Facts.Contact.SILENT;
+        }
+        return peer.answersDirectly() || peer.heardOnlyBy().isPresent()
+                ? Facts.Contact.ANSWERS
+                : Facts.Contact.DOUBTFUL;
+    }
+
+    private Facts.OfService service(ServicePlan one, Proxies.Served served) {
+        Service service = one.service();
+        boolean site = service.section() == Section.HTTP;
+        Optional<String> deadProxy =
+                deadProxies.containsKey(Facts.HAPROXY) && !served.servers().isEmpty()
+                        ? Optional.of(Facts.HAPROXY)
+                        : Optional.of(Facts.TRAEFIK).filter(proxy -> site && deadProxies.containsKey(proxy));
+        return new Facts.OfService(
+                service.name().value(),
+                site,
+                one.servers().stream()
+                        .map(server -> backend(server, deadProxy.isPresent() ? Proxies.Served.AS_PLANNED : served))
+                        .filter(backend -> backend.status() != Verdict.Status.ABSENT || backend.serving())
+                        .toList(),
+                service.dependsOn().stream().map(ServiceName::value).toList(),
+                one.panic(),
+                deadProxy);
+    }
+
+    private Facts.OfBackend backend(ServerPlan server, Proxies.Served served) {
+        Backend backend = server.backend();
+        Verdict verdict = Objects.requireNonNullElseGet(health.get(backend.id()), () -> BackendHealth.unverified(now))
+                .verdict();
+        Optional<Proxies.Out> out = served.out(server).filter(any -> verdict.alive());
+        return new Facts.OfBackend(
+                backend.id().endpoint().toString(),
+                backend.node().value(),
+                out.isPresent() ? Verdict.Status.DOWN : verdict.status(),
+                served.serving(server),
+                out.isEmpty()
+                        && verdict.evidence()
+                                .lastFailure()
+                                .filter(why -> NO_HOST.contains(why.kind()))
+                                .isPresent(),
+                planned.reason(backend).isPresent(),
+                out.isPresent() ? now : stages.history().since(backend.id(), verdict),
+                out.map(Proxies.Out::reason).orElse(verdict.up() ? server.reason() : verdict.reason()),
+                verdict.evidence()
+                        .lastFailure()
+                        .filter(any -> out.isEmpty())
+                        .flatMap(why ->
+                                CheckFaults.of(why, stages.services().nodes().containsKey(backend.node()))));
+    }
+}

@@ -1,0 +1,207 @@
+package org.bolabaden.outrider.report.stages;
+
+import java.io.IOException;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.apply.certificates.CertificateStage;
+import org.bolabaden.outrider.apply.certificates.edge.EdgeWatch;
+import org.bolabaden.outrider.apply.dns.update.PublicRecords;
+import org.bolabaden.outrider.apply.haproxy.ActualState;
+import org.bolabaden.outrider.apply.haproxy.HaproxyStage;
+import org.bolabaden.outrider.apply.haproxy.RemainingSessionsCounter;
+import org.bolabaden.outrider.apply.haproxy.SessionCount;
+import org.bolabaden.outrider.apply.render.OutputStage;
+import org.bolabaden.outrider.config.distribution.DistributionStage;
+import org.bolabaden.outrider.config.distribution.editions.EditionStage;
+import org.bolabaden.outrider.config.registry.BackendId;
+import org.bolabaden.outrider.config.registry.Configuration;
+import org.bolabaden.outrider.config.registry.NodeSettings;
+import org.bolabaden.outrider.config.registry.Registry;
+import org.bolabaden.outrider.config.registry.Service;
+import org.bolabaden.outrider.config.registry.running.RegistryStage;
+import org.bolabaden.outrider.fleet.discovery.DiscoveryStage;
+import org.bolabaden.outrider.fleet.docker.ContainerStage;
+import org.bolabaden.outrider.fleet.peers.CheckSharingStage;
+import org.bolabaden.outrider.fleet.peers.NodeReport;
+import org.bolabaden.outrider.fleet.peers.PeerStage;
+import org.bolabaden.outrider.fleet.traefik.RunningTraefik;
+import org.bolabaden.outrider.fleet.traefik.TraefikMetrics;
+import org.bolabaden.outrider.health.drain.DrainStage;
+import org.bolabaden.outrider.health.outliers.OutlierStage;
+import org.bolabaden.outrider.health.probe.RecentChecks;
+import org.bolabaden.outrider.health.sentinel.PrimaryStage;
+import org.bolabaden.outrider.health.verdicts.HealthTracker;
+import org.bolabaden.outrider.health.verdicts.Isolation;
+import org.bolabaden.outrider.plan.HealthEventReporter;
+import org.bolabaden.outrider.plan.LatestPlan;
+import org.bolabaden.outrider.plan.Plan;
+import org.bolabaden.outrider.plan.PlannerThread;
+import org.bolabaden.outrider.plan.Proxies;
+import org.bolabaden.outrider.report.history.HistoryStage;
+import org.bolabaden.outrider.report.otlp.OtlpExport;
+import org.bolabaden.outrider.report.overview.CauseSource;
+import org.bolabaden.outrider.report.overview.Facts;
+import org.bolabaden.outrider.report.overview.Overview;
+import org.bolabaden.outrider.support.observe.EventLog;
+import org.bolabaden.outrider.support.observe.Heartbeat;
+import org.bolabaden.outrider.support.observe.MetricsWriter;
+import org.jboss.logging.Logger;
+
+/**
+ * The running stages that other code queries, in the order of the data flow.
+ *
+ * @param version this program's version
+ * @param noted the causes that stages report by themselves
+ * @param series the metrics that are too many to keep, and are written anew at each scrape
+ * @param heartbeats the heartbeats of our own threads
+ */
+public record Stages(
+        String version,
+        Instant started,
+        EventLog events,
+        DistributionStage distribution,
+        EditionStage editions,
+        RegistryStage registry,
+        ContainerStage containers,
+        DiscoveryStage discovery,
+        RecentChecks recentChecks,
+        CheckSharingStage sharing,
+        HealthTracker health,
+        HealthEventReporter healthEvents,
+        PrimaryStage primaries,
+        PeerStage peers,
+        CertificateStage certificates,
+        EdgeWatch edgeCertificates,
+        DrainStage drains,
+        PublicRecords records,
+        PlannerThread planner,
+        LatestPlan planned,
+        OutputStage outputs,
+        Optional<HaproxyStage> haproxy,
+        RunningTraefik traefik,
+        TraefikMetrics traefikMetrics,
+        OutlierStage outliers,
+        HistoryStage history,
+        Optional<OtlpExport> otlp,
+        CauseSource noted,
+        Supplier<List<MetricsWriter.Source>> series,
+        Supplier<Stream<Heartbeat>> heartbeats) {
+    private static final Logger LOG = Logger.getLogger(Stages.class);
+
+    public Configuration running() {
+        return discovery.running();
+    }
+
+    public NodeSettings settings() {
+        return running().settings();
+    }
+
+    public Registry services() {
+        return running().registry();
+    }
+
+    public Plan plan() {
+        return planned.plan();
+    }
+
+    /** Returns which backends really get new sessions. */
+    public Proxies proxies() {
+        return haproxy.map(HaproxyStage::proxies).orElse(Proxies.SILENT);
+    }
+
+    /** Returns HAProxy's state as last read; empty if it does not answer, or there is no HAProxy. */
+    public Optional<ActualState> actual() {
+        return haproxy.flatMap(HaproxyStage::actual);
+    }
+
+    /**
+     * Returns the present sessions of each drained backend. A backend of services.yaml is left out if HAProxy has no
+     * server for it, or does not answer. Blocks for a second at most.
+     */
+    public Map<BackendId, SessionCount.Busy> busy() {
+        Map<BackendId, SessionCount.Busy> all = new HashMap<>(busyInHaproxy());
+        // Traefik does not count running requests, so discovered backends report 0 sessions.
+        discovery.drainedServing().forEach((backend, serving) -> all.put(backend, new SessionCount.Busy(0, serving)));
+        // Only its owner knows whether another node's container still gets visitors, and says so in its report.
+        drained().stream()
+                .filter(backend -> services()
+                        .service(backend.service())
+                        .flatMap(Service::route)
+                        .isPresent())
+                .forEach(backend -> all.putIfAbsent(backend, new SessionCount.Busy(0, false)));
+        return all;
+    }
+
+    /** Returns this node's proxies that seem dead, by name, each with the reason. */
+    public Map<String, String> deadProxies() {
+        Map<String, String> dead = new HashMap<>();
+        haproxy.filter(HaproxyStage::isSilent)
+                .ifPresent(any -> dead.put(Facts.HAPROXY, "it does not answer on its runtime socket"));
+        traefik.silence().ifPresent(why -> dead.put(Facts.TRAEFIK, why));
+        return dead;
+    }
+
+    /** Returns the present overview of nodes, services and causes. */
+    public Overview overview() {
+        return history.dated(new PresentFacts(this).overview());
+    }
+
+    /** Returns the present state as a sample for the history. */
+    public HistoryStage.Sample sample() {
+        return new PresentFacts(this).sample();
+    }
+
+    /** The backends of all drains in force. */
+    public Set<BackendId> drained() {
+        return drains.inForce().all().stream()
+                .flatMap(drain -> drain.target().among(services()).stream())
+                .collect(Collectors.toSet());
+    }
+
+    private Map<BackendId, SessionCount.Busy> busyInHaproxy() {
+        try {
+            return haproxy.isPresent() ? haproxy.get().busy(drained()) : Map.of();
+        } catch (IOException silent) {
+            // Only a debug line: the stage that applies plans to HAProxy already reports that it does not answer.
+            LOG.debug("HAProxy did not say how busy it is", silent);
+            return Map.of();
+        }
+    }
+
+    /** What this node tells its peers of itself. Asks HAProxy while something is drained. */
+    public NodeReport report() {
+        Configuration running = running();
+        NodeReport report = NodeReport.of(
+                running.settings().node(),
+                version,
+                running.registry(),
+                registry.running().at(),
+                health.isolation().map(Isolation::reason),
+                health.snapshot(),
+                drains.own().toldAt(Instant.now()),
+                RemainingSessionsCounter.of(drains.inForce(), running.registry(), this::busy),
+                peers.fleet());
+        return report.offering(discovery.own(), containers.own(), deadProxies())
+                .vouching(discovery.vouching().routes())
+                .holding(certificates.report())
+                .publishing(editions.edition());
+    }
+
+    /** Returns the fault of each of our own threads that has ended or is stuck, by the thread's name. */
+    public Map<String, String> faults() {
+        long now = System.nanoTime();
+        Map<String, String> faults = new TreeMap<>();
+        heartbeats
+                .get()
+                .forEach(heartbeat -> heartbeat.fault(now).ifPresent(fault -> faults.put(heartbeat.name(), fault)));
+        return faults;
+    }
+}

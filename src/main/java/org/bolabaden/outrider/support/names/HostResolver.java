@@ -1,0 +1,194 @@
+package org.bolabaden.outrider.support.names;
+
+import io.vertx.core.AsyncResult;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.WorkerExecutor;
+import io.vertx.core.http.RequestOptions;
+import io.vertx.core.net.SocketAddress;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.UnknownHostException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.bolabaden.outrider.config.registry.AddressRule;
+import org.bolabaden.outrider.config.registry.Endpoint;
+import org.bolabaden.outrider.config.registry.HostName;
+
+/**
+ * Resolves and caches host names. Lookups run on worker threads, one for each name at a time: Vert.x' clients would ask
+ * the operating system on the event loop, where a silent name server would stop the loop for many seconds. The last
+ * addresses stay in use until a lookup finds others, so an unreachable name server changes nothing. Safe for use by
+ * several threads.
+ */
+public final class HostResolver {
+    private static final Duration FRESH = Duration.ofSeconds(30);
+    // A failed lookup is retried soon, since a container may be starting or a name server coming back.
+    private static final Duration AGAIN = Duration.ofSeconds(2);
+    private static final int MOST = 1_000;
+    private static final int THREADS = 4;
+
+    private final WorkerExecutor workers;
+    private final Lookup lookup;
+    private final InstantSource clock;
+    private final Map<String, Known> known = new HashMap<>();
+    private final Map<String, Future<List<InetAddress>>> asked = new HashMap<>();
+
+    /** Looks a name up; may block. */
+    @FunctionalInterface
+    public interface Lookup {
+        /**
+         * Returns the host's addresses, at least one.
+         *
+         * @throws IOException if it has none
+         * @throws InterruptedException if the thread is to end
+         */
+        List<InetAddress> of(String host) throws IOException, InterruptedException;
+
+        /** Returns a lookup that leaves out the addresses that the rule forbids. */
+        default Lookup within(AddressRule rule) {
+            return host -> rule.require(host, of(host));
+        }
+
+        /** Returns the machine's resolver (hosts file and DNS), which gives addresses in the JDK's order. */
+        static Lookup ofTheMachine() {
+            return host -> List.of(InetAddress.getAllByName(host));
+        }
+    }
+
+    /** A cache entry: the addresses from the last successful lookup, and the error if the latest lookup failed. */
+    private record Known(List<InetAddress> addresses, Optional<Throwable> failure, Instant until) {}
+
+    /**
+     * Creates a resolver with an empty cache.
+     *
+     * @param workers run the lookups; the resolver does not close them
+     */
+    public HostResolver(WorkerExecutor workers, Lookup lookup, InstantSource clock) {
+        this.workers = workers;
+        this.lookup = lookup;
+        this.clock = clock;
+    }
+
+    /** Returns a resolver that uses the machine's lookup, on threads that all clients of that Vert.x share. */
+    public static HostResolver forClients(Vertx vertx) {
+        return new HostResolver(
+                vertx.createSharedWorkerExecutor("client-resolver", THREADS),
+                Lookup.ofTheMachine(),
+                InstantSource.system());
+    }
+
+    /**
+     * Directs the request to a resolved address of its host. Its Host header and the name that the certificate must
+     * have stay as they are.
+     *
+     * @param request must have a host and a port, from an absolute URI or a server that was set
+     * @return the same request; fails with {@link UnknownHostException}
+     */
+    public Future<RequestOptions> resolve(RequestOptions request) {
+        SocketAddress server = request.getServer();
+        String host = server == null ? request.getHost() : server.host();
+        int port = server == null ? request.getPort() : server.port();
+        return of(withoutBrackets(host))
+                .map(addresses -> request.setServer(
+                        SocketAddress.inetSocketAddress(new InetSocketAddress(addresses.getFirst(), port))));
+    }
+
+    /**
+     * Returns the host's addresses, at least one: at once if any are cached, else after a lookup.
+     *
+     * @return fails with {@link UnknownHostException}, or with the lookup's error
+     */
+    public synchronized Future<List<InetAddress>> of(String host) {
+        Optional<InetAddress> literal = HostName.literal(host);
+        if (literal.isPresent()) {
+            return Future.succeededFuture(List.of(literal.get()));
+        }
+        Known found = known.get(host);
+        if (found == null) {
+            return ask(host);
+        }
+        Instant now = clock.instant();
+        // An entry that expires too far in the future is old too, so that setting the clock back does not prolong it.
+        boolean old = !now.isBefore(found.until()) || found.until().isAfter(now.plus(FRESH));
+        Future<List<InetAddress>> last = found.addresses().isEmpty()
+                ? Future.failedFuture(found.failure().orElseGet(() -> new UnknownHostException(host)))
+                : Future.succeededFuture(found.addresses());
+        if (!old) {
+            return last;
+        }
+        Future<List<InetAddress>> news = ask(host);
+        return found.addresses().isEmpty() ? news : last;
+    }
+
+    private Future<List<InetAddress>> ask(String host) {
+        Future<List<InetAddress>> before = asked.get(host);
+        if (before != null) {
+            return before;
+        }
+        if (known.size() >= MOST) {
+            known.clear();
+        }
+        Future<List<InetAddress>> answer = workers.executeBlocking(() -> lookup.of(host), false);
+        asked.put(host, answer);
+        answer.onComplete(done -> found(host, done));
+        return answer;
+    }
+
+    private synchronized void found(String host, AsyncResult<List<InetAddress>> answer) {
+        asked.remove(host);
+        Instant now = clock.instant();
+        Known last = known.get(host);
+        known.put(
+                host,
+                answer.succeeded()
+                        ? new Known(answer.result(), Optional.empty(), now.plus(FRESH))
+                        : new Known(
+                                last == null ? List.of() : last.addresses(),
+                                Optional.of(answer.cause()),
+                                now.plus(AGAIN)));
+    }
+
+    /**
+     * Returns the endpoint among {@code ours} that equals the named one, or has the same port and address. If there is
+     * none, it returns the named endpoint.
+     */
+    public Endpoint canonical(Endpoint named, Collection<Endpoint> ours) {
+        if (ours.contains(named)) {
+            return named;
+        }
+        Set<InetAddress> there = new HashSet<>(now(named.host()));
+        return ours.stream()
+                .filter(own -> own.port() == named.port())
+                .filter(own -> now(own.host()).stream().anyMatch(there::contains))
+                .findFirst()
+                .orElse(named);
+    }
+
+    /** Returns the host's cached addresses without waiting, and starts a lookup if they are missing or old. */
+    private List<InetAddress> now(String host) {
+        Future<List<InetAddress>> answer = of(host);
+        return answer.succeeded() ? answer.result() : List.of();
+    }
+
+    /** Strips the brackets from an IPv6 host of a URL, as a resolver needs it. */
+    public static String withoutBrackets(String host) {
+        return host.startsWith("[") && host.endsWith("]") ? host.substring(1, host.length() - 1) : host;
+    }
+
+    /**
+     * Returns the address as text without brackets, and without a link-local address's interface, which no URI takes.
+     */
+    public static String text(InetAddress address) {
+        return address.getHostAddress().replaceFirst("%.*", "");
+    }
+}

@@ -1,0 +1,34 @@
+package org.bolabaden.outrider.support.observe;
+
+import io.micrometer.core.instrument.Tags;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * Counts events: {@code outrider_events_total{event,level}} for those that were logged, and
+ * {@code outrider_events_suppressed_total{event}}. It is thread-safe, and stays small because event names are few and
+ * fixed.
+ */
+public final class EventCounts {
+    private final Map<Tags, Long> told = new ConcurrentHashMap<>();
+    private final Map<Tags, Long> suppressed = new ConcurrentHashMap<>();
+
+    EventCounts() {}
+
+    void told(Event event) {
+        told.merge(Tags.of("event", event.name(), "level", event.level().word()), 1L, Long::sum);
+    }
+
+    void suppressed(Event event) {
+        suppressed.merge(Tags.of("event", event.name()), 1L, Long::sum);
+    }
+
+    /** Registers the counters as metrics. */
+    public void register(SampledMeters meters) {
+        meters.counters("outrider.events", "Events that were told, by name and level.", () -> told);
+        meters.counters(
+                "outrider.events.suppressed",
+                "Events that were not told, because the same came too often of the same backend or service.",
+                () -> suppressed);
+    }
+}

@@ -1,0 +1,56 @@
+package org.bolabaden.outrider.support.observe;
+
+import java.time.Duration;
+import java.util.Optional;
+
+/**
+ * Shows whether a long-running thread is still working. The thread beats in each turn of its loop. If it has ended, or
+ * has not beaten for longer than any turn may take, the process cannot recover by itself, and so reports that it is not
+ * live.
+ */
+public final class Heartbeat {
+    private final Thread thread;
+    private final long longestNanos;
+    private volatile long last;
+
+    /**
+     * Creates the heartbeat of a thread, counting from now.
+     *
+     * @param longest the longest that a turn may take: its own deadlines plus a wide margin
+     */
+    public Heartbeat(Thread thread, Duration longest) {
+        this.thread = thread;
+        this.longestNanos = longest.toNanos();
+        this.last = System.nanoTime();
+    }
+
+    /** Records that the thread has begun another turn. */
+    public void beat() {
+        last = System.nanoTime();
+    }
+
+    /** The thread's name. */
+    public String name() {
+        return thread.getName();
+    }
+
+    /**
+     * Returns what is wrong with the thread.
+     *
+     * @param now the current {@link System#nanoTime}
+     * @return empty if the thread is working or has not been started yet
+     */
+    public Optional<String> fault(long now) {
+        return switch (thread.getState()) {
+            case NEW -> Optional.empty();
+            case TERMINATED -> Optional.of("has ended");
+            default -> {
+                long silent = now - last;
+                yield silent > longestNanos
+                        ? Optional.of(
+                                "has been stuck for " + Duration.ofNanos(silent).toSeconds() + " s")
+                        : Optional.empty();
+            }
+        };
+    }
+}

@@ -1,0 +1,18 @@
+package org.bolabaden.outrider.support.observe;
+
+/**
+ * What became of the HTTP requests that a proxy has sent to one server or pool, since the proxy began to count.
+ *
+ * @param answered responses with a status below 500
+ * @param failed responses of 5xx, and requests that ended with an error of the proxy
+ * @param abandoned requests whose clients left before a response came, where the proxy counts them
+ * @param waiting requests that have no response so far, where the proxy reports them; this number also falls
+ */
+public record ResponseCounts(long answered, long failed, long abandoned, long waiting) {
+    public static final ResponseCounts NONE = new ResponseCounts(0, 0, 0, 0);
+
+    public ResponseCounts plus(ResponseCounts other) {
+        return new ResponseCounts(
+                answered + other.answered, failed + other.failed, abandoned + other.abandoned, waiting + other.waiting);
+    }
+}

@@ -1,0 +1,23 @@
+package org.bolabaden.outrider.support.observe;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.Properties;
+
+/** This program's version. */
+public final class Version {
+    private Version() {}
+
+    /** Returns the version that the build recorded. */
+    public static String number() {
+        try (InputStream in = Version.class.getResourceAsStream("/outrider-version.properties")) {
+            Properties properties = new Properties();
+            if (in != null) {
+                properties.load(in);
+            }
+            return properties.getProperty("version", "unknown");
+        } catch (IOException unreadable) {
+            return "unknown";
+        }
+    }
+}

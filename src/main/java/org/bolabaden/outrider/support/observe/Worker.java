@@ -1,0 +1,132 @@
+package org.bolabaden.outrider.support.observe;
+
+import java.time.Duration;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+
+/**
+ * A thread that repeats a task, with pauses, until it is closed. One run of the task is a turn. Its heartbeat shows if
+ * it is stuck. It survives a bug in a turn, and reports the bug once until a turn succeeds. Other threads can wake it
+ * before its pause is over.
+ */
+public final class Worker implements AutoCloseable {
+    /** One turn of a worker's loop. */
+    @FunctionalInterface
+    public interface Turn {
+        /** Does one turn of work, and returns how long to pause unless {@linkplain Worker#wake() woken}. */
+        Duration run() throws InterruptedException;
+    }
+
+    private final Turn turn;
+    private final Consumer<Throwable> fault;
+    private final Duration afterFault;
+    private final Duration patience;
+    private final Thread thread;
+    private final Heartbeat heartbeat;
+    private final long beatNanos;
+    private final Semaphore news = new Semaphore(0);
+    private boolean faultTold;
+    private volatile boolean closed;
+
+    /**
+     * Creates a worker that runs once it is {@linkplain #start() started}.
+     *
+     * @param longestTurn the longest that a turn may take: its own deadlines plus a wide margin
+     * @param afterFault the pause after a turn that threw
+     * @param patience how long closing waits for the current turn before interrupting it; zero interrupts at once
+     * @param fault receives a bug, once until a turn succeeds
+     */
+    public Worker(
+            String name,
+            Duration longestTurn,
+            Duration afterFault,
+            Duration patience,
+            Turn turn,
+            Consumer<Throwable> fault) {
+        this.turn = turn;
+        this.fault = fault;
+        this.afterFault = afterFault;
+        this.patience = patience;
+        this.thread = Thread.ofPlatform().name(name).daemon().unstarted(this::work);
+        this.heartbeat = new Heartbeat(thread, longestTurn);
+        this.beatNanos = Math.max(1, longestTurn.toNanos() / 4);
+    }
+
+    /** Starts the worker's thread. Call it once. */
+    public void start() {
+        thread.start();
+    }
+
+    /**
+     * Makes the next turn begin at once, or right after the current one. It never blocks, and any thread may call it.
+     */
+    public void wake() {
+        news.release();
+    }
+
+    /** Returns the heartbeat that shows whether the worker's thread is alive. */
+    public Heartbeat heartbeat() {
+        return heartbeat;
+    }
+
+    private void work() {
+        try {
+            while (!closed) {
+                heartbeat.beat();
+                pause(attempt());
+            }
+        } catch (InterruptedException stop) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private Duration attempt() throws InterruptedException {
+        try {
+            Duration pause = turn.run();
+            faultTold = false;
+            return pause;
+        } catch (RuntimeException | Error bug) {
+            if (!faultTold) {
+                faultTold = true;
+                fault.accept(bug);
+            }
+            return afterFault;
+        }
+    }
+
+    private void pause(Duration wanted) throws InterruptedException {
+        long end = System.nanoTime() + wanted.toNanos();
+        for (long left = wanted.toNanos(); left > 0 && !closed; left = end - System.nanoTime()) {
+            if (news.tryAcquire(Math.min(left, beatNanos), TimeUnit.NANOSECONDS)) {
+                break;
+            }
+            heartbeat.beat();
+        }
+        news.drainPermits();
+    }
+
+    /**
+     * Asks the worker to stop after its current turn, and waits at most the given time.
+     *
+     * @return whether the thread has ended or was never started
+     */
+    public boolean stop(Duration longest) {
+        closed = true;
+        wake();
+        try {
+            return thread.getState() == Thread.State.NEW || thread.join(longest);
+        } catch (InterruptedException hurried) {
+            Thread.currentThread().interrupt();
+            return false;
+        }
+    }
+
+    /** Stops the worker after its current turn, and interrupts a turn that takes longer than the patience. */
+    @Override
+    public void close() {
+        if (!stop(patience)) {
+            thread.interrupt();
+        }
+    }
+}

@@ -1,0 +1,41 @@
+package org.bolabaden.outrider.support.redis;
+
+import java.net.ConnectException;
+import java.net.UnknownHostException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.concurrent.TimeoutException;
+import javax.net.ssl.SSLException;
+import org.bolabaden.outrider.support.observe.PrintableText;
+import org.bolabaden.outrider.support.observe.QuotableText;
+
+/** Describes why a connection to Redis failed, for operators. No description has a password, since no input has one. */
+public final class ConnectionError {
+    private static final int LONGEST = 200;
+
+    private ConnectionError() {}
+
+    /** Returns one printable line that describes the failure. */
+    public static String why(Throwable fault) {
+        String text = String.valueOf(fault.getMessage());
+        String why =
+                switch (fault) {
+                    case TimeoutException late -> text;
+                    case UnknownHostException none -> "its name is not found";
+                    case ConnectException none ->
+                        text.startsWith("Connection refused") ? "connection refused" : "cannot be reached: " + text;
+                    case RedisProtocolException nonsense ->
+                        "hung up: " + text + "; expected a Redis or a Sentinel: see what listens there";
+                    case RedisRefusedException refusal
+                    when refusal.isOfLogin() ->
+                        "refused the login (" + refusal.code() + "): see that the password file has its password";
+                    case RedisRefusedException refusal -> "refused: " + text;
+                    case NoSuchFileException none -> QuotableText.missing(Path.of(text)) + " does not exist";
+                    case AccessDeniedException none -> text + " may not be read";
+                    case SSLException broken -> "TLS: " + text;
+                    default -> text;
+                };
+        return PrintableText.line(why, LONGEST);
+    }
+}

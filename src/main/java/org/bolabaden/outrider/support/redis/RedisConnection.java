@@ -1,0 +1,159 @@
+package org.bolabaden.outrider.support.redis;
+
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.Vertx;
+import io.vertx.core.impl.ContextInternal;
+import io.vertx.core.net.NetClientOptions;
+import io.vertx.core.net.SocketAddress;
+import io.vertx.redis.client.Command;
+import io.vertx.redis.client.Redis;
+import io.vertx.redis.client.Request;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One connection of the Vert.x Redis client to a Redis or a Sentinel. It has a client of its own that is closed with
+ * it, so that a failed attempt leaves nothing behind. A server that answers nonsense, or what it was not asked, is
+ * disconnected. To be used only on the event loop that opened it.
+ */
+public final class RedisConnection {
+    static final String CLOSED = "the connection was closed";
+
+    private final Vertx vertx;
+    private final SocketAddress server;
+    private final Redis client;
+    private io.vertx.redis.client.@Nullable RedisConnection connection;
+    private @Nullable Subscription subscription;
+    private @Nullable Throwable closedBy;
+    private Consumer<List<String>> messages = message -> {};
+    private Consumer<Throwable> end = why -> {};
+
+    private RedisConnection(Vertx vertx, SocketAddress server, NetClientOptions options, int most) {
+        ContextInternal loop = (ContextInternal) vertx.getOrCreateContext();
+        this.vertx = vertx;
+        this.server = server;
+        this.client =
+                GuardedClient.create(vertx, server, options, new ReplyGuard(most, why -> loop.emit(why, this::ended)));
+    }
+
+    /**
+     * Connects, and waits for the answer to the client's PING. The connect timeout of the options limits both together.
+     *
+     * @param to an IP address and a port
+     * @param most bytes that an answer may have
+     */
+    public static Future<RedisConnection> open(Vertx vertx, SocketAddress to, NetClientOptions options, int most) {
+        RedisConnection link = new RedisConnection(vertx, to, options, most);
+        return within(vertx, link.whileOpen(link.client.connect()), Duration.ofMillis(options.getConnectTimeout()))
+                .map(link::connected)
+                .onFailure(failed -> link.close());
+    }
+
+    private RedisConnection connected(io.vertx.redis.client.RedisConnection made) {
+        connection = made.handler(response -> heard(Responses.reply(response))).exceptionHandler(this::ended);
+        return this;
+    }
+
+    /**
+     * Sets the handlers for published messages and for the end of the connection. The end is reported at most once, and
+     * not after {@link #close()}.
+     */
+    public void listen(Consumer<List<String>> message, Consumer<Throwable> ending) {
+        messages = message;
+        end = ending;
+    }
+
+    /** The IP address at which the server was reached. */
+    public String remoteAddress() {
+        return server.hostAddress();
+    }
+
+    /**
+     * Sends a command, whose name is in capitals.
+     *
+     * @return fails with a {@link RedisRefusedException} when the server refuses, else with what ended the connection
+     */
+    public Future<Reply> ask(String... command) {
+        if (connection == null || closedBy != null) {
+            return Future.failedFuture(new IOException(CLOSED));
+        }
+        boolean subscribes = command[0].endsWith("SUBSCRIBE");
+        if (subscribes && subscription == null) {
+            subscription = new Subscription(vertx, message -> messages.accept(message));
+        }
+        Request request = Request.cmd(Command.create(command[0]));
+        for (int i = 1; i < command.length; i++) {
+            request.arg(command[i]);
+        }
+        Future<Reply> sent = Responses.reply(whileOpen(connection.send(request)));
+        Future<Reply> answer = subscription == null ? sent : subscription.nextAnswer();
+        if (subscription != null) {
+            // On a subscribed connection, the client may take a published message for the reply, so Subscription tells
+            // them apart. For SUBSCRIBE itself, success only means that the command was written.
+            sent.onFailure(this::ended).onSuccess(subscribes ? written -> {} : this::heard);
+        }
+        return answer.compose(reply -> reply instanceof Reply.Refusal refusal
+                ? Future.failedFuture(RedisRefusedException.of(refusal, command[0]))
+                : Future.succeededFuture(reply));
+    }
+
+    /** Sends a command with a time limit. After a {@link TimeoutException} the connection is no longer usable. */
+    public Future<Reply> ask(Duration within, String... command) {
+        return within(vertx, ask(command), within);
+    }
+
+    /** Returns a future that fails if the given one takes longer than the limit; a late result is dropped. */
+    static <T> Future<T> within(Vertx vertx, Future<T> future, Duration limit) {
+        Promise<T> promise = Promise.promise();
+        long timer = vertx.setTimer(
+                Math.max(1, limit.toMillis()),
+                fired -> promise.tryFail(new TimeoutException("no answer within " + limit.toMillis() + " ms")));
+        future.onComplete(done -> {
+            vertx.cancelTimer(timer);
+            var _ = done.succeeded() ? promise.tryComplete(done.result()) : promise.tryFail(done.cause());
+        });
+        return promise.future();
+    }
+
+    /** Replaces the result with the reason why the connection ended, if it has; the client would only say "closed". */
+    private <T> Future<T> whileOpen(Future<T> result) {
+        return result.transform(done -> closedBy == null ? result : Future.failedFuture(closedBy));
+    }
+
+    private void heard(Reply reply) {
+        try {
+            if (closedBy == null && (subscription == null || !subscription.take(reply))) {
+                ended(new RedisProtocolException("it says what nobody asked for"));
+            }
+        } catch (RedisProtocolException flood) {
+            ended(flood);
+        }
+    }
+
+    private void ended(Throwable why) {
+        if (closedBy == null) {
+            shut(why);
+            end.accept(why);
+        }
+    }
+
+    /** Closes the connection. Commands that are still unanswered fail. */
+    public void close() {
+        if (closedBy == null) {
+            shut(new IOException(CLOSED));
+        }
+    }
+
+    private void shut(Throwable why) {
+        closedBy = why;
+        client.close();
+        if (subscription != null) {
+            subscription.fail(why);
+        }
+    }
+}

@@ -1,0 +1,151 @@
+package org.bolabaden.outrider.support.redis;
+
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.WorkerExecutor;
+import io.vertx.core.net.NetClientOptions;
+import io.vertx.core.net.PemKeyCertOptions;
+import io.vertx.core.net.PemTrustOptions;
+import io.vertx.core.net.SocketAddress;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import org.bolabaden.outrider.config.registry.Login;
+import org.bolabaden.outrider.support.names.HostResolver;
+import org.bolabaden.outrider.support.redis.ConnectionTarget.LoginUse;
+import org.bolabaden.outrider.support.secret.SecretFile;
+import org.bolabaden.outrider.support.tls.HostnameVerification;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Connects to Redis servers and Sentinels: it resolves the name, rereads the password, connects, verifies the
+ * certificate and logs in. The password is never part of a URL, and so appears in no error.
+ *
+ * <p>Confined to one event loop.
+ *
+ * @param files reads password files, which may block
+ * @param largest the most bytes that an answer may have
+ * @param open is told of each server that needs no login although one is configured
+ */
+public record RedisConnector(
+        Vertx vertx, WorkerExecutor files, HostResolver names, int largest, Consumer<ConnectionTarget> open) {
+    private static final int LONGEST_PASSWORD = 4096;
+    private static final Set<String> WANTS_LOGIN = Set.of("NOAUTH", "NOPERM");
+
+    /**
+     * Opens a new connection.
+     *
+     * @param attempt the attempt's number, which selects the next address of a name that has several
+     * @param within the time limit for all steps together
+     */
+    public Future<RedisConnection> dial(ConnectionTarget target, int attempt, Duration within) {
+        Attempt attempted = new Attempt();
+        Future<RedisConnection> whole = password(target)
+                .compose(password -> names.of(target.address().host())
+                        .map(addresses -> addresses.get(Math.floorMod(attempt, addresses.size())))
+                        .compose(address -> RedisConnection.open(
+                                vertx,
+                                SocketAddress.inetSocketAddress(target.address().port(), HostResolver.text(address)),
+                                options(target, within),
+                                largest))
+                        .map(attempted::opened)
+                        .compose(connected -> login(connected, target, password, within)));
+        return RedisConnection.within(vertx, whole, within).onFailure(failed -> attempted.giveUp());
+    }
+
+    /** One attempt to connect. If it is given up while still connecting, its connection is closed on arrival. */
+    private static final class Attempt {
+        private @Nullable RedisConnection open;
+        private boolean over;
+
+        private RedisConnection opened(RedisConnection connection) {
+            open = connection;
+            if (over) {
+                connection.close();
+            }
+            return connection;
+        }
+
+        private void giveUp() {
+            over = true;
+            if (open != null) {
+                open.close();
+            }
+        }
+    }
+
+    private static NetClientOptions options(ConnectionTarget target, Duration within) {
+        NetClientOptions tcp = new NetClientOptions().setTcpNoDelay(true).setConnectTimeout((int) within.toMillis());
+        if (target.tls().wanted()) {
+            tls(target, tcp);
+        }
+        return tcp;
+    }
+
+    private static void tls(ConnectionTarget target, NetClientOptions tcp) {
+        // HostnameVerification verifies the certificate's name, because the client only knows the IP address.
+        tcp.setSsl(true)
+                .setHostnameVerificationAlgorithm("HTTPS")
+                .setSslEngineOptions(new HostnameVerification(target.serverName()));
+        target.tls().ca().ifPresent(ca -> tcp.setTrustOptions(new PemTrustOptions().addCertPath(ca.toString())));
+        target.tls()
+                .credentials()
+                .ifPresent(own -> tcp.setKeyCertOptions(new PemKeyCertOptions()
+                        .addCertPath(own.certificate().toString())
+                        .addKeyPath(own.key().toString())));
+    }
+
+    private Future<Optional<String>> password(ConnectionTarget target) {
+        return target.login()
+                .map(login -> files.executeBlocking(
+                        () -> Optional.of(SecretFile.line(login.passwordFile(), LONGEST_PASSWORD)), false))
+                .orElse(Future.succeededFuture(Optional.empty()));
+    }
+
+    private Future<RedisConnection> login(
+            RedisConnection link, ConnectionTarget target, Optional<String> password, Duration within) {
+        if (password.isEmpty()) {
+            // There is no password to send. A server that needs one will refuse the first command.
+            return Future.succeededFuture(link);
+        }
+        if (target.use() == LoginUse.WHEN_ASKED) {
+            return link.ask(within, "SENTINEL", "MYID")
+                    .onSuccess(answer -> open.accept(target))
+                    .map(link)
+                    .recover(refused -> refused instanceof RedisRefusedException one && WANTS_LOGIN.contains(one.code())
+                            ? authenticate(link, target, password.get(), within)
+                            : Future.failedFuture(refused));
+        }
+        return authenticate(link, target, password.get(), within)
+                .recover(refused -> target.use() == LoginUse.ALWAYS
+                        ? Future.failedFuture(refused)
+                        : withoutLogin(link, target, refused, within));
+    }
+
+    private static Future<RedisConnection> authenticate(
+            RedisConnection link, ConnectionTarget target, String password, Duration within) {
+        String[] words = target.login()
+                .flatMap(Login::user)
+                .map(user -> List.of("AUTH", user, password))
+                .orElseGet(() -> List.of("AUTH", password))
+                .toArray(String[]::new);
+        return link.ask(within, words).map(link);
+    }
+
+    /**
+     * Goes on without a login if the server answers PING after refusing AUTH, as most Sentinels beside a Redis with a
+     * password do. The refusal itself differs by version, and by whether a user was named.
+     */
+    private Future<RedisConnection> withoutLogin(
+            RedisConnection link, ConnectionTarget target, Throwable refused, Duration within) {
+        if (!(refused instanceof RedisRefusedException)) {
+            return Future.failedFuture(refused);
+        }
+        return link.ask(within, "PING")
+                .onSuccess(pong -> open.accept(target))
+                .map(link)
+                .recover(closed -> Future.failedFuture(refused));
+    }
+}

@@ -1,0 +1,120 @@
+package org.bolabaden.outrider.support.redis;
+
+import io.netty.buffer.ByteBuf;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayDeque;
+import java.util.Deque;
+
+/**
+ * Finds where an answer (RESP2) ends, and refuses one that is malformed, too large or nested too deeply. It only counts
+ * and builds no values. It goes on where it stopped, so an answer that arrives in many pieces is read once.
+ */
+final class ReplyLimits {
+    private static final int LONGEST_LINE = 64 * 1024;
+    // The limit is ample: fifty Sentinels with thirty fields of two words each make 3,000 values.
+    private static final int MOST_VALUES = 20_000;
+    private static final int DEEPEST = 4;
+
+    private final int largest;
+    // How many values each open list still lacks, the innermost first.
+    private final Deque<Integer> lacking = new ArrayDeque<>();
+    private int checked;
+    private int searched;
+    private int values;
+
+    ReplyLimits(int largest) {
+        this.largest = largest;
+    }
+
+    /** Returns the length of the answer that the readable bytes begin with, or 0 while it is incomplete. */
+    int wholeAnswer(ByteBuf received) throws RedisProtocolException {
+        ByteBuf bytes = received.slice();
+        while (checked < bytes.capacity() && checkValue(bytes)) {
+            require(checked <= largest && ++values <= MOST_VALUES);
+            if (lacking.isEmpty()) {
+                int length = checked;
+                checked = searched = values = 0;
+                return length;
+            }
+        }
+        return 0;
+    }
+
+    /**
+     * Checks the syntax and size of the next value or list header in a Redis answer. Returns false if its bytes have
+     * not all arrived yet.
+     */
+    private boolean checkValue(ByteBuf bytes) throws RedisProtocolException {
+        byte type = bytes.getByte(checked);
+        require("+-:$*".indexOf(type) >= 0, "it does not speak Redis' protocol");
+        int next = afterLine(bytes);
+        if (next < 0) {
+            return false;
+        }
+        long number = type == '+' || type == '-' ? 0 : number(bytes, next, type == ':' ? Long.MIN_VALUE : -1);
+        if (type == '$' && number >= 0) {
+            require(number <= largest - next);
+            next += (int) number + 2;
+            if (next > bytes.capacity()) {
+                return false;
+            }
+            require(endsLine(bytes, next - 2), "a text in its answer is not as long as it says");
+        }
+        checked = next;
+        if (type == '*' && number > 0) {
+            require(number <= MOST_VALUES && lacking.size() < DEEPEST);
+            lacking.push((int) number);
+        } else {
+            closeLists();
+        }
+        return true;
+    }
+
+    /** Returns where the next line begins, or -1 while this one is incomplete. */
+    private int afterLine(ByteBuf bytes) throws RedisProtocolException {
+        for (searched = Math.max(searched, checked); searched < bytes.capacity() - 1; searched++) {
+            require(searched - checked <= LONGEST_LINE && searched <= largest);
+            if (bytes.getByte(searched) == '\r' || bytes.getByte(searched) == '\n') {
+                require(endsLine(bytes, searched), "a line of its answer ends in a way that none does");
+                return searched + 2;
+            }
+        }
+        return -1;
+    }
+
+    private long number(ByteBuf bytes, int next, long least) throws RedisProtocolException {
+        String digits = bytes.toString(checked + 1, next - checked - 3, StandardCharsets.ISO_8859_1);
+        String wrong = "a length or a number in its answer is none";
+        try {
+            long number = Long.parseLong(digits);
+            require(number >= least && digits.equals(Long.toString(number)), wrong);
+            return number;
+        } catch (NumberFormatException none) {
+            throw new RedisProtocolException(wrong);
+        }
+    }
+
+    private void closeLists() {
+        while (!lacking.isEmpty()) {
+            int rest = lacking.pop() - 1;
+            if (rest > 0) {
+                lacking.push(rest);
+                return;
+            }
+        }
+    }
+
+    private static boolean endsLine(ByteBuf bytes, int at) {
+        return bytes.getByte(at) == '\r' && bytes.getByte(at + 1) == '\n';
+    }
+
+    private static void require(boolean withinLimit) throws RedisProtocolException {
+        require(withinLimit, "its answer is longer than any that is expected");
+    }
+
+    private static void require(boolean condition, String otherwise) throws RedisProtocolException {
+        if (!condition) {
+            throw new RedisProtocolException(otherwise);
+        }
+    }
+}

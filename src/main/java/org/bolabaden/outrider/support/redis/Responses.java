@@ -1,0 +1,34 @@
+package org.bolabaden.outrider.support.redis;
+
+import io.vertx.core.Future;
+import io.vertx.redis.client.Response;
+import io.vertx.redis.client.ResponseType;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Turns the responses of the Vert.x client, which may be null or be thrown, into values. */
+final class Responses {
+    private Responses() {}
+
+    /** A refusal by the server is a reply too; the result fails only when the client or the connection does. */
+    static Future<Reply> reply(Future<Response> response) {
+        return response.map(Responses::reply)
+                .recover(failure -> failure instanceof Response refusal
+                        ? Future.succeededFuture(reply(refusal))
+                        : Future.failedFuture(failure));
+    }
+
+    static Reply reply(@Nullable Response response) {
+        if (response == null) {
+            return new Reply.Text("");
+        }
+        if (response.type() == ResponseType.MULTI) {
+            List<Reply> values = new ArrayList<>(response.size());
+            response.forEach(value -> values.add(reply(value)));
+            return new Reply.Several(values);
+        }
+        String text = response.toString();
+        return response.type() == ResponseType.ERROR ? new Reply.Refusal(text) : new Reply.Text(text);
+    }
+}

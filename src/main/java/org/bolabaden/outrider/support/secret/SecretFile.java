@@ -1,0 +1,108 @@
+package org.bolabaden.outrider.support.secret;
+
+import java.io.IOException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermission;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Set;
+import org.bolabaden.outrider.support.observe.QuotableText;
+import org.bolabaden.outrider.support.observe.SavedText;
+import org.bolabaden.outrider.support.observe.SecretsInUse;
+
+/**
+ * Reads a secret from a file that only its owner can write. A file that others can write is refused, because they could
+ * replace the token with their own. Who can read it is a separate question; see {@link #isExposed}. Links are followed,
+ * because container platforms use them.
+ *
+ * <p>A file that others can read is used and reported, because such files are common: secrets of Swarm and Kubernetes
+ * have the modes 0444 and 0644, in a container with no other user. Refusing them would stop peers, DNS and
+ * notifications where nothing is wrong.
+ */
+public final class SecretFile {
+    private static final Set<PosixFilePermission> WRITERS =
+            Set.of(PosixFilePermission.GROUP_WRITE, PosixFilePermission.OTHERS_WRITE);
+
+    private SecretFile() {}
+
+    /**
+     * Reads the whole file, without a byte-order mark.
+     *
+     * @param longest the size limit in bytes
+     * @throws IOException when it cannot be read, is too long, is not text, or others may write it; the message names
+     *     the file but not its content
+     */
+    public static String read(Path file, int longest) throws IOException {
+        SavedText saved = SavedText.of(bytes(file, longest));
+        if (!saved.isWhole()) {
+            long line = saved.text().chars().filter(c -> c == '\n').count() + 1;
+            throw new IOException(
+                    file + ": line " + line + " is not UTF-8 text, expected the file to be saved in UTF-8");
+        }
+        return saved.text();
+    }
+
+    /**
+     * Reads a file's single secret: its first non-blank line, without the line end. Spaces at either end are part of
+     * the secret.
+     *
+     * @throws IOException as {@link #read}, and when the file is blank
+     */
+    public static String line(Path file, int longest) throws IOException {
+        String secret = read(file, longest)
+                .lines()
+                .filter(line -> !line.isBlank())
+                .findFirst()
+                .orElseThrow(() -> new IOException(file + ": it is empty, expected a secret in its first line"));
+        // Register the secret, because a server that is sent it may repeat it in a response.
+        SecretsInUse.ALL.add(secret);
+        return secret;
+    }
+
+    /**
+     * Reads a whole file in which only ASCII matters, whatever encoding its comments have.
+     *
+     * @throws IOException as {@link #read}
+     */
+    public static String readAscii(Path file, int longest) throws IOException {
+        return SavedText.ofAscii(bytes(file, longest));
+    }
+
+    private static byte[] bytes(Path file, int longest) throws IOException {
+        try {
+            requireKept(file);
+            return PlainFile.bytes(file, longest);
+        } catch (PlainFile.UnfitException unfit) {
+            throw new IOException(file + ": " + unfit.getMessage() + ", so that it is no secret", unfit);
+        } catch (NoSuchFileException missing) {
+            throw new IOException(QuotableText.missing(file) + ": no such file", missing);
+        } catch (AccessDeniedException denied) {
+            throw new IOException(file + ": may not be read by this user", denied);
+        }
+    }
+
+    /**
+     * Requires that only the file's owner may write it.
+     *
+     * @throws IOException when other users may, or the file does not exist
+     */
+    public static void requireKept(Path file) throws IOException {
+        Set<PosixFilePermission> mode = Files.getPosixFilePermissions(file);
+        if (mode.stream().anyMatch(WRITERS::contains)) {
+            throw new IOException(file + ": others than its owner may write it (" + PosixFilePermissions.toString(mode)
+                    + "), so that it is nobody's secret; expected chmod go-w");
+        }
+    }
+
+    /** Returns whether every user of this machine can read the file, given its mode and the directories above it. */
+    public static boolean isExposed(Path file) {
+        try {
+            return Permissions.of(file).filter(Permissions::isReadByOthers).isPresent()
+                    && Permissions.above(file.toRealPath()).stream().allMatch(Permissions::isPassedByOthers);
+        } catch (IOException notThere) {
+            return false;
+        }
+    }
+}

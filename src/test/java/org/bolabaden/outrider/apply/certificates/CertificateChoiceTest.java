@@ -1,0 +1,53 @@
+package org.bolabaden.outrider.apply.certificates;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.bolabaden.outrider.apply.certificates.NewestValidTest.NOW;
+import static org.bolabaden.outrider.apply.certificates.NewestValidTest.certificate;
+
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+class CertificateChoiceTest {
+    private static final NameSet SHOP = NameSet.of("shop.example.org");
+
+    private static List<CertificateFacts> served(CertificateFacts... all) {
+        return Stream.of(all)
+                .filter(one -> CertificateChoice.isServed(one, List.of(all), NOW))
+                .toList();
+    }
+
+    @Test
+    void anExpiredCertificateDoesNotHideAValidWildcard() {
+        CertificateFacts wild = certificate(NameSet.of("*.example.org"), -60, 30, 'a');
+
+        assertThat(served(certificate(SHOP, -8, -1, 'b'), wild)).containsExactly(wild);
+    }
+
+    @Test
+    void anExpiredWildcardDoesNotHideAValidCertificate() {
+        CertificateFacts exact = certificate(SHOP, -60, 30, 'a');
+
+        assertThat(served(certificate(NameSet.of("*.example.org"), -8, -1, 'b'), exact))
+                .containsExactly(exact);
+    }
+
+    @Test
+    void aCertificateWithOneMoreNameReplacesTheOlderOne() {
+        CertificateFacts expanded = certificate(NameSet.of("shop.example.org", "www.example.org"), -1, 89, 'a');
+
+        assertThat(served(certificate(SHOP, -30, 60, 'b'), expanded)).containsExactly(expanded);
+    }
+
+    @Test
+    void aNodeWhoseClockIsAYearAheadKeepsAndServesWhatItsNamesNeed() {
+        CertificateFacts old = certificate(SHOP, -400, -355, 'a');
+
+        assertThat(served(old)).containsExactly(old);
+        assertThat(CertificateChoice.isWorthKeeping(old, () -> Set.of("shop.example.org"), NOW))
+                .isTrue();
+        assertThat(CertificateChoice.isWorthKeeping(old, () -> Set.of("www.example.org"), NOW))
+                .isFalse();
+    }
+}

@@ -1,0 +1,27 @@
+package org.bolabaden.outrider.apply.certificates;
+
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import org.bolabaden.outrider.config.registry.NodeName;
+import org.bolabaden.outrider.fuzz.Reading;
+import org.bolabaden.outrider.fuzz.Target;
+
+/** The files of {@code certificates.import_dir}, and what peers send. */
+public final class HostileCertificates {
+    private HostileCertificates() {}
+
+    public static List<Target> targets() {
+        return List.of(Target.refusing("certificate-pem", UnusableCertificateException.class, input -> {
+            PemText pem = PemText.read(new String(input, StandardCharsets.ISO_8859_1));
+            ImportedPairs pairs = new ImportedPairs(
+                    Map.of(Path.of("import/site.pem"), pem),
+                    CertificateOrigin.importedBy(new NodeName("alder")),
+                    Instant.EPOCH);
+            return Reading.of(!pairs.found().isEmpty())
+                    .telling(List.copyOf(pairs.refused().values()));
+        }));
+    }
+}

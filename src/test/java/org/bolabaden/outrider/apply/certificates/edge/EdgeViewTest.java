@@ -1,0 +1,116 @@
+package org.bolabaden.outrider.apply.certificates.edge;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.bolabaden.outrider.apply.certificates.CertificateFacts;
+import org.bolabaden.outrider.apply.certificates.CertificateOrigin;
+import org.bolabaden.outrider.apply.certificates.NameSet;
+import org.bolabaden.outrider.config.registry.NodeName;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class EdgeViewTest {
+    private static final Instant NOW = Instant.parse("2027-03-01T00:00:00Z");
+    private static final String SHOP = "shop.example.org";
+    private static final String WILD = "*.example.org";
+    private static final List<CertificateFacts> OF_SHOP = List.of(new CertificateFacts(
+            NameSet.of(SHOP), day(-1), day(44), "a".repeat(64), CertificateOrigin.orderedBy(new NodeName("birch"))));
+
+    private static Instant day(int number) {
+        return NOW.plus(Duration.ofDays(number));
+    }
+
+    private static EdgeAnswer shows(int from, int to) {
+        return new EdgeAnswer.Shows(new ShownCertificate(NameSet.of(WILD), day(from), day(to)));
+    }
+
+    private static EdgeView alone(Map<String, EdgeAnswer> answers) {
+        return new EdgeView(answers, List.of(), List.of(), NOW);
+    }
+
+    private static Optional<String> against(EdgeView view, String record) {
+        return view.against(record, view.missing());
+    }
+
+    @Test
+    void anExpiredCertificateCostsOnlyTheRecordsThatLeadToItsNames() {
+        EdgeView view = alone(Map.of(SHOP, shows(-91, -1), "example.org", shows(-1, 89)));
+
+        assertThat(against(view, WILD)).contains("this node shows an expired certificate for " + SHOP);
+        assertThat(against(view, SHOP)).isPresent();
+        assertThat(against(view, "example.org")).isEmpty();
+    }
+
+    @Test
+    void oneForgottenNameAmongManyCostsNoWildcardRecord() {
+        EdgeView view =
+                alone(Map.of(SHOP, shows(-91, -1), "a.example.org", shows(-1, 89), "b.example.org", shows(-1, 89)));
+
+        assertThat(against(view, WILD)).isEmpty();
+    }
+
+    @Test
+    void aNameWithoutACertificateCostsTheRecordOnlyIfTheFleetHasOne() {
+        Map<String, EdgeAnswer> answers = Map.of(SHOP, new EdgeAnswer.HasNone());
+
+        assertThat(against(alone(answers), WILD)).isEmpty();
+        assertThat(against(new EdgeView(answers, List.of(), OF_SHOP, NOW), WILD))
+                .isPresent();
+        assertThat(against(new EdgeView(answers, OF_SHOP, OF_SHOP, NOW), WILD)).isPresent();
+    }
+
+    @Test
+    void aNewNodeLacksWhatItsPeersHoldBeforeItKnowsItsNames() {
+        assertThat(against(new EdgeView(Map.of(), List.of(), OF_SHOP, NOW), WILD))
+                .isPresent();
+        assertThat(against(new EdgeView(Map.of(), OF_SHOP, OF_SHOP, NOW), WILD)).isEmpty();
+    }
+
+    @Test
+    void aValidCertificateOfTheNodesOwnWillDo() {
+        assertThat(against(new EdgeView(Map.of(SHOP, shows(-1, 89)), List.of(), OF_SHOP, NOW), WILD))
+                .isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"-75, 15, false", "-77, 13, true", "-36, 9, false", "-38, 7, true", "-4, 2, false", "-6, 1, true"})
+    void theWarningComesWithASixthOfTheLifeLeftAndAtMostTwoWeeksBefore(int from, int to, boolean warned) {
+        assertThat(EdgeProblems.of(alone(Map.of(SHOP, shows(from, to))), Set.of()))
+                .hasSize(warned ? 1 : 0);
+    }
+
+    @Test
+    void aCalmEdgeIsAskedOnceInTenSecondsAndAChangeReachesAllNamesWithTheNextHandshake() {
+        Set<String> names = IntStream.range(0, 60)
+                .mapToObj(number -> "s" + number + ".example.org")
+                .collect(Collectors.toSet());
+        AtomicReference<EdgeAnswer> edge = new AtomicReference<>(shows(-60, 30));
+        List<String> asked = new ArrayList<>();
+        EdgeLooks looks = new EdgeLooks(name -> {
+            asked.add(name);
+            return edge.get();
+        });
+
+        for (int second = 0; second <= 1_200; second += 5) {
+            looks.look(names, name -> false, Duration.ofSeconds(second).toNanos());
+        }
+        assertThat(asked).hasSize(60 + 120);
+        assertThat(asked.subList(60, 120)).doesNotHaveDuplicates();
+
+        edge.set(shows(0, 90));
+        assertThat(looks.look(names, name -> false, Duration.ofSeconds(1_210).toNanos())
+                        .values())
+                .containsOnly(shows(0, 90));
+    }
+}

@@ -1,0 +1,273 @@
+package org.bolabaden.outrider.apply.certificates.order;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.vertx.core.Vertx;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.awaitility.core.ThrowingRunnable;
+import org.bolabaden.outrider.apply.certificates.CertificateOrderer;
+import org.bolabaden.outrider.apply.certificates.KeyedCertificate;
+import org.bolabaden.outrider.apply.certificates.NameSet;
+import org.bolabaden.outrider.apply.dns.update.NamedServer;
+import org.bolabaden.outrider.support.http.HttpCaller;
+import org.bolabaden.outrider.support.process.FreePorts;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Orders from a real Pebble, which asks a real BIND. */
+class OrderStageTest {
+    private static final NameSet DOMAIN = NameSet.of("example.org", "*.example.org");
+    // The one name that has an address in the zone.
+    private static final String SITE = "ns.example.org";
+
+    private static Vertx vertx;
+
+    private final List<AutoCloseable> started = new ArrayList<>();
+    private final int httpPort = FreePorts.next();
+    private Path directory;
+    private NamedServer named;
+    private PebbleServer pebble;
+
+    @BeforeAll
+    static void loop() {
+        vertx = Vertx.vertx();
+    }
+
+    @AfterAll
+    static void noLoop() {
+        vertx.close();
+    }
+
+    @BeforeEach
+    void servers(@TempDir Path temporary) throws IOException {
+        directory = temporary;
+        named = new NamedServer(directory);
+        pebble = new PebbleServer(directory, named.port(), httpPort);
+        started.addAll(List.of(named, pebble));
+    }
+
+    @AfterEach
+    void stop() throws Exception {
+        for (AutoCloseable one : started.reversed()) {
+            one.close();
+        }
+    }
+
+    private OrderingNode node(String name, int listener, String host, String more) throws IOException {
+        String api = "api: {listen: '127.0.0.1:%d'}".formatted(listener - 11);
+        OrderingNode node = new OrderingNode(name, directory, vertx, named.port(), host, pebble.settings(), api, more);
+        node.httpPort = httpPort;
+        started.add(node);
+        return node;
+    }
+
+    private OrderingNode withDns(String name) throws IOException {
+        return node(name, FreePorts.next(), "shop.example.org", """
+                dns: {provider: rfc2136, server: '127.0.0.1:%d', zone: example.org, key_file: %s, names: [example.org], address: 203.0.113.5}
+                """.formatted(named.port(), named.key()));
+    }
+
+    private static void join(OrderingNode one, OrderingNode other) {
+        one.peers.add(other);
+        other.peers.add(one);
+    }
+
+    private static void eventually(ThrowingRunnable assertions) {
+        await().atMost(Duration.ofMinutes(2)).untilAsserted(assertions);
+    }
+
+    private static void awaitCertificate(OrderingNode node) {
+        eventually(() -> assertThat(node.told("certificate_ordered"))
+                .as(node.events::toString)
+                .isNotEmpty());
+    }
+
+    private static String awaitFailure(OrderingNode node) {
+        eventually(() -> assertThat(node.told("certificate_order_failed"))
+                .as(node.events::toString)
+                .isNotEmpty());
+        return node.told("certificate_order_failed").getFirst();
+    }
+
+    @Test
+    void threeNodesThatCannotHearEachOtherAllGetTheWildcardAndLeaveNoRecord() throws Exception {
+        pebble.start();
+        List<OrderingNode> nodes = List.of(
+                withDns("alder").start(),
+                withDns("birch").start(),
+                withDns("cedar").start());
+
+        nodes.forEach(OrderStageTest::awaitCertificate);
+
+        assertThat(nodes).allSatisfy(node -> {
+            assertThat(node.held()).extracting(held -> held.facts().names()).containsExactly(DOMAIN);
+            assertThat(node.told("certificate_order_failed")).isEmpty();
+        });
+        eventually(() -> assertThat(named.texts("_acme-challenge.example.org")).isEmpty());
+    }
+
+    @Test
+    void theAuthoritysWindowSaysWhenItIsDueAndTheRenewalNamesItsPredecessor() throws Exception {
+        pebble.start();
+        OrderingNode node = withDns("alder").start();
+        awaitCertificate(node);
+        KeyedCertificate first = node.held().getFirst();
+        Instant start = Instant.now().plus(Duration.ofDays(2));
+        pebble.suggest(first.chain().getFirst(), new RenewalWindow(start, start.plusSeconds(7_200)));
+
+        node.close();
+        node.start();
+
+        eventually(() -> assertThat(node.orders().orders())
+                .singleElement()
+                .satisfies(order -> assertThat(order.due().orElseThrow())
+                        .isBetween(start.minusSeconds(1), start.plusSeconds(3_600))));
+        await().until(() -> Instant.now().isAfter(first.facts().notBefore().plusSeconds(1)));
+        assertThat(node.orders().renew(Optional.of("shop.example.org"))).containsExactly(DOMAIN);
+        eventually(() -> assertThat(node.held()).hasSize(1).doesNotContain(first));
+        assertThat(node.held().getFirst().chain().getFirst().getPublicKey())
+                .isNotEqualTo(first.chain().getFirst().getPublicKey());
+        assertThat(pebble.logged("is a replacement of")).isOne();
+        assertThat(pebble.logged("There are now 2 accounts")).isZero();
+    }
+
+    @Test
+    void aNodeWhoseClockIsMonthsAheadOrdersOnce() throws Exception {
+        pebble.start();
+        OrderingNode node = withDns("alder");
+        node.clockError = Duration.ofDays(100);
+        awaitCertificate(node.start());
+
+        node.close();
+        node.start();
+
+        eventually(() -> assertThat(node.orders().orders()).singleElement().satisfies(order -> {
+            assertThat(order.state()).isEmpty();
+            assertThat(order.due().orElseThrow())
+                    .isBefore(node.held().getFirst().facts().notAfter());
+        }));
+        assertThat(pebble.issued()).isOne();
+    }
+
+    @Test
+    void anAuthorityThatIsDownIsToldAtOnceAndAskedAgain() throws Exception {
+        OrderingNode node = withDns("alder").start();
+        assertThat(awaitFailure(node)).contains("cannot be reached", "certificates.directory");
+
+        pebble.start();
+        node.orders().renew(Optional.empty());
+
+        awaitCertificate(node);
+        eventually(() -> assertThat(node.told("certificate_order_recovered")).hasSize(1));
+    }
+
+    @Test
+    void aDnsProviderThatIsDownIsToldAndCostsNoValidation() throws Exception {
+        pebble.start();
+        named.close();
+
+        assertThat(awaitFailure(withDns("alder").start())).contains("TXT record", "cannot be reached", "check dns:");
+        assertThat(pebble.logged("POST /chalZ/")).isZero();
+    }
+
+    @Test
+    void aNodeWithoutDnsLeavesItsNamesToThePeersWildcard() throws Exception {
+        pebble.start();
+        OrderingNode alder = withDns("alder");
+        OrderingNode birch = node("birch", httpPort, SITE, "");
+        join(alder, birch);
+        alder.start();
+        birch.start();
+
+        eventually(() -> assertThat(birch.held())
+                .extracting(held -> held.facts().names())
+                .containsExactly(DOMAIN));
+        eventually(() -> assertThat(birch.orders().orders()).isEmpty());
+        assertThat(pebble.issued()).isOne();
+    }
+
+    @Test
+    void aNodeThatWantsNothingItselfAnswersTheChallengeOfItsPeer() throws Exception {
+        pebble.start();
+        OrderingNode alder = node("alder", FreePorts.next(), SITE, "");
+        OrderingNode birch = node("birch", httpPort, "intranet", "");
+        join(alder, birch);
+        birch.start();
+
+        awaitCertificate(alder.start());
+
+        assertThat(alder.told("certificate_ordered").getFirst()).contains(SITE, "http-01");
+    }
+
+    @Test
+    void aDeadNodeInDnsFailsTheSelfTestFirstAndIsThenLeftToTheAuthority() throws Exception {
+        pebble.start();
+        OrderingNode node = node("alder", httpPort, SITE, "");
+        node.addressesInDns = List.of("127.0.0.1", "127.0.0.2");
+
+        assertThat(awaitFailure(node.start())).contains("at 127.0.0.2 failed", "take that address out of DNS");
+        assertThat(pebble.logged("POST /order-plz")).isZero();
+
+        node.orders().renew(Optional.empty());
+        awaitCertificate(node);
+    }
+
+    @Test
+    void aNameThatLeadsToAnotherServerNeverReachesTheAuthority() throws Exception {
+        pebble.start();
+        HttpCaller.await(
+                vertx.createHttpServer()
+                        .requestHandler(request -> request.response().end("parked"))
+                        .listen(httpPort, "127.0.0.1")
+                        .onSuccess(server -> started.add(server::close)),
+                Duration.ofSeconds(30));
+        OrderingNode node = node("alder", FreePorts.next(), SITE, "").start();
+        assertThat(awaitFailure(node)).contains("not with this node's token");
+        Instant first =
+                node.orders().orders().getFirst().failure().orElseThrow().at();
+
+        node.orders().renew(Optional.empty());
+
+        eventually(() -> assertThat(node.orders()
+                        .orders()
+                        .getFirst()
+                        .failure()
+                        .orElseThrow()
+                        .at())
+                .isAfter(first));
+        assertThat(pebble.logged("POST /order-plz")).isZero();
+    }
+
+    @Test
+    void aRefusalHoldsBackThePeerAndOutlivesARestart() throws Exception {
+        pebble.start();
+        OrderingNode alder = node("alder", httpPort, "nowhere.example.org", "").start();
+        assertThat(awaitFailure(alder)).contains("the authority refused", "nowhere.example.org");
+        eventually(() -> assertThat(directory.resolve("alder/state/certificates/orders/orders.json"))
+                .content()
+                .contains("refusal"));
+        alder.close();
+        OrderingNode birch = node("birch", FreePorts.next(), "nowhere.example.org", "");
+        join(alder, birch);
+
+        alder.start();
+        birch.start();
+
+        eventually(() -> assertThat(birch.orders().orders()).singleElement().satisfies(order -> {
+            CertificateOrderer.Failure failure = order.failure().orElseThrow(AssertionError::new);
+            assertThat(failure.reason()).contains("the authority refused");
+            assertThat(order.due().orElseThrow()).isAfterOrEqualTo(failure.at().plusSeconds(60));
+        }));
+    }
+}

@@ -1,0 +1,320 @@
+package org.bolabaden.outrider.apply.certificates.order;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.bolabaden.outrider.apply.certificates.order.OrderingFleet.SHOP;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.bolabaden.outrider.apply.certificates.CertificateFacts;
+import org.bolabaden.outrider.apply.certificates.CertificateOrigin;
+import org.bolabaden.outrider.apply.certificates.NameSet;
+import org.bolabaden.outrider.apply.certificates.NewestValid;
+import org.bolabaden.outrider.apply.certificates.order.LetsEncryptModel.Issue;
+import org.bolabaden.outrider.config.registry.NodeName;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Who orders, and how often, when things fail. */
+@Tag("untimed")
+class OrderTurnsTest {
+    private static final Duration MINUTE = Duration.ofMinutes(1);
+
+    private final OrderingFleet fleet = new OrderingFleet(7, Duration.ofDays(45), 1);
+    private final LetsEncryptModel authority = fleet.authority;
+
+    @AfterEach
+    void noLimitWasMet() {
+        assertThat(authority.limitsMet).isEmpty();
+    }
+
+    @Test
+    void sevenNodesThatStartAtOnceMakeOneOrder() {
+        fleet.run(Duration.ofDays(1));
+
+        assertThat(authority.issues).singleElement().satisfies(issue -> {
+            assertThat(issue.at()).isBefore(OrderingFleet.BEGIN.plus(MINUTE));
+            assertThat(fleet.served()).containsExactly(issue.certificate());
+        });
+    }
+
+    @Test
+    void ofSevenClaimsAtTheSameInstantOneGoesOn() {
+        fleet.nodes.forEach(node -> node.see(fleet.wanted, List.of(), List.of(), fleet.now));
+        assertThat(fleet.nodes).allMatch(node -> node.book.claim(fleet.now));
+        Map<SimulatedOrderer, OrderReport> told =
+                fleet.nodes.stream().collect(Collectors.toMap(node -> node, node -> node.book.report()));
+
+        fleet.nodes.forEach(node -> node.see(
+                fleet.wanted,
+                List.of(),
+                fleet.nodes.stream().filter(peer -> peer != node).map(told::get).toList(),
+                fleet.now));
+
+        assertThat(fleet.nodes.stream().flatMap(node -> node.book.next(fleet.now).stream()))
+                .hasSize(1);
+    }
+
+    @Test
+    void theNodeThatOrderedRenewsInTheAuthoritysWindowFreeOfLimits() {
+        fleet.run(Duration.ofDays(100));
+
+        assertThat(authority.issues).extracting(Issue::exempt).containsExactly(false, true, true, true);
+    }
+
+    @Test
+    void aWindowThatTheAuthorityMovesIsFollowedWithinSixHours() {
+        fleet.run(Duration.ofDays(3));
+        authority.wantsRenewed(authority.issues.getLast().certificate(), fleet.now);
+
+        fleet.run(Duration.ofHours(6).plus(MINUTE));
+
+        assertThat(authority.issues).hasSize(2);
+    }
+
+    @Test
+    void whenTheNodeThatOrderedIsDeadTheNextOneRenewsWithoutTheExemption() {
+        fleet.run(MINUTE);
+        fleet.lastOrderer().die();
+
+        fleet.run(Duration.ofDays(31));
+
+        assertThat(authority.issues).extracting(Issue::exempt).containsExactly(false, false);
+        assertThat(fleet.served()).containsExactly(authority.issues.getLast().certificate());
+    }
+
+    @Test
+    void aNodeThatCannotMeetTheChallengeIsSkipped() {
+        fleet.nodes.stream().limit(6).forEach(node -> node.cannotProve = true);
+
+        fleet.run(Duration.ofMinutes(2));
+
+        assertThat(fleet.lastOrderer()).isSameAs(fleet.nodes.getLast());
+    }
+
+    @Test
+    void aFleetThatIsCutInTwoOrdersOnceOnEachSideAndTheNewerCertificateWins() {
+        fleet.run(MINUTE);
+        fleet.nodes.stream().limit(3).forEach(node -> node.side = 1);
+        fleet.run(Duration.ofDays(32));
+        assertThat(fleet.served()).hasSize(2);
+
+        fleet.nodes.forEach(node -> node.side = 0);
+        fleet.run(Duration.ofDays(2));
+
+        assertThat(authority.issues).hasSize(3);
+        assertThat(fleet.served())
+                .containsExactly(NewestValid.of(
+                                authority.issues.stream()
+                                        .map(Issue::certificate)
+                                        .toList(),
+                                fleet.now)
+                        .get(SHOP));
+    }
+
+    @Test
+    void aNodeThatDiesBetweenIssueAndTellingCostsOneOrderMore() {
+        fleet.nodes.forEach(node -> node.diesAfterIssue = true);
+        fleet.run(Duration.ofSeconds(1));
+        fleet.nodes.forEach(node -> node.diesAfterIssue = false);
+
+        fleet.run(Duration.ofMinutes(5));
+
+        assertThat(authority.issues).hasSize(2);
+        assertThat(fleet.served()).containsExactly(authority.issues.getLast().certificate());
+    }
+
+    @Test
+    void aNodeThatDiesInEveryOrderAndIsRestartedUsesUpNoLimit() {
+        SimulatedOrderer alone = fleet.nodes.getFirst();
+        fleet.nodes.forEach(SimulatedOrderer::die);
+
+        for (int minutes = 0; minutes < 7 * 24 * 60; minutes += 10) {
+            alone.die();
+            alone.start(fleet.now);
+            alone.diesAfterIssue = true;
+            fleet.run(Duration.ofMinutes(10));
+        }
+
+        assertThat(authority.issues).hasSizeBetween(4, 9);
+    }
+
+    @Test
+    void aRestartDuringTheSelfTestCostsNothing() {
+        SimulatedOrderer node = fleet.nodes.getFirst();
+        node.see(fleet.wanted, List.of(), List.of(), fleet.now);
+        node.book.claim(fleet.now);
+        assertThat(node.book.next(fleet.now)).isPresent();
+
+        node.die();
+        node.start(fleet.now);
+
+        assertThat(node.book.report().history()).isEmpty();
+    }
+
+    @Test
+    void aNodeThatWasAwayTakesTheNewCertificateAndOrdersNothing() {
+        fleet.run(MINUTE);
+        SimulatedOrderer away = fleet.lastOrderer();
+        away.die();
+        fleet.run(Duration.ofDays(50));
+
+        away.start(fleet.now);
+        fleet.run(Duration.ofDays(1));
+
+        assertThat(authority.issues).hasSize(2);
+        assertThat(fleet.served()).hasSize(1);
+    }
+
+    @Test
+    void aNodeThatCannotFetchWhatItsPeersHaveOrdersItsOwnAfterTenMinutes() {
+        SimulatedOrderer deaf = fleet.nodes.getFirst();
+        deaf.die();
+        fleet.run(Duration.ofDays(2));
+        deaf.cannotFetch = true;
+        deaf.start(fleet.now);
+
+        fleet.run(Duration.ofMinutes(9));
+        assertThat(authority.issues).hasSize(1);
+
+        fleet.run(Duration.ofMinutes(20));
+        assertThat(fleet.lastOrderer()).isSameAs(deaf);
+    }
+
+    @Test
+    void whileTheAuthorityIsDownTheOldCertificateServesAndEveryNodeShowsTheFailure() {
+        fleet.run(Duration.ofDays(29));
+        authority.down = true;
+        fleet.run(Duration.ofDays(2));
+        assertThat(fleet.nodes)
+                .allSatisfy(node -> assertThat(
+                                OrderList.of(node.book, fleet.now).getFirst().failure())
+                        .isPresent());
+
+        authority.down = false;
+        fleet.run(Duration.ofMinutes(11));
+
+        assertThat(authority.issues).hasSize(2);
+        assertThat(fleet.nodes)
+                .allSatisfy(node -> assertThat(
+                                OrderList.of(node.book, fleet.now).getFirst().failure())
+                        .isEmpty());
+    }
+
+    @Test
+    void failuresCountForTheFleetAndOutliveRestarts() {
+        authority.failsValidation = names -> true;
+
+        for (int hours = 0; hours < 60; hours++) {
+            fleet.run(Duration.ofHours(1));
+            fleet.nodes.forEach(SimulatedOrderer::die);
+            fleet.nodes.forEach(node -> node.start(fleet.now));
+        }
+
+        List<Instant> tried = authority.failedValidations;
+        assertThat(IntStream.range(1, tried.size())
+                        .mapToObj(at -> Duration.between(tried.get(at - 1), tried.get(at))
+                                .toMinutes()))
+                .containsExactly(1L, 10L, 100L, 1440L, 1440L);
+    }
+
+    @Test
+    void aRetryAfterHoldsEveryNodeAlsoAgainstForce() {
+        fleet.run(MINUTE);
+        OrderException limited =
+                new OrderException(OrderException.Kind.REFUSED, "too many", "wait", Duration.ofHours(5));
+        fleet.nodes.getFirst().book.failed(SHOP, limited, fleet.now);
+        fleet.nodes.getLast().book.force(names -> true);
+
+        fleet.run(Duration.ofHours(5).minus(MINUTE));
+        assertThat(authority.issues).hasSize(1);
+
+        fleet.run(Duration.ofMinutes(2));
+        assertThat(authority.issues).hasSize(2);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {-60, 40, 400})
+    void nodesWhoseClocksAreWrongOrderNeitherEarlyNorLate(int days) {
+        fleet.run(MINUTE);
+        fleet.nodes.forEach(node -> node.clockIsOffBy(Duration.ofDays(days)));
+
+        fleet.run(Duration.ofDays(29));
+        assertThat(authority.issues).hasSize(1);
+
+        fleet.run(Duration.ofDays(2));
+        assertThat(authority.issues).hasSize(2);
+    }
+
+    @Test
+    void anAuthorityThatAlwaysWantsARenewalGetsOneADayAtMost() {
+        fleet.watcher =
+                () -> authority.issues.forEach(issue -> authority.wantsRenewed(issue.certificate(), issue.at()));
+
+        fleet.run(Duration.ofDays(30));
+
+        assertThat(authority.issues).hasSizeBetween(15, 30);
+    }
+
+    @Test
+    void anOperatorWhoRenewsAgainAndAgainGetsFiveAtOnceAndMeetsNoLimit() {
+        for (int times = 0; times < 10; times++) {
+            fleet.run(MINUTE);
+            fleet.nodes.get(times % 7).book.force(names -> true);
+        }
+        fleet.run(Duration.ofHours(1));
+
+        assertThat(authority.issues).hasSize(5);
+    }
+
+    @Test
+    void manyNamesOfOneDomainAreOrderedFortyAWeek() {
+        fleet.nodes.stream().skip(2).forEach(SimulatedOrderer::die);
+        fleet.wanted = IntStream.range(0, 70)
+                .mapToObj(n -> new WantedSet(NameSet.of("app" + n + ".example.org"), false))
+                .toList();
+
+        fleet.run(Duration.ofDays(6));
+        assertThat(authority.issues).hasSizeBetween(40, 41);
+        assertThat(OrderList.of(fleet.nodes.getFirst().book, fleet.now))
+                .anyMatch(order -> order.state().contains("40 new certificates in a week"));
+
+        fleet.run(Duration.ofDays(2));
+        assertThat(authority.issues).hasSize(70);
+    }
+
+    @Test
+    void aPeerThatOffersNamesOfManyDomainsGetsAHundredAWeek() {
+        fleet.nodes.stream().skip(1).forEach(SimulatedOrderer::die);
+        fleet.wanted = IntStream.range(0, 120)
+                .mapToObj(n -> new WantedSet(NameSet.of("www.example" + n + ".org"), false))
+                .toList();
+
+        fleet.run(Duration.ofHours(6));
+
+        assertThat(authority.issues).hasSize(100);
+    }
+
+    @Test
+    void anImportedCertificateSparesTheOrderUntilItsLastWeek() {
+        CertificateFacts bought = new CertificateFacts(
+                NameSet.of("*.example.org"),
+                fleet.now,
+                fleet.now.plus(Duration.ofDays(90)),
+                "0".repeat(64),
+                CertificateOrigin.importedBy(new NodeName("node1")));
+        fleet.nodes.getFirst().take(bought, fleet.now);
+
+        fleet.run(Duration.ofDays(82));
+        assertThat(authority.issues).isEmpty();
+
+        fleet.run(Duration.ofDays(2));
+        assertThat(authority.issues).hasSize(1);
+    }
+}

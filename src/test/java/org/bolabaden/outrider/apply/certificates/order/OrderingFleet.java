@@ -1,0 +1,102 @@
+package org.bolabaden.outrider.apply.certificates.order;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.bolabaden.outrider.apply.certificates.CertificateFacts;
+import org.bolabaden.outrider.apply.certificates.NameSet;
+import org.bolabaden.outrider.config.registry.NodeName;
+
+/** Nodes that order from the {@link LetsEncryptModel}, in a time that jumps from one event to the next. */
+final class OrderingFleet {
+    static final NameSet SHOP = NameSet.of("shop.example.org");
+    static final Instant BEGIN = Instant.parse("2027-01-01T00:00:00Z");
+
+    private static final Duration SETTLING = Duration.ofSeconds(5);
+
+    final LetsEncryptModel authority;
+    final List<SimulatedOrderer> nodes;
+    List<WantedSet> wanted = List.of(new WantedSet(SHOP, false));
+    Instant now = BEGIN;
+    /** Runs each time that the clock has moved, before any node acts. */
+    Runnable watcher = () -> {};
+
+    /** All nodes start at once. */
+    OrderingFleet(int count, Duration life, long seed) {
+        authority = new LetsEncryptModel(life, new Random(seed));
+        nodes = IntStream.rangeClosed(1, count)
+                .mapToObj(number -> new SimulatedOrderer("node" + number, authority))
+                .toList();
+        nodes.forEach(node -> node.start(now));
+    }
+
+    List<SimulatedOrderer> up() {
+        return nodes.stream().filter(SimulatedOrderer::isUp).toList();
+    }
+
+    SimulatedOrderer lastOrderer() {
+        NodeName name = authority.issues.getLast().certificate().origin().node();
+        return nodes.stream().filter(node -> node.name.equals(name)).findFirst().orElseThrow();
+    }
+
+    /** The certificates for {@link #SHOP} that the running nodes hold. */
+    Set<CertificateFacts> served() {
+        return up().stream().map(node -> node.held.get(SHOP)).collect(Collectors.toSet());
+    }
+
+    void run(Duration time) {
+        Instant end = now.plus(time);
+        while (now.isBefore(end)) {
+            step();
+            Instant next = up().stream().map(node -> node.next(now)).reduce(end, Times::least);
+            now = Times.greatest(next, now.plusSeconds(1));
+            watcher.run();
+        }
+    }
+
+    /** All nodes decide at the same instant, before they have heard what the others decide. */
+    private void step() {
+        hear();
+        List<SimulatedOrderer> claiming = new ArrayList<>(up());
+        claiming.removeIf(node -> !node.ask(now));
+        hear();
+        claiming.removeIf(node -> !node.book.claim(node.time(now)));
+        while (!claiming.isEmpty()) {
+            now = now.plus(SETTLING);
+            hear();
+            Map<SimulatedOrderer, WantedSet> chosen = new LinkedHashMap<>();
+            claiming.forEach(node -> node.book.next(node.time(now)).ifPresent(set -> chosen.put(node, set)));
+            hear();
+            chosen.forEach((node, set) -> node.order(set.names(), now));
+            claiming.removeIf(node -> !chosen.containsKey(node) || !node.isUp());
+            hear();
+        }
+    }
+
+    private void hear() {
+        List<SimulatedOrderer> up = up();
+        Map<SimulatedOrderer, OrderReport> told = new HashMap<>();
+        up.forEach(node -> told.put(node, node.book.report()));
+        for (SimulatedOrderer node : up) {
+            List<SimulatedOrderer> peers = up.stream()
+                    .filter(peer -> peer != node && peer.side == node.side)
+                    .toList();
+            node.see(
+                    wanted,
+                    peers.stream()
+                            .flatMap(peer -> peer.held.values().stream())
+                            .distinct()
+                            .toList(),
+                    peers.stream().map(told::get).toList(),
+                    now);
+        }
+    }
+}

@@ -1,0 +1,150 @@
+package org.bolabaden.outrider.apply.certificates.order;
+
+import io.vertx.core.Vertx;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.apply.certificates.CertificatePeers;
+import org.bolabaden.outrider.apply.certificates.CertificateReport;
+import org.bolabaden.outrider.apply.certificates.CertificateStage;
+import org.bolabaden.outrider.apply.certificates.KeyedCertificate;
+import org.bolabaden.outrider.apply.certificates.PeerCertificates;
+import org.bolabaden.outrider.apply.dns.update.TextPropagation;
+import org.bolabaden.outrider.config.registry.Configuration;
+import org.bolabaden.outrider.config.registry.NodeName;
+import org.bolabaden.outrider.config.registry.NodeSettings;
+import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
+import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
+import org.bolabaden.outrider.support.http.HttpCaller;
+import org.bolabaden.outrider.support.observe.Event;
+
+/** The two stages of a node that hold and order certificates. Its peers are other such nodes in this process. */
+final class OrderingNode implements AutoCloseable, CertificatePeers {
+    final List<Event> events = new CopyOnWriteArrayList<>();
+    final List<OrderingNode> peers = new CopyOnWriteArrayList<>();
+    Duration clockError = Duration.ZERO;
+    /** Where the self-test looks for a token. */
+    int httpPort;
+
+    List<String> addressesInDns = List.of("127.0.0.1");
+
+    private final String name;
+    private final Path directory;
+    private final Vertx vertx;
+    private final int dnsPort;
+    private volatile CertificateStage certificates;
+    private volatile OrderStage orders;
+
+    /** @param watcher further lines of watcher.yaml */
+    OrderingNode(String name, Path parent, Vertx vertx, int dnsPort, String host, String... watcher)
+            throws IOException {
+        this.name = name;
+        this.directory = Files.createDirectories(parent.resolve(name));
+        this.vertx = vertx;
+        this.dnsPort = dnsPort;
+        Files.writeString(
+                directory.resolve("services.yaml"), "http: {'%s': {backends: ['127.0.0.1:1']}}".formatted(host));
+        Files.writeString(
+                directory.resolve("watcher.yaml"),
+                "node: %s\nstate_dir: %s\npeers: {interval: 500ms}\n%s\n"
+                        .formatted(name, directory.resolve("state"), String.join("\n", watcher)));
+    }
+
+    OrderingNode start() throws ConfigurationException {
+        ConfigurationDirectory files = new ConfigurationDirectory(directory, Map.of());
+        NodeSettings settings = files.settings();
+        Configuration running = new Configuration(settings, files.registry(settings), Instant.now());
+        AuthorityClock clock = new AuthorityClock(Clock.offset(Clock.systemUTC(), clockError));
+        CertificateStage held = new CertificateStage(this, Optional::empty, events::add, clock);
+        orders = new OrderStage(
+                held,
+                AccountProofsTest.under("the token"),
+                Optional::empty,
+                Optional::empty,
+                settings.stateDir(),
+                vertx,
+                events::add,
+                clock,
+                this::ways);
+        held.orderBy(orders);
+        held.onNews(this::tellPeers);
+        held.configure(running);
+        certificates = held;
+        orders.configure(running);
+        tellPeers();
+        return this;
+    }
+
+    private ChallengeWays ways() {
+        HttpCaller web = new HttpCaller(vertx, Duration.ofSeconds(5), 4_096);
+        List<InetAddress> addresses =
+                addressesInDns.stream().map(InetAddress::ofLiteral).toList();
+        return new ChallengeWays(
+                new TokenFetcher(web, host -> addresses, httpPort, Duration.ofSeconds(2)),
+                new TextPropagation(dnsPort, Duration.ofSeconds(30), Duration.ZERO),
+                web,
+                Map.of());
+    }
+
+    private void tellPeers() {
+        peers.stream().flatMap(peer -> Stream.ofNullable(peer.certificates)).forEach(CertificateStage::heard);
+    }
+
+    @Override
+    public List<PeerCertificates> all() {
+        return peers.stream()
+                .map(peer -> {
+                    Optional<CertificateReport> report =
+                            Optional.ofNullable(peer.certificates).flatMap(CertificateStage::report);
+                    return new PeerCertificates(
+                            new NodeName(peer.name),
+                            report.isPresent() ? PeerCertificates.Contact.UP : PeerCertificates.Contact.DOWN,
+                            report);
+                })
+                .toList();
+    }
+
+    @Override
+    public String fetch(NodeName node, String fingerprint) throws IOException {
+        return peers.stream()
+                .filter(peer -> peer.name.equals(node.value()))
+                .flatMap(peer -> Stream.ofNullable(peer.certificates))
+                .flatMap(stage -> stage.textForPeer(fingerprint).stream())
+                .findFirst()
+                .orElseThrow(() -> new IOException("it is gone"));
+    }
+
+    List<KeyedCertificate> held() {
+        return certificates.held();
+    }
+
+    OrderStage orders() {
+        return orders;
+    }
+
+    /** The reasons of the events of that name. */
+    List<String> told(String event) {
+        return events.stream()
+                .filter(one -> one.name().equals(event))
+                .map(one -> one.reason().orElse(""))
+                .toList();
+    }
+
+    @Override
+    public void close() {
+        if (certificates != null) {
+            orders.close();
+            certificates.close();
+            certificates = null;
+        }
+    }
+}

@@ -1,0 +1,112 @@
+package org.bolabaden.outrider.apply.certificates.order;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.cert.X509Certificate;
+import java.util.Base64;
+import org.bolabaden.outrider.blackbox.Pki;
+import org.bolabaden.outrider.support.process.FreePorts;
+import org.bolabaden.outrider.support.process.RunningServer;
+import org.junit.jupiter.api.Assumptions;
+
+/** The test authority of Let's Encrypt on loopback, in a release that knows renewal windows. It asks the test's own name server. */
+final class PebbleServer implements AutoCloseable {
+    private final Path directory;
+    private final Pki pki;
+    private final int port = FreePorts.next();
+    private final int management = FreePorts.next();
+    private final int dnsPort;
+    private RunningServer server;
+
+    /** @param httpPort at which it asks for challenges of HTTP-01 */
+    PebbleServer(Path parent, int dnsPort, int httpPort) throws IOException {
+        this.directory = Files.createDirectories(parent.resolve("pebble"));
+        this.dnsPort = dnsPort;
+        pki = new Pki(directory);
+        Pki.Issued own = pki.issue("pebble", "IP:127.0.0.1");
+        Files.writeString(directory.resolve("pebble.json"), """
+                {"pebble": {"listenAddress": "127.0.0.1:%s", "managementListenAddress": "127.0.0.1:%s", "httpPort": %s, "tlsPort": %3$s,
+                  "certificate": "%4$s", "privateKey": "%5$s", "retryAfter": {"authz": 1, "order": 1}}}
+                """.formatted(
+                        port, management, httpPort, own.certificate(), own.key()));
+    }
+
+    private static String program() {
+        String cache = System.getenv("OUTRIDER_CACHE");
+        Path root = cache != null ? Path.of(cache) : Path.of(System.getProperty("user.home"), ".cache", "outrider");
+        Path program = root.resolve("pebble/pebble");
+        Assumptions.assumeTrue(
+                Files.isExecutable(program) || "true".equals(System.getenv("CI")), "Pebble is absent: run .ci/pebble");
+        return program.toString();
+    }
+
+    PebbleServer start() throws IOException {
+        server = new RunningServer(
+                directory,
+                port,
+                "env",
+                "PEBBLE_VA_NOSLEEP=1",
+                "PEBBLE_AUTHZREUSE=0",
+                program(),
+                "-config",
+                "pebble.json",
+                "-dnsserver",
+                "127.0.0.1:" + dnsPort);
+        return this;
+    }
+
+    /** The line of watcher.yaml for it. */
+    String settings() {
+        return "certificates: {email: admin@example.org, directory: '%s', ca_file: %s}"
+                .formatted(url(), pki.authority());
+    }
+
+    URI url() {
+        return URI.create("https://127.0.0.1:" + port + "/dir");
+    }
+
+    /** How many lines of its log have that text. */
+    long logged(String text) throws IOException {
+        return server.log().lines().filter(line -> line.contains(text)).count();
+    }
+
+    long issued() throws IOException {
+        return logged("Issued certificate");
+    }
+
+    void suggest(X509Certificate certificate, RenewalWindow window) throws IOException, GeneralSecurityException {
+        String pem = "-----BEGIN CERTIFICATE-----\n" + Base64.getEncoder().encodeToString(certificate.getEncoded())
+                + "\n-----END CERTIFICATE-----\n";
+        String answer =
+                "{\"suggestedWindow\": {\"start\": \"%s\", \"end\": \"%s\"}}".formatted(window.start(), window.end());
+        Pki.Programs.Ended ended = Pki.Programs.run(
+                directory,
+                "curl",
+                "-sSf",
+                "--noproxy",
+                "*",
+                "--cacert",
+                pki.authority().toString(),
+                "-d",
+                JsonNodeFactory.instance
+                        .objectNode()
+                        .put("Certificate", pem)
+                        .put("ARIResponse", answer)
+                        .toString(),
+                "https://127.0.0.1:" + management + "/set-renewal-info/");
+        assertThat(ended.exit()).as(ended.text()).isZero();
+    }
+
+    @Override
+    public void close() {
+        if (server != null) {
+            server.close();
+        }
+    }
+}

@@ -1,0 +1,131 @@
+package org.bolabaden.outrider.apply.certificates.order;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BinaryOperator;
+import org.bolabaden.outrider.apply.certificates.CertificateFacts;
+import org.bolabaden.outrider.apply.certificates.NameSet;
+import org.bolabaden.outrider.apply.certificates.NewestValid;
+import org.bolabaden.outrider.config.registry.NodeName;
+
+/** A node of the {@link OrderingFleet}: the real {@link OrderBook}, with a disk, a clock and what {@link OrderRounds} does in between. */
+final class SimulatedOrderer {
+    private static final Duration QUESTIONS = Duration.ofHours(6);
+
+    final NodeName name;
+    final Map<NameSet, CertificateFacts> held = new HashMap<>();
+    /** Nodes hear each other while they are on the same side. */
+    int side;
+
+    boolean cannotProve;
+    boolean diesAfterIssue;
+    boolean cannotFetch;
+    Optional<Instant> upSince = Optional.empty();
+    OrderBook book;
+
+    private final LetsEncryptModel authority;
+    private final Map<String, RenewalWindow> windows = new HashMap<>();
+    private String disk;
+    private Duration clockError = Duration.ZERO;
+    private Duration correction = Duration.ZERO;
+    private Instant nextQuestion = Instant.EPOCH;
+
+    SimulatedOrderer(String name, LetsEncryptModel authority) {
+        this.name = new NodeName(name);
+        this.authority = authority;
+        disk = OrderReportJson.write(OrderReport.empty(this.name, LetsEncryptModel.DIRECTORY, "t".repeat(43)));
+    }
+
+    boolean isUp() {
+        return upSince.isPresent();
+    }
+
+    void start(Instant now) {
+        book = new OrderBook(OrderReportJson.read(disk).orElseThrow());
+        upSince = Optional.of(now);
+        correction = Duration.ZERO;
+        nextQuestion = now;
+        windows.clear();
+    }
+
+    void die() {
+        if (isUp()) {
+            disk = OrderReportJson.write(book.toKeep());
+            upSince = Optional.empty();
+        }
+    }
+
+    /** Its clock jumps, which has it ask the authority for the time. */
+    void clockIsOffBy(Duration error) {
+        clockError = error;
+        nextQuestion = Instant.EPOCH;
+    }
+
+    Instant time(Instant now) {
+        return now.plus(clockError).plus(correction);
+    }
+
+    void take(CertificateFacts certificate, Instant now) {
+        held.merge(certificate.names(), certificate, BinaryOperator.maxBy(NewestValid.at(time(now))));
+    }
+
+    void see(List<WantedSet> wanted, List<CertificateFacts> ofPeers, List<OrderReport> peers, Instant now) {
+        if (!cannotFetch) {
+            ofPeers.forEach(certificate -> take(certificate, now));
+        }
+        if (!authority.down) {
+            held.values().forEach(one -> windows.computeIfAbsent(one.fingerprint(), any -> authority.window(one)));
+        }
+        book.see(new OrderInput(wanted, Map.copyOf(held), ofPeers, peers, Map.copyOf(windows)), time(now));
+    }
+
+    /** Asks the authority for its time and its windows, before an order and every six hours. Returns true if it has answered. */
+    boolean ask(Instant now) {
+        List<WantedSet> ready = book.ready(time(now));
+        if (ready.isEmpty() && now.isBefore(nextQuestion)) {
+            return false;
+        }
+        nextQuestion = now.plus(authority.down ? Duration.ofMinutes(30) : QUESTIONS);
+        if (authority.down) {
+            ready.forEach(set -> book.failed(set.names(), OrderException.local("no authority", "wait"), time(now)));
+        } else {
+            correction = clockError.negated();
+            windows.clear();
+            book.confirmed(time(now));
+        }
+        return !authority.down;
+    }
+
+    void order(NameSet names, Instant now) {
+        Optional<CertificateFacts> before = Optional.ofNullable(held.get(names));
+        try {
+            if (cannotProve) {
+                throw OrderException.local("no way to prove it", "mend it");
+            }
+            book.asking(time(now));
+            Optional<CertificateFacts> replaces =
+                    before.filter(old -> old.origin().node().equals(name));
+            CertificateFacts issued = authority.order(name, names, replaces, now);
+            if (diesAfterIssue) {
+                diesAfterIssue = false;
+                die();
+                return;
+            }
+            take(issued, now);
+            book.issued(names, before, replaces.isPresent(), time(now));
+        } catch (OrderException failure) {
+            book.failed(names, failure, time(now));
+        }
+    }
+
+    /** When it has something to do next, by the true time. */
+    Instant next(Instant now) {
+        return book.turns(time(now)).values().stream()
+                .map(turn -> now.plus(Duration.between(time(now), turn.at())))
+                .reduce(nextQuestion, Times::least);
+    }
+}

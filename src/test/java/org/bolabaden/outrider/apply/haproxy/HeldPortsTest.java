@@ -1,0 +1,114 @@
+package org.bolabaden.outrider.apply.haproxy;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import org.bolabaden.outrider.apply.render.CheckModel;
+import org.bolabaden.outrider.apply.render.HaproxyModel;
+import org.bolabaden.outrider.apply.render.HopModel;
+import org.bolabaden.outrider.apply.render.Ipv6Model;
+import org.bolabaden.outrider.apply.render.KeptModel;
+import org.bolabaden.outrider.apply.render.PoolModel;
+import org.bolabaden.outrider.apply.render.PreviousOutput;
+import org.bolabaden.outrider.apply.render.Renderer;
+import org.bolabaden.outrider.apply.render.RoutersModel;
+import org.bolabaden.outrider.apply.render.ServiceModel;
+import org.bolabaden.outrider.apply.render.SiteModel;
+import org.bolabaden.outrider.apply.render.TemplateModel;
+import org.bolabaden.outrider.apply.render.TlsModel;
+import org.bolabaden.outrider.apply.render.TraefikModel;
+import org.bolabaden.outrider.apply.render.TraefikRouters;
+import org.bolabaden.outrider.support.observe.Event;
+import org.bolabaden.outrider.support.process.FreePorts;
+import org.junit.jupiter.api.Test;
+
+/** A tcp service whose port another program of this machine holds. */
+class HeldPortsTest {
+    private static final String TEMPLATE = "builtin:haproxy-tcp";
+
+    private final List<Event> events = new ArrayList<>();
+    private final HeldPorts ports = new HeldPorts(new HaproxyNetwork(OptionalLong::empty), events::add);
+
+    @Test
+    void theOthersAreServedWithoutItUntilThePortIsFree() throws Exception {
+        int taken;
+        int free = FreePorts.next();
+        try (ServerSocket other = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
+            taken = other.getLocalPort();
+            String text = rendered(taken, free, "");
+            assertThat(text)
+                    .contains("# Port " + taken + " is not bound: another program holds it.", "bind 127.0.0.1:" + free)
+                    .doesNotContain("bind 127.0.0.1:" + taken);
+            rendered(taken, free, text);
+            assertThat(events)
+                    .as("told once")
+                    .singleElement()
+                    .satisfies(event ->
+                            assertThat(event.toString()).contains("port_not_bound", "redis", String.valueOf(taken)));
+            assertThat(rendered(taken, free, "  bind 127.0.0.1:" + taken + "\n"))
+                    .as("HAProxy itself holds it")
+                    .contains("bind 127.0.0.1:" + taken);
+        }
+        assertThat(rendered(taken, free, "")).contains("bind 127.0.0.1:" + taken);
+    }
+
+    private String rendered(int taken, int free, String file) throws Exception {
+        HaproxyModel haproxy = new HaproxyModel(
+                false,
+                "",
+                "",
+                ":80",
+                ":443",
+                "",
+                "127.0.0.1",
+                "",
+                new Ipv6Model(false, Set.of()),
+                KeptModel.NOTHING,
+                List.of(),
+                false,
+                List.of(),
+                "",
+                "");
+        TemplateModel model = new TemplateModel(
+                "1",
+                "v",
+                "node1",
+                haproxy,
+                new TraefikModel("", "", "", false, true, "", true, 1, true, false, TraefikRouters.OFFERED_MIDDLEWARES),
+                List.of(),
+                List.of(service("redis", taken), service("mail", free)),
+                List.of(),
+                HopModel.NONE);
+        PreviousOutput earlier =
+                new PreviousOutput(TEMPLATE, Path.of("/nowhere/a.cfg"), Optional.of(file), List::of, false);
+        return new Renderer().render(TEMPLATE, ports.leftOut(model, earlier));
+    }
+
+    private static ServiceModel service(String name, int port) {
+        return new ServiceModel(
+                name,
+                List.of(),
+                List.of(),
+                port,
+                "roundrobin",
+                null,
+                "",
+                false,
+                false,
+                new CheckModel("tcp", "", "", "", "", "", false, 2000, 500),
+                new TlsModel(""),
+                List.of(),
+                new PoolModel("peers", true, List.of()),
+                null,
+                "",
+                new RoutersModel(true, true, true, 0, "", List.of(), List.of(), "", null, null, ""),
+                SiteModel.PLAIN);
+    }
+}

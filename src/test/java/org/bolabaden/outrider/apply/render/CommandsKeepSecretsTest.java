@@ -1,0 +1,93 @@
+package org.bolabaden.outrider.apply.render;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowableOfType;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.bolabaden.outrider.config.registry.NodeSettings.Template;
+import org.bolabaden.outrider.support.process.Commands;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Who judges a file, or reloads its proxy, may print the line that it does not like; what is told of it has no secret. */
+class CommandsKeepSecretsTest {
+    private static final String TEXT = """
+            userlist admins
+              user ops insecure-password swordfish
+              user dev insecure-password "correct horse"
+            """;
+
+    @TempDir
+    Path directory;
+
+    private final Commands commands = new Commands();
+
+    @AfterEach
+    void close() {
+        commands.close();
+    }
+
+    private Template template(List<String> validate, List<String> reload) {
+        return new Template("in.qute", directory.resolve("out.cfg"), validate, reload);
+    }
+
+    @Test
+    void aValidateCommandThatPrintsTheFileIsToldWithoutItsPasswords() throws IOException {
+        Path file = Files.writeString(directory.resolve("candidate"), TEXT);
+        Template template =
+                template(List.of("sh", "-c", "echo line 2 is wrong; cat $OUTRIDER_CANDIDATE; exit 3"), List.of());
+
+        ValidateResult verdict = new ValidateCommand(commands, Duration.ofSeconds(30))
+                .begin(new Candidate(template, file, TEXT))
+                .join();
+
+        assertThat(verdict)
+                .isInstanceOfSatisfying(
+                        ValidateResult.Refused.class,
+                        refused -> assertThat(refused.problems())
+                                .contains("validate (sh) ended with 3", "line 2 is wrong", "userlist admins")
+                                .noneMatch(line -> line.contains("swordfish") || line.contains("horse")));
+    }
+
+    @Test
+    void aReloadCommandIsToldWithoutWhatItCallsASecret() {
+        Template template = template(List.of(), List.of("sh", "-c", "echo 'no: token=swordfish'; exit 1"));
+
+        Reload.Outcome outcome = new CommandReload(commands, Duration.ofSeconds(30)).reload(template);
+
+        assertThat(outcome).isEqualTo(new Reload.Outcome.Failed("the reload command sh ended with 1: no: token=…"));
+    }
+
+    @Test
+    void aCommandInOneWordIsNamedByItsProgram() {
+        Template template = template(List.of(), List.of("reload-it --password swordfish"));
+
+        Reload.Outcome outcome = new CommandReload(commands, Duration.ofSeconds(30)).reload(template);
+
+        assertThat(outcome.toString())
+                .contains("reload-it …", "cannot be started")
+                .doesNotContain("swordfish");
+        assertThat(MissingPrograms.of(List.of(template), "/bin"))
+                .singleElement()
+                .asString()
+                .contains("'reload-it …'")
+                .doesNotContain("swordfish");
+    }
+
+    @Test
+    void aTemplateThatCannotBeFilledInIsToldWithoutItsPasswords() throws IOException {
+        Path input = Files.writeString(
+                directory.resolve("in.qute"),
+                "user ops insecure-password swordfish\nuser dev insecure-password {swordfish}\n");
+
+        TemplateException mistake = catchThrowableOfType(
+                TemplateException.class, () -> new Renderer().render(input.toString(), TestModels.model(100, "redis")));
+
+        assertThat(mistake.getMessage()).contains("in.qute:2:").doesNotContain("swordfish");
+    }
+}

@@ -1,0 +1,57 @@
+package org.bolabaden.outrider.cli.importing;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.bolabaden.outrider.config.registry.HostClaim;
+import org.bolabaden.outrider.config.registry.Service;
+import org.bolabaden.outrider.fleet.Visit;
+
+/** Decides whether the import of a haproxy.cfg said a difference. A comment counts only for the kind of difference that it names. */
+record HaproxyComments(ImportedRegistry imported) {
+    private static final Pattern ALSO_GETS = Pattern.compile("# it also gets (the hosts )?(\\S+); before.*");
+
+    boolean say(HaproxyRequest request, Seen original, Seen ours) {
+        Optional<Service> service =
+                request.tcp() ? takingStream(request.visit().host()) : imported.taking(request.visit());
+        if (service.isEmpty()) {
+            String named = original.isServed()
+                    ? "\\b" + original.details().get("container") + "\\b|left out: line"
+                    : "answer these requests itself|left out: line";
+            return imported.leftOut().stream().anyMatch(Pattern.compile(named).asPredicate());
+        }
+        List<String> notes = imported.notesOf(service.get());
+        boolean closed = service.get().site().access().allowed().equals(List.of(ServiceDraft.NO_CLIENT));
+        return notes.stream().anyMatch(note -> closed || names(note, request.visit(), original, ours));
+    }
+
+    private static boolean names(String note, Visit visit, Seen original, Seen ours) {
+        Matcher also = ALSO_GETS.matcher(note);
+        if (also.matches()) {
+            String asked = also.group(1) == null ? visit.path().replaceFirst("\\?.*", "") : visit.host();
+            return asked.matches("(?i)" + also.group(2).replace(".", "[.]").replace("*", ".*"));
+        }
+        return (note.contains("plain HTTP is now sent to HTTPS") && !visit.tls() && ours.kind() == Seen.Kind.REDIRECTED)
+                || (note.contains("is for some addresses") && !ours.isServed())
+                || (note.contains(" added to X-Role") && withoutRole(original).equals(withoutRole(ours)));
+    }
+
+    private static Map<String, String> withoutRole(Seen seen) {
+        Map<String, String> details = new TreeMap<>(seen.details());
+        details.remove("request x-role");
+        return details;
+    }
+
+    private Optional<Service> takingStream(String name) {
+        List<Service> streams = imported.registry().services().values().stream()
+                .filter(service -> service.port().isPresent())
+                .toList();
+        return HostClaim.find(streams, name)
+                .or(() -> streams.stream()
+                        .filter(service -> service.hosts().isEmpty())
+                        .findFirst());
+    }
+}

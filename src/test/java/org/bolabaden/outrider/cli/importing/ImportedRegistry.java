@@ -1,0 +1,116 @@
+package org.bolabaden.outrider.cli.importing;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.bolabaden.outrider.apply.render.Renderer;
+import org.bolabaden.outrider.apply.render.TemplateModelBuilder;
+import org.bolabaden.outrider.config.registry.Backend;
+import org.bolabaden.outrider.config.registry.HostClaim;
+import org.bolabaden.outrider.config.registry.NodeSettings;
+import org.bolabaden.outrider.config.registry.PoolRules;
+import org.bolabaden.outrider.config.registry.Registry;
+import org.bolabaden.outrider.config.registry.Section;
+import org.bolabaden.outrider.config.registry.Service;
+import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
+import org.bolabaden.outrider.fleet.Visit;
+import org.bolabaden.outrider.fleet.traefik.RunningTraefik;
+import org.bolabaden.outrider.health.drain.Drains;
+import org.bolabaden.outrider.health.verdicts.Verdict;
+import org.bolabaden.outrider.plan.Plan;
+import org.bolabaden.outrider.plan.PlanInput;
+import org.bolabaden.outrider.plan.Planner;
+
+/** What {@code outrider import} printed, loaded and rendered in the test's own process with all backends up. */
+final class ImportedRegistry {
+    /** The login that {@link Visit#loggedIn} sends, in a hash that both proxies verify quickly. */
+    static final String USER = "ann:$1$outrider$ujKhMDpEsQcbdJzftBNcI.";
+
+    private final String text;
+    private final NodeSettings settings;
+    private final Registry registry;
+
+    /** Saves the text as services.yaml, and puts {@link #USER} into the login files that it asks the user to fill. */
+    ImportedRegistry(Path directory, String text, String watcher) throws Exception {
+        this.text = text;
+        Files.writeString(directory.resolve("services.yaml"), text);
+        Files.writeString(
+                directory.resolve("watcher.yaml"), "node: node1\nstate_dir: state\npeers: {list: []}\n" + watcher);
+        ConfigurationDirectory files = new ConfigurationDirectory(directory, Map.of());
+        settings = files.settings();
+        registry = hasServices(text) ? files.registry(settings) : Registry.EMPTY;
+        for (Service service : registry.services().values()) {
+            fill(service.site().access().users().filter(file -> file.startsWith(directory)));
+        }
+    }
+
+    private static boolean hasServices(String text) {
+        return text.lines().anyMatch(line -> line.matches("(http|tcp):"));
+    }
+
+    private static void fill(Optional<Path> logins) throws IOException {
+        if (logins.isPresent() && !Files.exists(logins.get())) {
+            Files.createDirectories(logins.get().getParent());
+            Files.writeString(logins.get(), USER + "\n");
+        }
+    }
+
+    Registry registry() {
+        return registry;
+    }
+
+    /** The files of the templates in watcher.yaml, in their order. */
+    List<String> rendered() throws Exception {
+        Verdict up = new Verdict(Verdict.Status.UP, Instant.EPOCH, "test", Optional.empty());
+        var verdicts = registry.backends().stream().collect(Collectors.toMap(Backend::id, _ -> up));
+        Plan plan = Planner.plan(
+                        1, PlanInput.judged(registry, PoolRules.NONE, verdicts, Map.of(), Drains.NONE, Instant.EPOCH))
+                .plan();
+        var models = TemplateModelBuilder.of(settings, "v", plan, RunningTraefik.asked(settings));
+        List<String> files = new ArrayList<>();
+        for (var template : settings.templates()) {
+            files.add(new Renderer().render(template.input(), models.apply(template)));
+        }
+        return files;
+    }
+
+    /** The http service that gets the request. */
+    Optional<Service> taking(Visit visit) {
+        return HostClaim.find(
+                registry.services().values().stream()
+                        .filter(service -> service.section() == Section.HTTP)
+                        .toList(),
+                visit.host() + visit.path());
+    }
+
+    /** The comments under a service's name. */
+    List<String> notesOf(Service service) {
+        return text.lines()
+                .dropWhile(line -> !line.matches("  \\S.*")
+                        || !line.replaceFirst(": +#.*", "")
+                                .strip()
+                                .replace("\"", "")
+                                .replace("*", "wildcard")
+                                .equalsIgnoreCase(service.name().value()))
+                .skip(1)
+                .takeWhile(line -> line.startsWith("    #"))
+                .map(String::strip)
+                .toList();
+    }
+
+    /** The comments under "Left out". */
+    List<String> leftOut() {
+        return text.lines().filter(line -> line.startsWith("# - ")).toList();
+    }
+
+    @Override
+    public String toString() {
+        return text;
+    }
+}

@@ -1,0 +1,116 @@
+package org.bolabaden.outrider.cli.importing;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.apply.render.Renderer;
+import org.bolabaden.outrider.apply.render.TemplateModelBuilder;
+import org.bolabaden.outrider.apply.render.TraefikRouters;
+import org.bolabaden.outrider.config.registry.Backend;
+import org.bolabaden.outrider.config.registry.NodeSettings;
+import org.bolabaden.outrider.config.registry.PoolRules;
+import org.bolabaden.outrider.config.registry.Registry;
+import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
+import org.bolabaden.outrider.fleet.traefik.RunningTraefik;
+import org.bolabaden.outrider.health.drain.Drains;
+import org.bolabaden.outrider.health.verdicts.Verdict;
+import org.bolabaden.outrider.plan.Plan;
+import org.bolabaden.outrider.plan.PlanInput;
+import org.bolabaden.outrider.plan.Planner;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Each kind of need that services.yaml has keys for passes lint, and reaches the rendered files. */
+class SiteKindsTest {
+    private static final Path SITES = Path.of("src/test/resources/sites");
+    private static final String WATCHER = """
+            node: node1
+            state_dir: state
+            templates: [{input: "builtin:traefik-http", output: dynamic/outrider.yaml}]
+            haproxy: {certificate: /etc/haproxy/site.pem}
+            traefik: {http_entrypoint: web, https_entrypoint: websecure}
+            """;
+
+    @ParameterizedTest
+    @MethodSource("names")
+    void anExamplePassesLintAndIsRendered(String name, @TempDir Path directory) throws Exception {
+        ObjectNode kind = kinds().withObjectProperty(name);
+        String section = kind.has("tcp") ? "tcp" : "http";
+        ConfigurationDirectory files = written(directory, section, (ObjectNode) kind.remove(section));
+
+        assertThat(files.lint()).isEmpty();
+        assertThat(kind.properties()).isNotEmpty();
+        for (Map.Entry<String, JsonNode> expected : kind.properties()) {
+            String text = expected.getKey().equals("registry")
+                    ? files.registry(files.settings()).backends().stream()
+                            .map(Backend::check)
+                            .toList()
+                            .toString()
+                    : rendered(files, expected.getKey() + "-" + section);
+            if (expected.getValue().has("not")) {
+                assertThat(text).doesNotContain(expected.getValue().path("not").asText());
+            } else {
+                assertThat(text).contains(expected.getValue().asText());
+            }
+        }
+    }
+
+    @Test
+    void aLoginHoldsInATemplateOfTheUsersOwn(@TempDir Path directory) throws Exception {
+        ConfigurationDirectory files =
+                written(directory, "http", (ObjectNode) new YAMLMapper().readTree("middlewares: [auth@file]"));
+        Files.writeString(directory.resolve("own.qute"), Renderer.source("builtin:traefik-http"));
+        Files.writeString(directory.resolve("watcher.yaml"), WATCHER.replace("builtin:traefik-http", "own.qute"));
+
+        assertThat(rendered(files, "traefik-http")).contains("[\"auth@file\", \":retry\"]");
+    }
+
+    static Stream<String> names() throws IOException {
+        return kinds().propertyStream().map(Map.Entry::getKey);
+    }
+
+    private static JsonNode kinds() throws IOException {
+        return new YAMLMapper().readTree(SITES.resolve("kinds.yaml").toFile());
+    }
+
+    private static ConfigurationDirectory written(Path directory, String section, ObjectNode service)
+            throws IOException {
+        service.putIfAbsent("backends", service.arrayNode().add("10.8.0.1:8080"));
+        Files.writeString(
+                directory.resolve("services.yaml"),
+                "version: 1\n%s:\n  a.example.org: %s\n".formatted(section, service));
+        Files.writeString(directory.resolve("watcher.yaml"), WATCHER);
+        Files.writeString(directory.resolve("users"), "ann:$2y$05$" + "a".repeat(53) + "\n");
+        return new ConfigurationDirectory(directory, Map.of());
+    }
+
+    private static String rendered(ConfigurationDirectory files, String template) throws Exception {
+        NodeSettings settings = files.settings();
+        Registry registry = files.registry(settings);
+        Verdict up = new Verdict(Verdict.Status.UP, Instant.EPOCH, "test", Optional.empty());
+        PlanInput input = PlanInput.judged(
+                registry,
+                PoolRules.NONE,
+                registry.backends().stream().collect(Collectors.toMap(Backend::id, backend -> up)),
+                Map.of(),
+                Drains.NONE,
+                Instant.EPOCH);
+        Plan plan = Planner.plan(1, input).plan();
+        TraefikRouters routers = RunningTraefik.asked(settings)
+                .routers(settings, "v", registry.services().values());
+        return new Renderer()
+                .render(Renderer.BUILTIN + template, TemplateModelBuilder.of("1", "v", settings, plan, true, routers));
+    }
+}

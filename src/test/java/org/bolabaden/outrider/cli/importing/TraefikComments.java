@@ -1,0 +1,67 @@
+package org.bolabaden.outrider.cli.importing;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.regex.Pattern;
+import org.bolabaden.outrider.fleet.Visit;
+
+/** Decides whether an import has said a difference: by a comment of the right kind, about the router or the service of the request. */
+record TraefikComments(TraefikOriginal original, ImportedRegistry imported) {
+    private static final String MOVED = "it also took requests|it now gets requests|is now sent to /";
+
+    /** Returns true if the answers are a redirect to the same URL in HTTPS. */
+    static boolean isUpgrade(Visit visit, Seen seen) {
+        return !visit.tls()
+                && ("https://" + visit.host() + visit.path())
+                        .equals(seen.details().get("location"));
+    }
+
+    /** @param router that took the request in the original */
+    boolean say(Visit visit, String router, Seen before, Seen now) {
+        if (imported.leftOut().stream().anyMatch(line -> names(line, router))) {
+            return true;
+        }
+        Pattern kind = Pattern.compile(MOVED + "|" + kind(visit, before, now));
+        List<String> notes = new ArrayList<>();
+        imported.taking(visit).ifPresent(service -> notes.addAll(imported.notesOf(service)));
+        boolean own = false;
+        for (String line : imported.toString().lines().toList()) {
+            if (line.matches("  \\S.*")) {
+                own = line.contains("# " + source(router) + " (");
+            } else if (own && line.contains("it also took requests")) {
+                notes.add(line);
+            }
+        }
+        return notes.stream().anyMatch(note -> kind.matcher(note).find());
+    }
+
+    private static String kind(Visit visit, Seen before, Seen now) {
+        if (isUpgrade(visit, now)) {
+            return "it took plain HTTP|closed by allow";
+        }
+        if (!now.isServed()) {
+            return "closed by allow|the order of its middlewares|HAProxy answers 503";
+        }
+        return Objects.equals(before.details().get("container"), now.details().get("container"))
+                ? "its value may be a secret|left out: accessControl"
+                : "its servers are one pool";
+    }
+
+    private boolean names(String line, String router) {
+        return !router.isEmpty()
+                && (line.startsWith("# - " + router + " (") || line.matches(".*\\(router " + router + "[ )].*"));
+    }
+
+    /** The container whose labels have the router, or else the router. */
+    private String source(String router) {
+        return original.tree("compose.yaml")
+                .path("services")
+                .propertyStream()
+                .filter(service -> TraefikOriginal.labels(service.getValue())
+                        .containsKey("traefik.http.routers." + router + ".rule"))
+                .map(service -> service.getKey())
+                .findFirst()
+                .orElse(router);
+    }
+}

@@ -1,0 +1,195 @@
+package org.bolabaden.outrider.config.registry;
+
+import java.net.URI;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.stream.Stream;
+
+/** Builds a service that containers' labels gave to the Traefik of some nodes, with good defaults. */
+public final class DiscoveredServices {
+    private final String host;
+    private final List<Node> nodes = new ArrayList<>();
+    private Optional<Path> ca = Optional.empty();
+    private String rule;
+    private String path = "/";
+    private int priority;
+    private boolean secure = true;
+    private boolean plain;
+    private boolean http2;
+    private boolean sticky;
+    private boolean ownerOnly;
+    private RouteLeg.Way way = RouteLeg.Way.HEADERS;
+    private List<String> allowed = List.of();
+    private Copies copies = Copies.UNSAID;
+    private Balance balance = Balance.ROUNDROBIN;
+
+    private record Node(String name, boolean local, String edge) {}
+
+    private DiscoveredServices(String host) {
+        this.host = host;
+        rule = "Host(`" + host + "`)";
+        priority = rule.length() - 1;
+    }
+
+    /** One that its owners answer for at that host. */
+    public static DiscoveredServices of(String host) {
+        return new DiscoveredServices(host);
+    }
+
+    /** Another node has it, and takes visitors there. */
+    public DiscoveredServices at(String node, String edge) {
+        nodes.add(new Node(node, false, edge));
+        return this;
+    }
+
+    /** This node has it. */
+    public DiscoveredServices here(String node, String edge) {
+        nodes.add(new Node(node, true, edge));
+        return this;
+    }
+
+    /** Its rule, a path that this takes, and the priority of the routers that others get for it. */
+    public DiscoveredServices rule(String other, String matching, int below) {
+        rule = other;
+        path = matching;
+        priority = below;
+        return this;
+    }
+
+    public DiscoveredServices authority(Path file) {
+        ca = Optional.of(file);
+        return this;
+    }
+
+    /** Over plain HTTP besides. */
+    public DiscoveredServices alsoPlain() {
+        plain = true;
+        return this;
+    }
+
+    /** Over plain HTTP alone. */
+    public DiscoveredServices onlyPlain() {
+        plain = true;
+        secure = false;
+        return this;
+    }
+
+    public DiscoveredServices http2() {
+        http2 = true;
+        return this;
+    }
+
+    public DiscoveredServices sticky() {
+        sticky = true;
+        return this;
+    }
+
+    public DiscoveredServices allowing(String... addresses) {
+        allowed = List.of(addresses);
+        return this;
+    }
+
+    public DiscoveredServices balance(Balance other) {
+        balance = other;
+        return this;
+    }
+
+    /** Its owners have to see the visitor's address. */
+    public DiscoveredServices ownerOnly() {
+        ownerOnly = true;
+        return this;
+    }
+
+    public DiscoveredServices oneAtATime() {
+        copies = Copies.ONE_AT_A_TIME;
+        return this;
+    }
+
+    public DiscoveredServices by(RouteLeg.Way other) {
+        way = other;
+        return this;
+    }
+
+    private RouteLeg leg(EdgeScheme scheme, List<Backend> backends) {
+        boolean here = nodes.stream().anyMatch(Node::local);
+        AddressTerms terms = new AddressTerms(allowed, ownerOnly, false);
+        Map<NodeName, URI> edges = new LinkedHashMap<>();
+        backends.stream()
+                .filter(backend -> !backend.local())
+                .forEach(backend -> edges.put(
+                        backend.node(),
+                        scheme == EdgeScheme.HTTPS
+                                ? backend.url().orElseThrow()
+                                : URI.create("http://" + backend.address())));
+        return new RouteLeg(
+                scheme,
+                priority,
+                here ? OptionalInt.of(priority + 2) : OptionalInt.empty(),
+                List.of(),
+                Optional.empty(),
+                terms,
+                Optional.of(new RouteLeg.Guard(priority + 2, terms, List.of())).filter(guard -> here && terms.matter()),
+                edges,
+                way);
+    }
+
+    public Service build() {
+        ServiceName name = new ServiceName(host);
+        List<Backend> backends = nodes.stream()
+                .map(node -> EdgeBackend.of(
+                        new EdgeBackend.Asked(
+                                name,
+                                host,
+                                Optional.of(path),
+                                new AddressTerms(allowed, ownerOnly, false),
+                                false,
+                                Optional.empty(),
+                                false,
+                                Optional.empty()),
+                        new NodeName(node.name()),
+                        node.local(),
+                        URI.create(node.edge()),
+                        ca,
+                        TestBackends.SCHEDULE))
+                .toList();
+        List<RouteLeg> legs = Stream.of(EdgeScheme.values())
+                .filter(scheme -> scheme == EdgeScheme.HTTPS ? secure : plain)
+                .map(scheme -> leg(scheme, backends))
+                .toList();
+        DiscoveredRoute route = new DiscoveredRoute(
+                "app",
+                rule,
+                host,
+                path,
+                RouteGuard.NONE,
+                http2,
+                sticky,
+                legs,
+                EntryPoints.UNKNOWN,
+                Instant.EPOCH,
+                List.of(),
+                copies,
+                Optional.empty());
+        return new Service(
+                name,
+                Section.HTTP,
+                List.of(),
+                OptionalInt.empty(),
+                balance,
+                Optional.empty(),
+                Optional.empty(),
+                List.of(),
+                List.of(),
+                backends,
+                Optional.empty(),
+                List.of(),
+                Optional.empty(),
+                Optional.of(route));
+    }
+}

@@ -1,0 +1,126 @@
+package org.bolabaden.outrider.fleet.discovery;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.bolabaden.outrider.fleet.discovery.Offers.NOW;
+import static org.bolabaden.outrider.fleet.discovery.SharedServicesFixture.ADMIN;
+import static org.bolabaden.outrider.fleet.discovery.SharedServicesFixture.API;
+import static org.bolabaden.outrider.fleet.discovery.SharedServicesFixture.SHOP;
+import static org.bolabaden.outrider.fleet.discovery.SharedServicesFixture.WHOLE;
+import static org.bolabaden.outrider.fleet.discovery.SharedServicesFixture.catchAll;
+import static org.bolabaden.outrider.fleet.discovery.SharedServicesFixture.guarded;
+import static org.bolabaden.outrider.fleet.discovery.SharedServicesFixture.kept;
+import static org.bolabaden.outrider.fleet.discovery.SharedServicesFixture.label;
+import static org.bolabaden.outrider.fleet.discovery.SharedServicesFixture.node1;
+import static org.bolabaden.outrider.fleet.discovery.SharedServicesFixture.node2;
+import static org.bolabaden.outrider.fleet.discovery.SharedServicesFixture.node3;
+
+import java.nio.file.Path;
+import java.util.List;
+import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
+import org.bolabaden.outrider.fleet.discovery.NodeOffers.HomeRouter;
+import org.bolabaden.outrider.fleet.discovery.SharedServicesFixture.Report;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What {@code outrider explain} says of routers that are not shared, are refused or are gone. */
+class RequestRoutersAtHomeTest {
+    private static final OfferedRoute PAGES = label("pages", WHOLE, 10);
+    private static final String NO_ROUTER = "no router";
+
+    @TempDir
+    Path directory;
+
+    private List<LocalOnlyRouter> home = List.of();
+
+    private String explain(String request, Report... reports) throws ConfigurationException {
+        return new RequestRouters(SharedServicesFixture.state(directory, "", reports), home, AskedRequest.of(request))
+                .taker()
+                .map(taker -> switch (taker) {
+                    case RequestTaker.OfService service -> service.name().value();
+                    case RequestTaker.OtherRouter router -> router.told();
+                })
+                .orElse(NO_ROUTER);
+    }
+
+    private void keepAtHome(String rule, HomeRouter atDoor) {
+        home = List.of(new LocalOnlyRouter("own@file", rule, "it is the dashboard", List.of(SHOP), List.of(atDoor)));
+    }
+
+    @Test
+    void eachLabelOfThisNodeLeadsToItsOwnService() throws Exception {
+        Report here = node1(PAGES, label("api", API, 20));
+
+        assertThat(explain(SHOP + "/api", here)).isEqualTo(SHOP + "_api");
+        assertThat(explain(SHOP + "/", here)).isEqualTo(SHOP);
+    }
+
+    @Test
+    void aLabelThatLostTheNameStillGetsTheVisitorsOfItsOwnNode() throws Exception {
+        assertThat(explain(SHOP, node1(Offers.since(label("late", WHOLE, 10), NOW)), node2(PAGES)))
+                .isEqualTo(
+                        "goes to your router 'late@docker' by " + WHOLE + ", which serves this node's visitors alone");
+    }
+
+    @Test
+    void aLabelThatIsGoneLeavesItsRequestsToTheRestOfTheHost() throws Exception {
+        assertThat(explain(SHOP + "/api", node1(label("api", API, 20).gone(NOW)), node2(PAGES)))
+                .isEqualTo(SHOP);
+    }
+
+    @Test
+    void theServiceOfTheLastContainerIsStillNamedAfterItHasGone() throws Exception {
+        assertThat(explain(SHOP, node1(PAGES.gone(NOW)))).isEqualTo(SHOP);
+    }
+
+    @Test
+    void aRouteThatNoHopMayCarryIsRefusedWithItsOwnNodeAndCause() throws Exception {
+        Report second = node2(guarded(label("admin", ADMIN, 20), "a ban list"));
+        Report third = node3(guarded(label("api", API, 30), "a rate limit"));
+
+        assertThat(explain(SHOP + "/admin", node1(), second, third))
+                .startsWith("is refused here: " + ADMIN + " is served by node2 alone: a ban list");
+        assertThat(explain(SHOP + "/api", node1(), second, third))
+                .startsWith("is refused here: " + API + " is served by node3 alone: a rate limit");
+    }
+
+    @Test
+    void aPathIsRefusedOnlyAtTheEntryPointWhereItStaysAtHome() throws Exception {
+        Report there = node2().keeping(kept(ADMIN, 50));
+
+        assertThat(explain("https://" + SHOP + "/admin", node1(), there)).startsWith("is refused here");
+        assertThat(explain("http://" + SHOP + "/admin", node1(), there)).isEqualTo(NO_ROUTER);
+    }
+
+    @Test
+    void aRouterAtHomeIsNamedWithItsReasonAtItsEntryPointAlone() throws Exception {
+        keepAtHome(ADMIN, kept(ADMIN, 50));
+
+        assertThat(explain(SHOP + "/admin", node1(PAGES)))
+                .isEqualTo("goes to your router 'own@file' by " + ADMIN + ", which stays at home: it is the dashboard");
+        assertThat(explain("http://" + SHOP + "/admin", node1(PAGES))).isEqualTo(NO_ROUTER);
+    }
+
+    @Test
+    void ofEqualPrioritiesARouterAtHomeComesBeforeTheLabelOfAnotherNode() throws Exception {
+        keepAtHome(WHOLE, kept(WHOLE, 10));
+
+        assertThat(explain(SHOP, node1(), node2(PAGES))).startsWith("goes to your router 'own@file'");
+    }
+
+    @Test
+    void ofEqualPrioritiesACatchAllThatNamesTheHostComesLast() throws Exception {
+        keepAtHome(WHOLE + " || HostRegexp(`.+`)", kept(WHOLE, 10));
+
+        assertThat(explain(SHOP, node1(), node2(PAGES))).isEqualTo(SHOP);
+    }
+
+    @Test
+    void aCatchAllGetsAnUnknownHostAtItsEntryPointAlone() throws Exception {
+        Report here = node1().catching(catchAll(1));
+
+        assertThat(explain("https://old.example.org", here))
+                .isEqualTo(
+                        "goes to your router 'rest@file' by HostRegexp(`.+`), which takes hosts that it does not name");
+        assertThat(explain("http://old.example.org", here)).isEqualTo(NO_ROUTER);
+    }
+}

@@ -1,0 +1,143 @@
+package org.bolabaden.outrider.fleet.discovery;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.bolabaden.outrider.fleet.discovery.HopChoicesFleet.NODES;
+import static org.bolabaden.outrider.fleet.discovery.HopChoicesFleet.node;
+import static org.bolabaden.outrider.fleet.discovery.Offers.HERE;
+import static org.bolabaden.outrider.fleet.discovery.Offers.NOW;
+import static org.bolabaden.outrider.fleet.discovery.Offers.door;
+import static org.bolabaden.outrider.fleet.discovery.Offers.needing;
+import static org.bolabaden.outrider.fleet.discovery.Offers.route;
+
+import java.net.URI;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.bolabaden.outrider.config.registry.EdgeScheme;
+import org.bolabaden.outrider.config.registry.RouteLeg;
+import org.bolabaden.outrider.fleet.discovery.HopNeeds.Level;
+import org.bolabaden.outrider.fleet.discovery.ways.Links;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** To which owners node1 passes the shop's requests, by which way, and with which TLS options. */
+class RouteLegsTest {
+    private static final OfferedRoute SHOP = route("shop.example.org");
+    private static final OfferedRoute API = route(SHOP.host(), SHOP.rule() + " && PathPrefix(`/api`)", "api", 80, NOW);
+    private static final OfferedRoute OTHER_APPLICATION = route(SHOP.host(), SHOP.rule(), "other", 80, NOW);
+    private static final OfferedRoute GUARDED =
+            needing(SHOP, HopNeeds.of(Level.ADDRESS, "bans@file is a plugin", false));
+
+    private final HopChoicesFleet fleet = new HopChoicesFleet();
+
+    private RouteLegs legs() {
+        SharedRoute shop = Offers.shared(fleet.offers, NOW).stream()
+                .filter(shared -> shared.route().router().equals(SHOP.router()))
+                .findFirst()
+                .orElseThrow();
+        return new RouteLegs(
+                fleet.choices(),
+                shop,
+                EdgeScheme.HTTPS,
+                HostOffers.byHost(HERE, fleet.offers).get(SHOP.host()));
+    }
+
+    private RouteLeg leg() {
+        return legs().leg().orElseThrow();
+    }
+
+    private static OfferedRoute withOptions(OfferedRoute route, String options) {
+        int priority = Offers.priority(route);
+        return route.with(EdgeScheme.HTTPS, new OfferedLeg(priority, priority, options, HopNeeds.NONE));
+    }
+
+    /** The files of node1 define the TLS options modern and old, and its entry point has the given ones. */
+    private void hasOptionsHere(String ofEntryPoint, OfferedRoute... routes) {
+        EdgeFacts.Door door = new EdgeFacts.Door(List.of(), List.of(), List.of(), List.of(), ofEntryPoint);
+        List<String> defined = List.of("modern@file", "old@file");
+        fleet.has(
+                1,
+                new EdgeFacts(true, true, true, List.of(), defined, Map.of(EdgeScheme.HTTPS, door), Links.WHOLE),
+                routes);
+    }
+
+    @Test
+    void aDetourLeadsToTheEdgeOfTheNodeOnTheWay() {
+        fleet.has(2, door());
+        fleet.has(3, door(), SHOP);
+        fleet.reachesNode3ByWayOfNode2();
+
+        assertThat(leg().edges()).isEqualTo(Map.of(node(3), URI.create("https://10.8.0.2:443")));
+    }
+
+    @Test
+    void noHopLeadsThroughANodeThatWouldAnswerWithAnotherApplication() {
+        fleet.has(2, door(NODES), OTHER_APPLICATION);
+        fleet.has(3, door(NODES), SHOP);
+        fleet.reachesByProxy(2);
+        fleet.reachesByProxy(3);
+        fleet.reachesNode3ByWayOfNode2();
+
+        assertThat(legs().leg()).isEmpty();
+        assertThat(legs().unserved().orElseThrow().reason())
+                .contains("no direct link to node3", "node2 on the way there has another application");
+    }
+
+    @Test
+    void aGuardedRouteIsRefusedOnlyWhileItExists() {
+        fleet.has(2, door(), GUARDED);
+        assertThat(legs().unserved().map(Unserved::node)).hasValue(node(2));
+
+        fleet.has(2, door(), GUARDED.gone(NOW));
+        assertThat(legs().unserved()).isEmpty();
+    }
+
+    @Test
+    void aGuardedRouteIsNotRefusedWhereThisNodesOwnApplicationHasTheName() {
+        fleet.has(1, door(), OTHER_APPLICATION);
+        fleet.has(2, door(), GUARDED);
+
+        assertThat(legs().unserved()).isEmpty();
+    }
+
+    @Test
+    void neitherThisNodesTwinNorAnotherRuleOfTheHostMakesAPool() {
+        fleet.has(1, door(), SHOP);
+        fleet.has(2, door(NODES), SHOP);
+        fleet.has(3, door(NODES), API);
+        fleet.reachesByProxy(2);
+
+        assertThat(leg().way()).isEqualTo(RouteLeg.Way.PROXY);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            # the entry point's | the owner's  | named by the router
+            default             | modern@file  | modern@file
+            default             | missing@file |
+            default             | default      |
+            ''                  | default      |
+            modern@file         | modern@file  |
+            modern@file         | old@file     | old@file
+            modern@file         | default      | default
+            """)
+    void theOwnersTlsOptionsAreNamedIfThisNodeHasThemAndItsEntryPointHasOthers(
+            String usual, String owners, String named) {
+        hasOptionsHere(usual);
+        fleet.has(2, door(), withOptions(SHOP, owners));
+
+        assertThat(leg().tlsOptions()).isEqualTo(Optional.ofNullable(named));
+    }
+
+    @Test
+    void theTlsOptionsOfThisNodesLabelForTheHostComeFirstWhileItExists() {
+        fleet.has(2, door(), withOptions(SHOP, "modern@file"));
+
+        hasOptionsHere("default", withOptions(API, "old@file"));
+        assertThat(leg().tlsOptions()).hasValue("old@file");
+
+        hasOptionsHere("default", withOptions(API, "old@file").gone(NOW));
+        assertThat(leg().tlsOptions()).hasValue("modern@file");
+    }
+}

@@ -1,0 +1,172 @@
+package org.bolabaden.outrider.fleet.discovery;
+
+import static org.bolabaden.outrider.fleet.discovery.Offers.HERE;
+import static org.bolabaden.outrider.fleet.discovery.Offers.NOW;
+import static org.bolabaden.outrider.fleet.discovery.Offers.OTHER;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.Configuration;
+import org.bolabaden.outrider.config.registry.EdgeScheme;
+import org.bolabaden.outrider.config.registry.NodeName;
+import org.bolabaden.outrider.config.registry.NodeSettings;
+import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
+import org.bolabaden.outrider.config.registry.load.ConfigurationFiles;
+import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
+import org.bolabaden.outrider.fleet.discovery.NodeOffers.HomeRouter;
+import org.bolabaden.outrider.fleet.discovery.passthrough.PassedJson;
+import org.bolabaden.outrider.fleet.discovery.ways.KnownHops;
+import org.bolabaden.outrider.fleet.discovery.ways.Links;
+import org.bolabaden.outrider.fleet.ownership.NodeStates;
+import org.bolabaden.outrider.fleet.traefik.model.Rule;
+
+/** Builds what three nodes report for shop.example.org, and what node1 makes of it. */
+final class SharedServicesFixture {
+    static final String SHOP = "shop.example.org";
+    static final String WHOLE = "Host(`" + SHOP + "`)";
+    static final String ADMIN = WHOLE + " && PathPrefix(`/admin`)";
+    static final String API = WHOLE + " && PathPrefix(`/api`)";
+    static final NodeName THIRD = new NodeName("node3");
+
+    private SharedServicesFixture() {}
+
+    /** The report of one node. */
+    record Report(NodeName node, NodeOffers offers) {
+        Report keeping(HomeRouter... routers) {
+            return with(List.of(routers), offers.facts());
+        }
+
+        Report catching(WideRouter... routers) {
+            return with(List.of(routers), Links.WHOLE);
+        }
+
+        Report reaching(NodeName far, NodeName byWayOf) {
+            return with(List.of(), new Links(Set.of(far), Map.of(far, byWayOf)));
+        }
+
+        /** The node also has a TCP router for the shop's name. */
+        Report withTcpRouter() {
+            ObjectNode passed = JsonNodeFactory.instance.objectNode();
+            passed.putArray("claims")
+                    .addObject()
+                    .put("host", SHOP)
+                    .put("port", 443)
+                    .put("kind", "tcp")
+                    .put("standing", "serving")
+                    .put("router", "store@docker")
+                    .put("condition", "")
+                    .put("priority", 10)
+                    .put("entry_point", "websecure")
+                    .put("internal", false)
+                    .put("since", NOW.toEpochMilli());
+            return new Report(node, offers.with(PassedJson.read(passed)));
+        }
+
+        private Report with(List<WideRouter> wide, Links links) {
+            return with(offers.home(), Optional.of(new EdgeFacts(true, true, false, wide, List.of(), Map.of(), links)));
+        }
+
+        private Report with(List<HomeRouter> home, Optional<EdgeFacts> facts) {
+            return new Report(
+                    node,
+                    new NodeOffers(
+                            offers.edge(),
+                            offers.plainEdge(),
+                            offers.entryPoints(),
+                            offers.routes(),
+                            offers.closed(),
+                            home,
+                            offers.readTimeout(),
+                            facts,
+                            offers.passed(),
+                            List.of()));
+        }
+    }
+
+    static Report node1(OfferedRoute... routes) {
+        return new Report(HERE, Offers.at("10.8.0.1", routes));
+    }
+
+    static Report node2(OfferedRoute... routes) {
+        return new Report(OTHER, Offers.at("10.8.0.2", routes));
+    }
+
+    static Report node3(OfferedRoute... routes) {
+        return new Report(THIRD, Offers.at("10.8.0.3", routes));
+    }
+
+    static Map<NodeName, NodeOffers> fleet(Report... reports) {
+        return Stream.of(reports).collect(Collectors.toMap(Report::node, Report::offers));
+    }
+
+    /** A route over HTTPS that has been there for an hour. */
+    static OfferedRoute label(String router, String rule, int priority) {
+        return Offers.route(SHOP, rule, router, 80, NOW.minusSeconds(3600), priority);
+    }
+
+    /** The same route over HTTP alone. */
+    static OfferedRoute plain(OfferedRoute route) {
+        return new OfferedRoute(
+                route.router(),
+                route.service(),
+                route.port(),
+                route.rule(),
+                route.host(),
+                route.whole(),
+                route.path(),
+                route.guard(),
+                route.http2(),
+                route.sticky(),
+                Map.of(EdgeScheme.HTTP, route.leg(EdgeScheme.HTTPS).orElseThrow()),
+                route.since(),
+                route.gone());
+    }
+
+    /** The same route behind a guard that must see the visitor's address. */
+    static OfferedRoute guarded(OfferedRoute route, String cause) {
+        return Offers.needing(route, HopNeeds.of(HopNeeds.Level.ADDRESS, cause, true));
+    }
+
+    /** A router for HTTPS that stays at home. */
+    static HomeRouter kept(String rule, int priority) {
+        return kept(rule, priority, EdgeScheme.HTTPS);
+    }
+
+    static HomeRouter kept(String rule, int priority, EdgeScheme scheme) {
+        return new HomeRouter(SHOP, priority, rule, Set.of(scheme));
+    }
+
+    /** A router for HTTPS that takes every request for every host. */
+    static WideRouter catchAll(int priority) {
+        return catchAll("HostRegexp(`.+`)", priority);
+    }
+
+    static WideRouter catchAll(String rule, int priority) {
+        return new WideRouter("rest@file", Optional.of(Rule.asWritten(rule)), priority, EdgeScheme.HTTPS);
+    }
+
+    /** What node1 runs, with these lines added to its services.yaml. */
+    static DiscoveredState state(Path directory, String services, Report... reports) throws ConfigurationException {
+        ConfigurationDirectory files = new ConfigurationFiles(directory)
+                .with("watcher.yaml", "node: node1", "discovery: {}")
+                .with(
+                        "services.yaml",
+                        "version: 1",
+                        "nodes: {node1: {address: 10.8.0.1}, node2: {address: 10.8.0.2}, node3: {address: 10.8.0.3}}",
+                        services)
+                .read();
+        NodeSettings settings = files.settings();
+        return DiscoveredState.of(
+                new Configuration(settings, files.registry(settings), NOW),
+                new SharedServices.Known(fleet(reports), Map.of(), KnownHops.NOTHING, "", NodeStates.ALL_ALIVE),
+                Optional.empty(),
+                NOW);
+    }
+}

@@ -1,0 +1,64 @@
+package org.bolabaden.outrider.fleet.discovery;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.bolabaden.outrider.fleet.discovery.Offers.at;
+import static org.bolabaden.outrider.fleet.discovery.Offers.route;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import org.bolabaden.outrider.config.registry.Forwarding;
+import org.bolabaden.outrider.config.registry.NodeSettings;
+import org.bolabaden.outrider.config.registry.ServiceName;
+import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
+import org.bolabaden.outrider.fleet.discovery.ways.KnownHops;
+import org.bolabaden.outrider.fleet.ownership.NodeStates;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** A route that another node offers with something unknown is refused and named, and that node's other routes are served. */
+class UnknownOfferTest {
+    @TempDir
+    Path directory;
+
+    /** What node1 makes of node2's offer of the blog and the shop, with that key planted in the blog's route. */
+    private SharedServices heard(String place, String key) throws Exception {
+        ObjectNode told = JsonNodeFactory.instance.objectNode();
+        OffersJson.write(at("10.8.0.2", route("blog.example.org"), route("shop.example.org")), told);
+        ((ObjectNode) told.at(place)).put(key, "staff");
+        Files.writeString(directory.resolve("watcher.yaml"), "{node: node1, discovery: {}}");
+        Files.writeString(
+                directory.resolve("services.yaml"),
+                "{version: 1, nodes: {node1: {address: 10.8.0.1}, node2: {address: 10.8.0.2}}}");
+        ConfigurationDirectory files = new ConfigurationDirectory(directory, Map.of());
+        NodeSettings settings = files.settings();
+        SharedServices.Known known = new SharedServices.Known(
+                Map.of(Offers.OTHER, OffersJson.read(told).orElseThrow()),
+                Map.of(),
+                KnownHops.NOTHING,
+                "",
+                NodeStates.ALL_ALIVE);
+        return SharedServices.of(settings, files.registry(settings), known, Offers.NOW);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"/routes/0, planted", "/routes/0/legs/https, planted", "/routes/0/legs/https, needs"})
+    void aPlantedKeyOrNeedClosesItsRoute(String place, String key) throws Exception {
+        SharedServices shared = heard(place, key);
+
+        assertThat(shared.registry().services()).containsOnlyKeys(new ServiceName("shop.example.org"));
+        assertThat(shared.registry().forwarding().closed())
+                .extracting(Forwarding.Closed::host)
+                .containsOnly("blog.example.org");
+        assertThat(shared.unserved()).singleElement().asString().contains(key + "); upgrade this node");
+    }
+
+    @Test
+    void aLaterReleaseMayAddNotes() throws Exception {
+        assertThat(heard("/routes/0", "notes").registry().services()).hasSize(2);
+    }
+}

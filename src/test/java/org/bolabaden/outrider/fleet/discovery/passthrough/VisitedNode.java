@@ -1,0 +1,166 @@
+package org.bolabaden.outrider.fleet.discovery.passthrough;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.bolabaden.outrider.fleet.discovery.passthrough.NodeTraefik.HOST;
+import static org.bolabaden.outrider.fleet.discovery.passthrough.NodeTraefik.STORE;
+import static org.bolabaden.outrider.fleet.discovery.passthrough.NodeTraefik.traefik;
+
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.bolabaden.outrider.config.registry.Endpoint;
+import org.bolabaden.outrider.config.registry.NodeName;
+import org.bolabaden.outrider.fleet.discovery.passthrough.NameClaim.Kind;
+import org.bolabaden.outrider.fleet.discovery.passthrough.NameClaim.Standing;
+import org.bolabaden.outrider.fleet.discovery.ways.PortProofs;
+import org.bolabaden.outrider.fleet.traefik.PassedRouters;
+
+/**
+ * Builds the node that a visitor connects to, in a fleet with three other nodes. By default each way is proven and answers, and each
+ * owner grants the leases that this node asks for.
+ */
+final class VisitedNode {
+    static final NodeName SELF = new NodeName("self");
+    static final NodeName FIRST = new NodeName("node1");
+    static final NodeName SECOND = new NodeName("node2");
+    static final NodeName THIRD = new NodeName("node3");
+
+    private static final List<NodeName> MEMBERS = List.of(FIRST, SECOND, THIRD);
+
+    private final OwnNames local;
+    private final Map<NodeName, List<NameClaim>> claims = new TreeMap<>();
+    private final Map<NodeName, Set<String>> httpsHosts = new HashMap<>();
+    private final Map<NodeName, Set<String>> refused = new HashMap<>();
+    private final Set<NodeName> notGranting = new HashSet<>();
+    private final Set<PortProofs.Way> unproven = new HashSet<>();
+    private final Set<PortProofs.Way> silent = new HashSet<>();
+    private Leases earlier = Leases.NONE;
+
+    VisitedNode(NodeTraefik traefik) {
+        local = traefik.names();
+    }
+
+    static NameClaim tcpClaim(Standing standing) {
+        return tcpClaim(STORE, standing, 10);
+    }
+
+    static NameClaim tcpClaim(SniName name, Standing standing, int priority) {
+        return new NameClaim(
+                name, Kind.TCP, standing, "store@docker", "", priority, "https", false, Instant.EPOCH, List.of());
+    }
+
+    static NameClaim certificateClaim(Standing standing) {
+        return new NameClaim(
+                STORE,
+                Kind.CLIENT_CERTIFICATE,
+                standing,
+                "store@docker",
+                "",
+                10,
+                "https",
+                false,
+                Instant.EPOCH,
+                List.of());
+    }
+
+    static Endpoint edgeOf(NodeName node) {
+        return new Endpoint("10.8.0." + (MEMBERS.indexOf(node) + 1), 8443);
+    }
+
+    static PortProofs.Way wayTo(NodeName node) {
+        return new PortProofs.Way(edgeOf(node), SniName.VISITORS);
+    }
+
+    VisitedNode hears(NodeName node, NameClaim... theirs) {
+        claims.put(node, List.of(theirs));
+        return this;
+    }
+
+    VisitedNode hearsHttpsRoute(NodeName node, String host) {
+        claims.putIfAbsent(node, List.of());
+        httpsHosts.put(node, Set.of(host));
+        return this;
+    }
+
+    /** Lets services.yaml give the store to other nodes than that one. */
+    VisitedNode refuses(NodeName node) {
+        refused.put(node, Set.of(HOST));
+        return this;
+    }
+
+    VisitedNode lacksLeaseOf(NodeName node) {
+        notGranting.add(node);
+        return this;
+    }
+
+    VisitedNode lacksProofOf(NodeName node) {
+        unproven.add(wayTo(node));
+        return this;
+    }
+
+    VisitedNode getsNoAnswerFrom(NodeName node) {
+        silent.add(wayTo(node));
+        return this;
+    }
+
+    /** Starts with a lease on the store that this node has granted, and whose end it has not heard of. */
+    VisitedNode hasGranted(NodeName node, int depth) {
+        earlier = new Leases(5, List.of(), List.of(), List.of(new Lease(STORE, node, 5, depth)), 0);
+        return this;
+    }
+
+    /** Returns the plan before any owner has answered. */
+    PassPlan plan() {
+        return plan(Leases.NONE);
+    }
+
+    PassPlan.Outcome outcome() {
+        Leases asked = earlier.next(plan().input(0), Instant.EPOCH);
+        PassPlan plan = plan(asked);
+        Set<PortProofs.Way> proven = new HashSet<>(plan.questions().keySet());
+        proven.removeAll(unproven);
+        return plan.outcome(asked, new PortProofs.Known(proven, silent));
+    }
+
+    /** Returns the only TCP router that Outrider writes for a name. */
+    PassedRouters.Tcp router() {
+        List<PassedRouters.Tcp> routers = outcome().routers().tcp();
+        assertThat(routers).hasSize(1);
+        return routers.getFirst();
+    }
+
+    /** Returns the only name that the operator sees. */
+    PassedName shown() {
+        List<PassedName> names = outcome().names();
+        assertThat(names).hasSize(1);
+        return names.getFirst();
+    }
+
+    private PassPlan plan(Leases asked) {
+        Map<NodeName, PassFleet.Peer> peers = new TreeMap<>();
+        claims.forEach((node, theirs) -> peers.put(node, peer(node, theirs, asked)));
+        return new PassPlan(
+                local,
+                List.copyOf(local.claims()),
+                new PassFleet(SELF, Set.copyOf(MEMBERS), peers, refused, List.of("10.8.0.1", "10.8.0.9")));
+    }
+
+    private PassFleet.Peer peer(NodeName node, List<NameClaim> theirs, Leases asked) {
+        Set<SniName> names = theirs.stream().map(NameClaim::name).collect(Collectors.toSet());
+        Leases leases = notGranting.contains(node)
+                ? Leases.NONE
+                : Leases.NONE.next(new Leases.Input(node, Map.of(), names, Map.of(SELF, asked), 0), Instant.EPOCH);
+        return new PassFleet.Peer(
+                Optional.of(edgeOf(node)),
+                new PassedOffers(theirs, leases),
+                httpsHosts.getOrDefault(node, Set.of()),
+                "",
+                true);
+    }
+}

@@ -1,0 +1,161 @@
+package org.bolabaden.outrider.fleet.docker;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.bolabaden.outrider.config.registry.NodeName;
+import org.bolabaden.outrider.config.registry.Section;
+import org.bolabaden.outrider.config.registry.Service;
+import org.bolabaden.outrider.config.registry.ServiceName;
+import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
+import org.bolabaden.outrider.fleet.docker.Container.Port;
+import org.bolabaden.outrider.fleet.ownership.HeardClaims;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** From labels of Outrider's own to services. */
+class ContainerServicesTest {
+    private static final NodeName ONE = new NodeName("node1");
+    private static final NodeName TWO = new NodeName("node2");
+
+    @TempDir
+    Path directory;
+
+    private static NodeContainers labelled(String label, String value, Port... ports) {
+        return OutriderLabels.read(List.of(new Container(
+                "cache", "web-cache-1", "redis", Map.of(label, value), List.of(ports), false, Optional.empty())));
+    }
+
+    private static Port port(int inside, int published, String address) {
+        return new Port(inside, published, address, false);
+    }
+
+    private org.bolabaden.outrider.config.registry.Registry merged(Map<NodeName, List<PublishedService>> words)
+            throws Exception {
+        Files.writeString(directory.resolve("services.yaml"), """
+                version: 1
+                nodes: {node1: {address: 10.8.0.1}, node2: {address: 10.8.0.2}}
+                tcp: {mail: {port: 25, backends: ["node1:2525"]}}
+                """);
+        ConfigurationDirectory files = new ConfigurationDirectory(directory, Map.of());
+        return new ContainerServices(files.registry(files.settings()), ONE, Set.of(6379)).with(words, HeardClaims.NONE);
+    }
+
+    @Test
+    void theSamePortOnTwoNodesIsAPool() throws Exception {
+        List<PublishedService> cache =
+                labelled("outrider.tcp", "6379", port(6379, 16379, "")).offers();
+
+        Service service = merged(Map.of(ONE, cache, TWO, cache))
+                .service(new ServiceName("cache"))
+                .orElseThrow();
+
+        assertThat(service.port()).hasValue(6379);
+        assertThat(service.backends())
+                .extracting(backend -> backend.address().toString())
+                .containsExactly("10.8.0.1:16379", "10.8.0.2:16379");
+        assertThat(service.hasLocal()).isTrue();
+        assertThat(service.ownBinds()).isEmpty();
+    }
+
+    /** HAProxy would refuse all of a file that has a port which another program holds. */
+    @Test
+    void aPortThatIsTakenOnThisNodeIsNotBoundThere() throws Exception {
+        List<PublishedService> cache =
+                labelled("outrider.tcp", "16379:6379", port(6379, 26379, "")).offers();
+
+        Service service =
+                merged(Map.of(TWO, cache)).service(new ServiceName("cache")).orElseThrow();
+
+        assertThat(service.port()).hasValue(16379);
+        assertThat(service.ownBinds()).hasSize(1);
+    }
+
+    @Test
+    void whatTheFileHasKeepsItsNameAndItsPort() throws Exception {
+        assertThat(merged(Map.of(
+                                ONE,
+                                List.of(
+                                        new PublishedService(Section.TCP, "MAIL", 26, 1026, Optional.empty()),
+                                        new PublishedService(Section.TCP, "other", 25, 1025, Optional.empty()))))
+                        .services())
+                .hasSize(1);
+    }
+
+    @Test
+    void aHostNameIsServedAtThePublishedPort() throws Exception {
+        List<PublishedService> shop = labelled(
+                        "outrider.http", "Shop.example.org", port(9000, 0, ""), port(80, 8080, "10.8.0.1"))
+                .offers();
+
+        Service service = merged(Map.of(TWO, shop))
+                .service(new ServiceName("shop.example.org"))
+                .orElseThrow();
+
+        assertThat(service.section()).isEqualTo(Section.HTTP);
+        assertThat(service.backends()).singleElement().hasToString("shop.example.org/node2:8080");
+    }
+
+    @Test
+    void whatNobodyReachesIsSaidWithTheRemedy() {
+        assertThat(labelled("outrider.tcp", "6379", port(6379, 6379, "")).home())
+                .singleElement()
+                .satisfies(home -> assertThat(home.reason()).contains("expected another published port"));
+        assertThat(labelled("outrider.tcp", "6379", port(6379, 16379, "127.0.0.1"))
+                        .home())
+                .hasSize(1);
+        assertThat(labelled("outrider.tcp", "redis", port(6379, 16379, "")).home())
+                .hasSize(1);
+        assertThat(labelled("outrider.http", "shop", port(80, 8080, "")).home()).hasSize(1);
+    }
+
+    @Test
+    void aContainerMayStayItsNodesOwn() {
+        NodeContainers own = OutriderLabels.read(List.of(new Container(
+                "dozzle",
+                "dozzle",
+                "dozzle",
+                Map.of(
+                        "outrider.enable", "false",
+                        "outrider.tcp", "80",
+                        "traefik.http.routers.dozzle.rule", "Host(`dozzle.example.org`)"),
+                List.of(port(80, 8080, "")),
+                false,
+                Optional.empty())));
+
+        assertThat(own.offers()).isEmpty();
+        assertThat(own.withheld()).containsExactly("dozzle.example.org");
+    }
+
+    @Test
+    void aContainerWithTraefiksDefaultRuleIsWithheldByTheNameOfItsRouter() {
+        assertThat(withheld(Map.of("com.docker.compose.project", "my_stack"))).containsExactly("logs-my-stack@docker");
+        assertThat(withheld(Map.of("traefik.http.routers.viewer.middlewares", "login@file")))
+                .containsExactly("viewer@docker");
+    }
+
+    private static Set<String> withheld(Map<String, String> others) {
+        Map<String, String> labels = new HashMap<>(others);
+        labels.put("outrider.enable", "false");
+        return OutriderLabels.read(
+                        List.of(new Container("logs", "logs", "logs", labels, List.of(), false, Optional.empty())))
+                .withheld();
+    }
+
+    @Test
+    void everyHostOfARuleInTheSyntaxOfTraefik2IsWithheld() {
+        Map<String, String> labels = Map.of(
+                "outrider.enable", "false", "traefik.http.routers.logs.rule", "Host(`a.example.org`, `b.example.org`)");
+
+        NodeContainers own = OutriderLabels.read(
+                List.of(new Container("logs", "logs", "logs", labels, List.of(), false, Optional.empty())));
+
+        assertThat(own.withheld()).containsExactlyInAnyOrder("a.example.org", "b.example.org");
+    }
+}

@@ -1,0 +1,70 @@
+package org.bolabaden.outrider.fleet.docker;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.sun.net.httpserver.HttpServer;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.bolabaden.outrider.blackbox.Sidecar;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Containers with labels of Outrider's own, on one of two nodes without Traefik. */
+class ContainersIT {
+    @TempDir
+    Path directory;
+
+    private static Sidecar node(Path directory, String name, Sidecar[] peer, String more) throws IOException {
+        Files.createDirectories(directory);
+        Sidecar node = new Sidecar(directory);
+        return node.services("version: 1\nnodes: {node1: {address: 127.0.0.1}, node2: {address: 127.0.0.2}}\n")
+                .watcher("""
+                        node: %s
+                        peers: {interval: 500ms, list: [%s]}
+                        discovery: {%s}
+                        templates: [{input: "builtin:haproxy-tcp", output: %s}]
+                        """.formatted(
+                        name,
+                        peer.length == 0 ? "" : "{node: node1, url: \"http://127.0.0.1:%d\"}".formatted(peer[0].port()),
+                        more,
+                        directory.resolve("haproxy.cfg")));
+    }
+
+    @Test
+    void aPortOfAContainerIsBoundOnEveryNodeAndOneThatIsTakenHoldsNothingUp() throws IOException {
+        HttpServer application = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        application.start();
+        int published = application.getAddress().getPort();
+        int clients = Sidecar.freePort();
+        try (DockerStandIn docker = new DockerStandIn(directory);
+                Sidecar one = node(
+                        directory.resolve("1"), "node1", new Sidecar[0], "docker: \"unix://" + docker.socket() + "\"");
+                Sidecar two = node(directory.resolve("2"), "node2", new Sidecar[] {one}, "docker: /no-docker.sock")) {
+            docker.runs("""
+                    [{"Names": ["/web"], "Labels": {"outrider.tcp": "%d:80"}, "Ports": [{"PrivatePort": 80, "PublicPort": %d}]},
+                     {"Names": ["/app-_cache-1"], "Labels": {"outrider.tcp": "6380:80", "com.docker.compose.service": "_cache"},
+                      "Ports": [{"PrivatePort": 80, "PublicPort": 9}]},
+                     {"Names": ["/bad"], "Labels": {"outrider.tcp": "%d:80"}, "Ports": [{"PrivatePort": 80, "PublicPort": 9}]}]
+                    """.formatted(clients, published, one.port()));
+            one.start();
+            two.start();
+
+            for (Sidecar node : new Sidecar[] {one, two}) {
+                node.awaitStatus("node1:" + published, "up");
+                await().atMost(Sidecar.PATIENCE)
+                        .until(() -> Files.exists(node.directory().resolve("haproxy.cfg"))
+                                && Files.readString(node.directory().resolve("haproxy.cfg"))
+                                        .contains(":" + clients));
+                assertThat(node.events())
+                        .noneMatch(event -> event.path("event").asText().matches("traefik.*|output_rejected"));
+            }
+            assertThat(one.get("/api/v1/discovered").body()).contains("another program listens there", "_cache");
+        } finally {
+            application.stop(0);
+        }
+    }
+}

@@ -1,0 +1,125 @@
+package org.bolabaden.outrider.fleet.ownership;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.bolabaden.outrider.fleet.ownership.Claims.ALDER;
+import static org.bolabaden.outrider.fleet.ownership.Claims.BIRCH;
+import static org.bolabaden.outrider.fleet.ownership.Claims.SHOP;
+import static org.bolabaden.outrider.fleet.ownership.Claims.of;
+import static org.bolabaden.outrider.fleet.ownership.Claims.published;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.Copies;
+import org.bolabaden.outrider.config.registry.EdgeScheme;
+import org.bolabaden.outrider.config.registry.RouteGuard;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** How two claims for one host compare. */
+class ClaimTest {
+    private static final Claim OWNER = of(ALDER, "shop", 5).build();
+
+    private static Claims listing(Claims claim, String... ranges) {
+        return claim.guard(new Claim.Guard(List.of(ranges), RouteGuard.NONE, true));
+    }
+
+    /** Another application with the owner's rule. */
+    private static Claim rival(int minute, int priority) {
+        return of(BIRCH, "other", minute).priority(priority).build();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, 29, true", "9, 29, true", "1, 30, false", "9, 30, true", "1, 31, false", "9, 31, false"})
+    void theLowerClaimYieldsAndOfEqualOnesTheYounger(int minute, int priority, boolean yields) {
+        assertThat(rival(minute, priority).yieldsTo(OWNER)).isEqualTo(yields);
+    }
+
+    @Test
+    void ofTwoKindsOfLabelTheYoungerYields() {
+        assertThat(published(BIRCH, 9).yieldsTo(OWNER)).isTrue();
+        assertThat(published(BIRCH, 1).yieldsTo(OWNER)).isFalse();
+    }
+
+    @Test
+    void aTwinDoesNotYieldEvenIfItIsYoungerAndLower() {
+        assertThat(of(BIRCH, "shop", 9).priority(20).build().yieldsTo(OWNER)).isFalse();
+    }
+
+    @Test
+    void aPathDoesNotCompeteWithTheWholeHost() {
+        Claim path = of(BIRCH, "api", 9).path("/api").build();
+
+        assertThat(path.competesWith(OWNER)).isFalse();
+        assertThat(OWNER.competesWith(path)).isFalse();
+        assertThat(OWNER.yieldsTo(path)).isFalse();
+    }
+
+    @Test
+    void twoRulesForTheWholeHostCompeteHoweverTheyAreWritten() {
+        Claim.Requests all = new Claim.Requests(SHOP + "/", true, Map.of(EdgeScheme.HTTPS, 30));
+        Claim other = new Claim(
+                SHOP,
+                BIRCH,
+                Claim.Source.TRAEFIK,
+                all,
+                "other",
+                Claim.Guard.NONE,
+                Copies.UNSAID,
+                Claims.at(9),
+                Optional.empty());
+
+        assertThat(other.competesWith(OWNER)).isTrue();
+    }
+
+    @Test
+    void copiesThatLetInOtherAddressesAreNoTwins() {
+        Claim office = listing(of(ALDER, "shop", 5), "192.0.2.0/24").build();
+
+        assertThat(listing(of(BIRCH, "shop", 9), "192.0.2.0/24").build().isTwinOf(office))
+                .isTrue();
+        assertThat(listing(of(BIRCH, "shop", 9), "10.8.0.0/24").build().isTwinOf(office))
+                .isFalse();
+        assertThat(of(BIRCH, "shop", 9).build().isTwinOf(office)).isFalse();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "LOGIN, NONE, false",
+        "LOGIN, LOGIN, true",
+        "LOGIN, OTHER, true",
+        "OTHER, NONE, true",
+        "NONE, NONE, true"
+    })
+    void aCopyWithALoginIsNoTwinOfOneThatCertainlyHasNone(RouteGuard one, RouteGuard other, boolean twins) {
+        Claim first = of(ALDER, "shop", 5)
+                .guard(new Claim.Guard(List.of(), one, false))
+                .build();
+        Claim second = of(BIRCH, "shop", 9)
+                .guard(new Claim.Guard(List.of(), other, false))
+                .build();
+
+        assertThat(first.isTwinOf(second)).isEqualTo(twins);
+        assertThat(second.isTwinOf(first)).isEqualTo(twins);
+    }
+
+    @Test
+    void claimsOfOneContainerAreOrderedByTheirRulesSoThatAllNodesAgree() {
+        Claim admin = of(ALDER, "shop", 5).path("/admin").build();
+        Claim api = of(ALDER, "shop", 5).path("/api").build();
+
+        assertThat(Stream.of(api, admin).sorted(Claim.OLDEST_FIRST)).containsExactly(admin, api);
+    }
+
+    @Test
+    void theDescriptionNamesTheNodeTheApplicationAndItsGuard() {
+        assertThat(of(ALDER, "shop", 5).login().build().description()).isEqualTo("alder (shop, with a login)");
+        assertThat(OWNER.description()).isEqualTo("alder (shop)");
+        assertThat(listing(of(ALDER, "shop", 5), "192.0.2.0/24", "10.8.0.0/24")
+                        .build()
+                        .description())
+                .isEqualTo("alder (shop, for 192.0.2.0/24, 10.8.0.0/24)");
+    }
+}

@@ -1,0 +1,117 @@
+package org.bolabaden.outrider.fleet.ownership;
+
+import java.time.Instant;
+import java.util.EnumMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.Balance;
+import org.bolabaden.outrider.config.registry.Copies;
+import org.bolabaden.outrider.config.registry.DiscoveryRules;
+import org.bolabaden.outrider.config.registry.EdgeScheme;
+import org.bolabaden.outrider.config.registry.Forwarding;
+import org.bolabaden.outrider.config.registry.Node;
+import org.bolabaden.outrider.config.registry.NodeName;
+import org.bolabaden.outrider.config.registry.Registry;
+import org.bolabaden.outrider.config.registry.RouteGuard;
+import org.bolabaden.outrider.config.registry.ServedHost;
+
+/** Builds a claim with good defaults: an open container for all of shop.example.org, by Traefik's labels. */
+public final class Claims {
+    public static final String SHOP = "shop.example.org";
+    public static final NodeName ALDER = new NodeName("alder");
+    public static final NodeName BIRCH = new NodeName("birch");
+    public static final NodeName CEDAR = new NodeName("cedar");
+
+    private final NodeName node;
+    private final String application;
+    private final int minute;
+    private String host = SHOP;
+    private String path = "";
+    private final Map<EdgeScheme, Integer> priorities = new EnumMap<>(Map.of(EdgeScheme.HTTPS, 30));
+    private Claim.Guard guard = Claim.Guard.NONE;
+    private Copies copies = Copies.UNSAID;
+    private Optional<Instant> gone = Optional.empty();
+
+    private Claims(NodeName node, String application, int minute) {
+        this.node = node;
+        this.application = application;
+        this.minute = minute;
+    }
+
+    /** That node has had the application since that minute. */
+    static Claims of(NodeName node, String application, int minute) {
+        return new Claims(node, application, minute);
+    }
+
+    static Claim published(NodeName node, int minute) {
+        return Claim.published(SHOP, node, at(minute), Optional.empty());
+    }
+
+    static Instant at(int minute) {
+        return Instant.parse("2026-01-01T00:00:00Z").plusSeconds(60L * minute);
+    }
+
+    /** A fleet of alder, birch and cedar, in which services.yaml gives shop.example.org to those nodes. */
+    public static Registry registry(NodeName... listed) {
+        Map<NodeName, Node> nodes = new LinkedHashMap<>();
+        Stream.of(ALDER, BIRCH, CEDAR).forEach(node -> nodes.put(node, new Node(node, Optional.empty(), List.of())));
+        ServedHost shop = new ServedHost(Balance.ROUNDROBIN, Optional.empty(), List.of(), List.of(listed));
+        DiscoveryRules rules =
+                new DiscoveryRules(List.of(), List.of(), DiscoveryRules.ALL.schedule(), Map.of(SHOP, shop));
+        return new Registry("1", nodes, Map.of(), false, rules, Forwarding.NONE);
+    }
+
+    Claims host(String other) {
+        host = other;
+        return this;
+    }
+
+    Claims path(String prefix) {
+        path = prefix;
+        priorities.replaceAll((_, priority) -> priority + prefix.length());
+        return this;
+    }
+
+    Claims priority(int other) {
+        priorities.put(EdgeScheme.HTTPS, other);
+        return this;
+    }
+
+    /** The node has a router for plain HTTP under the same rule too. */
+    Claims plain(int priority) {
+        priorities.put(EdgeScheme.HTTP, priority);
+        return this;
+    }
+
+    Claims withoutHttps() {
+        priorities.remove(EdgeScheme.HTTPS);
+        return this;
+    }
+
+    Claims guard(Claim.Guard other) {
+        guard = other;
+        return this;
+    }
+
+    Claims login() {
+        return guard(new Claim.Guard(List.of(), RouteGuard.LOGIN, false));
+    }
+
+    Claims copies(Copies other) {
+        copies = other;
+        return this;
+    }
+
+    Claims gone(int when) {
+        gone = Optional.of(at(when));
+        return this;
+    }
+
+    Claim build() {
+        Claim.Requests requests = new Claim.Requests(host + path, path.isEmpty(), Map.copyOf(priorities));
+        return new Claim(host, node, Claim.Source.TRAEFIK, requests, application, guard, copies, at(minute), gone);
+    }
+}

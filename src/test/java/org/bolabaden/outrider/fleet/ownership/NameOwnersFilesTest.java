@@ -1,0 +1,62 @@
+package org.bolabaden.outrider.fleet.ownership;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.bolabaden.outrider.fleet.ownership.Claims.ALDER;
+import static org.bolabaden.outrider.fleet.ownership.Claims.BIRCH;
+import static org.bolabaden.outrider.fleet.ownership.Claims.CEDAR;
+import static org.bolabaden.outrider.fleet.ownership.Claims.SHOP;
+import static org.bolabaden.outrider.fleet.ownership.Claims.of;
+
+import java.nio.file.Path;
+import java.util.List;
+import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
+import org.bolabaden.outrider.config.registry.load.ConfigurationFiles;
+import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Which hosts services.yaml forbids to a node's labels, and what the operator is told. */
+class NameOwnersFilesTest {
+    @TempDir
+    Path directory;
+
+    private NameOwners owners(String services) throws ConfigurationException {
+        ConfigurationDirectory files = new ConfigurationFiles(directory)
+                .with("watcher.yaml", "node: alder", "discovery: {}")
+                .with(
+                        "services.yaml",
+                        "version: 1",
+                        "nodes: {alder: {address: 10.8.0.1}, birch: {address: 10.8.0.2}, cedar: {address: 10.8.0.3}}",
+                        services)
+                .read();
+        return new NameOwners(files.registry(files.settings()), NodeStates.ALL_ALIVE);
+    }
+
+    @Test
+    void aServiceWithBackendsHasItsHostWhateverLabelsSay() throws Exception {
+        NameOwners owners = owners("http: {shop.example.org: {backends: ['cedar:8080']}}");
+        Claim blog = of(BIRCH, "blog", 1).host("blog.example.org").build();
+
+        Ownership ownership = owners.of(List.of(of(BIRCH, "shop", 1).build(), blog));
+
+        assertThat(ownership.served()).containsExactly(List.of(blog));
+        assertThat(ownership.refused()).extracting(Refusal::kind).containsExactly(Refusal.Kind.WRITTEN);
+    }
+
+    @Test
+    void aHostThatDiscoveryExcludesIsForbiddenToEveryNode() throws Exception {
+        NameOwners owners = owners("discovery: {names: ['!shop.example.org']}");
+
+        assertThat(owners.whyNot(SHOP, BIRCH)).hasValue("services.yaml does not leave shop.example.org to labels");
+        assertThat(owners.whyNot("blog.example.org", BIRCH)).isEmpty();
+    }
+
+    @Test
+    void aNodeThatIsNotListedIsToldWhichNodesAre() {
+        NameOwners owners = new NameOwners(Claims.registry(ALDER, CEDAR), NodeStates.ALL_ALIVE);
+
+        assertThat(owners.whyNot(SHOP, BIRCH).orElseThrow())
+                .startsWith("services.yaml gives shop.example.org to alder, cedar; stop the container on birch");
+        assertThat(owners.whyNot(SHOP, CEDAR)).isEmpty();
+    }
+}

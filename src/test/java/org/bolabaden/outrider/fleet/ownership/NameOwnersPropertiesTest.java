@@ -1,0 +1,129 @@
+package org.bolabaden.outrider.fleet.ownership;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.bolabaden.outrider.fleet.ownership.Claims.ALDER;
+import static org.bolabaden.outrider.fleet.ownership.Claims.BIRCH;
+import static org.bolabaden.outrider.fleet.ownership.Claims.CEDAR;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.stream.Stream;
+import net.jqwik.api.ForAll;
+import net.jqwik.api.Property;
+import org.bolabaden.outrider.config.registry.Copies;
+import org.bolabaden.outrider.config.registry.NodeName;
+import org.bolabaden.outrider.config.registry.Registry;
+import org.bolabaden.outrider.config.registry.RouteGuard;
+
+/** What holds for any claims, of few applications, paths and times so that they meet. */
+class NameOwnersPropertiesTest {
+    private static final List<NodeName> NODES = List.of(ALDER, BIRCH, CEDAR);
+    private static final int LAST_MINUTE = 6;
+
+    /** A node's Traefik has each router once, and one router for each rule. */
+    private static List<Claim> claims(Random random) {
+        List<Claim> claims = new ArrayList<>();
+        for (NodeName node : NODES) {
+            Stream.of("", "/admin")
+                    .filter(any -> random.nextInt(3) > 0)
+                    .forEach(path -> claims.add(routed(node, path, random)));
+            if (random.nextInt(5) == 0) {
+                claims.add(Claims.published(node, random.nextInt(LAST_MINUTE)));
+            }
+        }
+        return claims;
+    }
+
+    private static Claim routed(NodeName node, String path, Random random) {
+        int application = random.nextInt(3);
+        Claims claim = Claims.of(node, "app" + application + path, random.nextInt(LAST_MINUTE))
+                .priority(30 + random.nextInt(2))
+                .path(path)
+                .guard(List.of(
+                                Claim.Guard.NONE,
+                                new Claim.Guard(List.of(), RouteGuard.LOGIN, false),
+                                new Claim.Guard(List.of("10.0.0.0/8"), RouteGuard.NONE, true))
+                        .get(application))
+                .copies(Copies.values()[random.nextInt(3)]);
+        return (random.nextInt(6) == 0 ? claim.gone(LAST_MINUTE) : claim).build();
+    }
+
+    private static NameOwners owners(Random random) {
+        Registry files = random.nextInt(4) == 0 ? Claims.registry(BIRCH, ALDER) : Claims.registry();
+        NodeStates alderIsDead = new NodeStates(Map.of(ALDER, Claims.at(random.nextInt(LAST_MINUTE))), Map.of());
+        return new NameOwners(files, random.nextBoolean() ? alderIsDead : NodeStates.ALL_ALIVE);
+    }
+
+    private static List<Claim> serving(Ownership ownership) {
+        return ownership.served().stream().flatMap(List::stream).toList();
+    }
+
+    @Property(tries = 3000, seed = "1")
+    void allNodesThatHeardTheSameDecideTheSame(@ForAll Random random) {
+        List<Claim> claims = claims(random);
+        NameOwners owners = owners(random);
+        List<Claim> otherwise = new ArrayList<>(claims);
+        Collections.shuffle(otherwise, random);
+
+        assertThat(owners.of(otherwise)).isEqualTo(owners.of(claims));
+    }
+
+    @Property(tries = 3000, seed = "2")
+    void eachRunningClaimServesOrIsToldWhyNotAndOneKindOfLabelServes(@ForAll Random random) {
+        List<Claim> claims = claims(random);
+        NameOwners owners = owners(random);
+        Ownership ownership = owners.of(claims);
+        List<NodeName> listed = owners.files().discovery().of(Claims.SHOP).nodes();
+
+        assertThat(Stream.concat(
+                        serving(ownership).stream().filter(Claim::runs),
+                        ownership.refused().stream().map(Refusal::claim)))
+                .containsExactlyInAnyOrderElementsOf(
+                        claims.stream().filter(Claim::runs).toList());
+        assertThat(serving(ownership).stream().map(Claim::source).distinct()).hasSizeLessThan(2);
+        assertThat(serving(ownership)).allMatch(claim -> listed.isEmpty() || listed.contains(claim.node()));
+    }
+
+    @Property(tries = 3000, seed = "3")
+    void aNewContainerOfAnotherKindOrUnderTheSameRuleTakesNothingFromALivingOwner(@ForAll Random random) {
+        List<Claim> claims = claims(random).stream().filter(Claim::runs).toList();
+        NameOwners owners = new NameOwners(Claims.registry(), NodeStates.ALL_ALIVE);
+        NodeName elm = new NodeName("elm");
+        Claim newest = random.nextBoolean()
+                ? Claims.published(elm, LAST_MINUTE)
+                : Claims.of(elm, "app" + random.nextInt(3), LAST_MINUTE).build();
+
+        assertThat(serving(owners.of(
+                        Stream.concat(claims.stream(), Stream.of(newest)).toList())))
+                .containsAll(serving(owners.of(claims)));
+    }
+
+    @Property(tries = 10_000, seed = "4")
+    void aDeathAloneGivesNoGuardedRequestsToAnotherApplication(@ForAll Random random) {
+        List<Claim> claims = claims(random);
+        NodeStates death = new NodeStates(Map.of(ALDER, Claims.at(LAST_MINUTE)), Map.of());
+        List<Claim> guarded = serving(new NameOwners(Claims.registry(), NodeStates.ALL_ALIVE).of(claims)).stream()
+                .filter(claim -> claim.isGuarded() && claim.runs())
+                .toList();
+
+        assertThat(serving(new NameOwners(Claims.registry(), death).of(claims))).containsAll(guarded);
+    }
+
+    @Property(tries = 10_000, seed = "5")
+    void aRescueAfterTheDeathOfTheOnlyOwnerServes(@ForAll Random random) {
+        List<Claim> claims = new ArrayList<>(claims(random));
+        claims.removeIf(claim -> !claim.node().equals(ALDER));
+        Claim rescue = Claims.of(BIRCH, "rescue", LAST_MINUTE + 1)
+                .priority(20 + random.nextInt(20))
+                .build();
+        claims.add(rescue);
+        NodeStates death = new NodeStates(Map.of(ALDER, Claims.at(LAST_MINUTE)), Map.of());
+
+        assertThat(serving(new NameOwners(Claims.registry(), death).of(claims)))
+                .filteredOn(claim -> claim.requests().all())
+                .containsExactly(rescue);
+    }
+}

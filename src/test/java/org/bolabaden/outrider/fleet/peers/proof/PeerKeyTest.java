@@ -1,0 +1,61 @@
+package org.bolabaden.outrider.fleet.peers.proof;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.charset.StandardCharsets;
+import org.junit.jupiter.api.Test;
+
+/**
+ * The proof that a peer knows the token. The expected values are computed independently, because all releases must
+ * agree on them.
+ */
+class PeerKeyTest {
+    private static final PeerKey KEY = PeerKey.of("correct horse battery staple");
+    private static final Question QUESTION = new Question("node2", "nonce-1", "random-1");
+    private static final byte[] BODY = "{\"node\":\"node2\"}".getBytes(StandardCharsets.UTF_8);
+    private static final String ANSWER = "lV8DULMr9iS7Pdy90h4KxOmFvcjQJdOET9JZvnAS2ns";
+
+    @Test
+    void aProofIsTheSameOnAllNodes() {
+        assertThat(KEY.proofOf(QUESTION)).isEqualTo("WeaieMcX7J8995b3wzZQmmocS1vV4kuDrLanWurED4c");
+        assertThat(KEY.proofOf(QUESTION, 200, "\"tag\"", BODY)).isEqualTo(ANSWER);
+    }
+
+    @Test
+    void itIsOfOneQuestionToOneNodeByOneToken() {
+        assertThat(KEY.proofOf(QUESTION))
+                .isNotEqualTo(PeerKey.of("another").proofOf(QUESTION))
+                .isNotEqualTo(KEY.proofOf(new Question("node3", "nonce-1", "random-1")))
+                .isNotEqualTo(KEY.proofOf(new Question("node2", "nonce-2", "random-1")))
+                .isNotEqualTo(KEY.proofOf(new Question("node2", "nonce-1", "random-2")))
+                .isNotEqualTo(KEY.proofOf(new Question("node2", "nonce-1r", "andom-1")));
+    }
+
+    @Test
+    void anAnswerCannotBeAltered() {
+        byte[] altered = BODY.clone();
+        altered[0]++;
+        assertThat(ANSWER)
+                .isNotEqualTo(KEY.proofOf(QUESTION, 200, "\"tag\"", altered))
+                .isNotEqualTo(KEY.proofOf(QUESTION, 200, "\"other\"", BODY))
+                .isNotEqualTo(KEY.proofOf(QUESTION, 304, "\"tag\"", BODY))
+                .isNotEqualTo(KEY.proofOf(new Question("node2", "nonce-1", "random-2"), 200, "\"tag\"", BODY));
+    }
+
+    @Test
+    void theHeadersSayWhatWasMeantAndNotTheToken() {
+        String header = QUESTION.header(KEY);
+
+        assertThat(header).doesNotContain("horse");
+        assertThat(Question.read(header)).contains(new Question.Signed(QUESTION, KEY.proofOf(QUESTION)));
+        assertThat(Question.read("Bearer s3cret")).isEmpty();
+        assertThat(Question.read(null)).isEmpty();
+        assertThat(Question.nonceIn("Bearer, " + Question.challenge("n"))).contains("n");
+        assertThat(Question.nonceIn(Question.challenge("n"))).contains("n");
+        assertThat(Question.nonceIn("Bearer")).isEmpty();
+        assertThat(Question.nonceIn("Bearer realm=\"Outrider nonce=\"n\"\"")).isEmpty();
+        AnswerProof proof = new AnswerProof("n", java.util.Optional.of("p"));
+        assertThat(AnswerProof.read(proof.header())).contains(proof);
+        assertThat(AnswerProof.read("nextnonce=\"n\"")).isEmpty();
+    }
+}

@@ -1,0 +1,68 @@
+package org.bolabaden.outrider.fleet.traefik;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Faults that a router of Outrider's own cannot have. */
+class RouterFileTest {
+    private static final String RULE = "Host(`a.example.org`)";
+
+    private static String file(String service, String entryPoint) {
+        return new RouterFileText("a test.")
+                .add(OwnRouter.http(":a", RULE, 1, service).at(List.of(entryPoint)))
+                .text();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"a[.]example[.]org", "^a[.]example[.]org", "a[.]example[.]org$", "^a|b$"})
+    void aPatternOfHostsIsAnchored(String pattern) {
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> OwnRouter.http(":a", RULE + " || HostRegexp(`" + pattern + "`)", 1, "noop@internal"))
+                .withMessageContaining("not anchored");
+    }
+
+    @Test
+    void anEmptyListOfEntryPointsDoesNotMeanAll() {
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> OwnRouter.http(":a", RULE, 1, "noop@internal").at(List.of()));
+    }
+
+    @Test
+    void noElementHasANameThatALabelCouldHave() {
+        assertThatIllegalArgumentException().isThrownBy(() -> OwnRouter.http("a", RULE, 1, "noop@internal"));
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> new RouterFileText("").define(Kind.HTTP_MIDDLEWARE, "strip-www", Map.of()));
+    }
+
+    @Test
+    void theNameOfAnEntryPointStaysText() {
+        String odd = "web\"], {{ env }}: #";
+
+        String text = file("noop@internal", odd);
+
+        assertThat(ProvidedFile.isTemplated(text)).isFalse();
+        assertThat(ApiRouterFile.entryPoints(text)).containsExactly(odd);
+    }
+
+    @Test
+    void aTextThatTraefikWouldRefuseLeavesTheFileAsItWas(@TempDir Path directory) throws IOException {
+        Path rendered = directory.resolve("outrider.yaml");
+        String good = file("noop@internal", "web");
+        RouterFile.HOP.write(rendered, good);
+
+        assertThatIOException()
+                .isThrownBy(() -> RouterFile.HOP.write(rendered, file(":missing", "web")))
+                .withMessageContainingAll("outrider-hop.yaml:", ":missing");
+        assertThat(RouterFile.HOP.beside(rendered)).hasContent(good);
+    }
+}

@@ -1,0 +1,185 @@
+package org.bolabaden.outrider.health.drain;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.Backend;
+import org.bolabaden.outrider.config.registry.BackendId;
+import org.bolabaden.outrider.config.registry.CheckTls;
+import org.bolabaden.outrider.config.registry.NodeName;
+import org.bolabaden.outrider.config.registry.PrimarySource;
+import org.bolabaden.outrider.config.registry.Registry;
+import org.bolabaden.outrider.config.registry.Service;
+import org.bolabaden.outrider.config.registry.TestBackends;
+import org.bolabaden.outrider.config.registry.Weight;
+import org.junit.jupiter.api.Test;
+
+class DrainImpactTest {
+    private static final Backend ONE = TestBackends.peer("site", "node1", 80);
+    private static final Backend TWO = TestBackends.peer("site", "node2", 80);
+    private static final Backend DATABASE = TestBackends.peer("database", "node1", 5432);
+    private static final Backend PRIMARY = TestBackends.peer("redis", "node1", 6379);
+    private static final Backend REPLICA = TestBackends.peer("redis", "node2", 6379);
+    private static final Backend READS = TestBackends.peer("redis-ro", "node2", 6379);
+    private static final DrainTarget NODE1 = new DrainTarget.OfNode(ONE.node());
+    private static final DrainTarget NODE2 = new DrainTarget.OfNode(TWO.node());
+
+    private static DrainImpact loss(DrainTarget target, Drains drains, Registry registry, BackendId... up) {
+        Set<BackendId> alive = Set.of(up);
+        return DrainImpact.of(target, drains, new DrainImpact.World(registry, alive::contains, Set.of(PRIMARY.id())));
+    }
+
+    private static Drains drained(DrainTarget target) {
+        return Drains.NONE.with(
+                new Drain(target, Optional.empty(), Instant.EPOCH, Optional.empty(), false, new NodeName("here")));
+    }
+
+    private static Registry site() {
+        return TestBackends.registry(TestBackends.service(ONE, TWO));
+    }
+
+    private static Service redis() {
+        Service plain = TestBackends.service(PRIMARY, REPLICA);
+        return new Service(
+                plain.name(),
+                plain.section(),
+                plain.aliases(),
+                plain.port(),
+                plain.balance(),
+                plain.cache(),
+                Optional.of(new PrimarySource.ByRole(Optional.empty(), CheckTls.OFF)),
+                plain.dependsOn(),
+                plain.maintenance(),
+                plain.backends(),
+                Optional.empty(),
+                List.of(),
+                Optional.empty(),
+                Optional.empty());
+    }
+
+    private static Service reads() {
+        Service plain = TestBackends.service(READS);
+        return new Service(
+                plain.name(),
+                plain.section(),
+                plain.aliases(),
+                plain.port(),
+                plain.balance(),
+                plain.cache(),
+                plain.primary(),
+                plain.dependsOn(),
+                plain.maintenance(),
+                plain.backends(),
+                Optional.of(PRIMARY.id().service()),
+                List.of(),
+                Optional.empty(),
+                Optional.empty());
+    }
+
+    @Test
+    void nothingIsLostWhileAnotherOneIsUp() {
+        assertThat(loss(NODE1, Drains.NONE, site(), ONE.id(), TWO.id()).isNothing())
+                .isTrue();
+    }
+
+    @Test
+    void theLastHealthyOneIsALossAndIsNamed() {
+        Registry registry = TestBackends.registry(TestBackends.service(ONE, TWO), TestBackends.service(DATABASE));
+        DrainImpact loss = loss(NODE1, Drains.NONE, registry, ONE.id(), DATABASE.id());
+
+        assertThat(loss.unserved())
+                .containsExactly(ONE.id().service(), DATABASE.id().service());
+        assertThat(loss).hasToString("no other backend is healthy for site, database");
+    }
+
+    @Test
+    void whoIsDrainedAlreadyIsNobodyElse() {
+        assertThat(loss(NODE1, drained(NODE2), site(), ONE.id(), TWO.id()).unserved())
+                .containsExactly(ONE.id().service());
+    }
+
+    @Test
+    void whoIsDrainedBySomethingElseAlreadyIsNotLostAgain() {
+        assertThat(loss(new DrainTarget.OfBackend(ONE.id()), drained(NODE1), site(), ONE.id())
+                        .isNothing())
+                .isTrue();
+    }
+
+    @Test
+    void askingAgainForTheSameIsJudgedLikeTheFirstTime() {
+        assertThat(loss(NODE1, drained(NODE1), site(), ONE.id()).isNothing()).isFalse();
+    }
+
+    @Test
+    void aBackendThatIsDownAnywayIsNoLoss() {
+        assertThat(loss(NODE1, Drains.NONE, site(), TWO.id()).isNothing()).isTrue();
+        assertThat(loss(NODE1, Drains.NONE, site()).isNothing()).isTrue();
+    }
+
+    @Test
+    void whoHasNoWeightCannotServeInstead() {
+        Backend idle = TestBackends.backend("site", "node2", 80, false, Weight.ZERO);
+        Registry registry = TestBackends.registry(TestBackends.service(ONE, idle));
+
+        assertThat(loss(NODE1, Drains.NONE, registry, ONE.id(), idle.id()).isNothing())
+                .isFalse();
+    }
+
+    @Test
+    void aPrimaryIsALossThoughAReplicaIsUpAndTheReplicaIsNone() {
+        Registry registry = TestBackends.registry(redis());
+
+        assertThat(loss(NODE1, Drains.NONE, registry, PRIMARY.id(), REPLICA.id())
+                        .primaries())
+                .containsExactly(PRIMARY.id());
+        assertThat(loss(NODE1, Drains.NONE, registry, PRIMARY.id(), REPLICA.id()))
+                .hasToString("redis/node1:6379 is the primary: promote another one first (--move-primary does it where"
+                        + " sentinels follow it)");
+        assertThat(loss(NODE2, Drains.NONE, registry, PRIMARY.id(), REPLICA.id())
+                        .isNothing())
+                .isTrue();
+    }
+
+    @Test
+    void ofManyServicesTheFirstFiveAreNamed() {
+        Service[] services = IntStream.range(0, 7)
+                .mapToObj(i -> TestBackends.service(TestBackends.peer("s" + i, "node1", 80 + i)))
+                .toArray(Service[]::new);
+        BackendId[] up = Stream.of(services)
+                .flatMap(service -> service.backends().stream())
+                .map(Backend::id)
+                .toArray(BackendId[]::new);
+
+        assertThat(loss(NODE1, Drains.NONE, TestBackends.registry(services), up))
+                .hasToString("no other backend is healthy for s0, s1, s2, s3, s4 and 2 more");
+    }
+
+    @Test
+    void theLastReplicaIsNoLossWhileThePrimaryAnswersReads() {
+        Registry registry = TestBackends.registry(redis(), reads());
+        BackendId replica = READS.id();
+
+        assertThat(loss(NODE2, Drains.NONE, registry, PRIMARY.id(), replica).isNothing())
+                .isTrue();
+        assertThat(loss(NODE2, drained(NODE1), registry, PRIMARY.id(), replica).unserved())
+                .containsExactly(replica.service());
+        DrainTarget both = new DrainTarget.OfService(PRIMARY.id().service());
+        assertThat(loss(both, Drains.NONE, registry, PRIMARY.id(), replica).unserved())
+                .containsExactly(replica.service());
+    }
+
+    @Test
+    void aPrimaryAndALastOneAreBothNamed() {
+        Registry registry = TestBackends.registry(redis(), TestBackends.service(DATABASE));
+
+        assertThat(loss(NODE1, Drains.NONE, registry, PRIMARY.id(), DATABASE.id())
+                        .toString())
+                .endsWith("follow it); no other backend is healthy for database")
+                .startsWith("redis/node1:6379 is the primary");
+    }
+}

@@ -1,0 +1,45 @@
+package org.bolabaden.outrider.health.outliers;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Instant;
+import java.util.Map;
+import java.util.Optional;
+import org.bolabaden.outrider.support.observe.ResponseCounts;
+import org.junit.jupiter.api.Test;
+
+class CounterGrowthTest {
+    private final CounterGrowth<String> growth = new CounterGrowth<>();
+    private Instant now = Instant.EPOCH;
+
+    private Outcomes aSecondLater(long answered, long failed, long waiting) {
+        now = now.plusSeconds(1);
+        return growth.next(Optional.of(Map.of("server", new ResponseCounts(answered, failed, 0, waiting))), now)
+                .getOrDefault("server", Outcomes.NONE);
+    }
+
+    @Test
+    void whatAProxyCountedBeforeTheFirstReadingIsNoNews() {
+        assertThat(aSecondLater(100, 900, 7)).isEqualTo(Outcomes.NONE);
+        assertThat(aSecondLater(105, 901, 7)).isEqualTo(new Outcomes(5, 1, 0));
+    }
+
+    @Test
+    void theCountersOfANewWorkerCountFromZero() {
+        aSecondLater(100, 9, 0);
+
+        assertThat(aSecondLater(3, 1, 0)).isEqualTo(new Outcomes(3, 1, 0));
+    }
+
+    @Test
+    void requestsAreUnansweredAfterTwoSecondsAndUntilTheirAnswersCome() {
+        aSecondLater(0, 0, 0);
+
+        assertThat(aSecondLater(0, 0, 4)).isEqualTo(Outcomes.NONE);
+        assertThat(aSecondLater(0, 0, 4)).isEqualTo(Outcomes.NONE);
+        Outcomes overdue = aSecondLater(0, 0, 4);
+
+        assertThat(overdue).hasToString("4 of 4 requests got no answer");
+        assertThat(overdue.plus(aSecondLater(4, 0, 0))).isEqualTo(new Outcomes(4, 0, 0));
+    }
+}

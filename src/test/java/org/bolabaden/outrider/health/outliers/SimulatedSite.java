@@ -1,0 +1,105 @@
+package org.bolabaden.outrider.health.outliers;
+
+import java.time.Instant;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.Backend;
+import org.bolabaden.outrider.config.registry.BackendId;
+import org.bolabaden.outrider.config.registry.TestBackends;
+import org.bolabaden.outrider.plan.Outliers;
+
+/** One site behind a proxy that deals requests by weight and in turn, with a {@link ServiceWatch} that looks once a second. */
+final class SimulatedSite {
+    private final ServiceWatch watch = new ServiceWatch();
+    private final List<Backend> backends;
+    private final Map<Backend, Integer> credit = new HashMap<>();
+    private final Set<Backend> down = new HashSet<>();
+    private final Set<BackendId> everEjected = new HashSet<>();
+    private Set<Backend> frontPageFailsAt = Set.of();
+    private Instant now = Instant.EPOCH;
+    private int requests;
+
+    /** Whether the request with that number fails at that backend. */
+    interface Failing {
+        boolean test(Backend backend, int request);
+    }
+
+    SimulatedSite(Backend... backends) {
+        this.backends = List.of(backends);
+    }
+
+    void frontPageFailsAt(Backend... some) {
+        frontPageFailsAt = Set.of(some);
+    }
+
+    void checkTakesOut(Backend backend) {
+        down.add(backend);
+    }
+
+    /** Returns the share of the requests that failed. */
+    double run(int seconds, int requestsPerSecond, Failing failing) {
+        int failed = 0;
+        for (int second = 0; second < seconds; second++) {
+            now = now.plusSeconds(1);
+            for (int one = 0; one < requestsPerSecond; one++) {
+                Backend chosen = deal();
+                int bad = failing.test(chosen, requests++) ? 1 : 0;
+                watch.count(now, Set.of(chosen.id()), new Outcomes(1 - bad, bad, 0));
+                failed += bad;
+            }
+            look();
+        }
+        return (double) failed / (seconds * requestsPerSecond);
+    }
+
+    private void look() {
+        watch.judge(new Twins(TestBackends.service(backends), up().toList(), Set.of()), now);
+        everEjected.addAll(report().ejected().keySet());
+        if (watch.wantsFrontPages()) {
+            watch.take(new FrontPages(
+                    now,
+                    frontPageFailsAt.stream().collect(Collectors.toMap(Backend::id, _ -> "GET / answers 500")),
+                    up().filter(one -> !frontPageFailsAt.contains(one))
+                            .map(Backend::id)
+                            .collect(Collectors.toSet())));
+        }
+    }
+
+    /** Smooth weighted round robin; a local backend serves alone. */
+    private Backend deal() {
+        Outliers outliers = report().forPlan();
+        List<Backend> serving =
+                up().filter(one -> !outliers.ejected().containsKey(one.id())).toList();
+        List<Backend> pool = serving.stream().anyMatch(Backend::local)
+                ? serving.stream().filter(Backend::local).toList()
+                : serving;
+        int total = 0;
+        for (Backend backend : pool) {
+            int weight = outliers.onTrial().containsKey(backend.id()) ? 9 : 100;
+            credit.merge(backend, weight, Integer::sum);
+            total += weight;
+        }
+        Backend chosen = Collections.max(pool, Comparator.comparing(credit::get));
+        credit.merge(chosen, -total, Integer::sum);
+        return chosen;
+    }
+
+    private Stream<Backend> up() {
+        return backends.stream().filter(backend -> !down.contains(backend));
+    }
+
+    OutlierReport report() {
+        return OutlierReport.of(Map.of(backends.getFirst().id().service(), watch), now);
+    }
+
+    Set<BackendId> everEjected() {
+        return everEjected;
+    }
+}

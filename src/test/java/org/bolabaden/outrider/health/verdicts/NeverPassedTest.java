@@ -1,0 +1,186 @@
+package org.bolabaden.outrider.health.verdicts;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.bolabaden.outrider.config.registry.TestBackends.peer;
+
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.bolabaden.outrider.config.registry.Backend;
+import org.bolabaden.outrider.config.registry.BackendId;
+import org.bolabaden.outrider.config.registry.Check;
+import org.bolabaden.outrider.config.registry.HttpVersion;
+import org.bolabaden.outrider.config.registry.StatusRanges;
+import org.bolabaden.outrider.health.probe.FailureReason;
+import org.bolabaden.outrider.health.probe.FailureReason.Kind;
+import org.bolabaden.outrider.health.probe.ProbeResult;
+import org.bolabaden.outrider.health.verdicts.HealthTracker.Judgement;
+import org.bolabaden.outrider.health.verdicts.Verdict.Status;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A check that has never passed does not take out a backend that answers. */
+class NeverPassedTest {
+    private static final Instant NOW = Instant.parse("2026-11-22T10:00:00Z");
+    private static final Judgement JUDGEMENT = new Judgement(
+            new Thresholds(3, 2),
+            new CheckInterval(Duration.ofMillis(250), 0, Optional.empty()),
+            Optional.empty(),
+            false);
+    private static final Backend ONE = asked(peer("site", "node1", 80), "/");
+    private static final Backend TWO = asked(peer("site", "node2", 80), "/");
+
+    private final List<VerdictChange> changes = new ArrayList<>();
+    private final HealthTracker board =
+            new HealthTracker(JUDGEMENT, InstantSource.fixed(NOW), () -> 0.5, changes::add, new NobodyElsewhere());
+
+    private static Backend asked(Backend backend, String path) {
+        Check check = new Check.Http(
+                new Check.Common(backend.check().schedule()),
+                new Check.Http.Request("GET", path, Optional.empty(), Map.of()),
+                Check.Http.Expectation.of(StatusRanges.DEFAULT, Optional.empty()),
+                Optional.empty(),
+                HttpVersion.HTTP_1_1);
+        return new Backend(
+                backend.id(),
+                backend.node(),
+                backend.address(),
+                backend.local(),
+                backend.weight(),
+                backend.url(),
+                backend.upstreamTls(),
+                check);
+    }
+
+    private void serving(Backend... backends) {
+        board.replace(List.of(backends));
+        Map<BackendId, InetAddress> where = new HashMap<>();
+        for (Backend backend : backends) {
+            where.put(backend.id(), InetAddress.ofLiteral("10.0.0.1"));
+        }
+        board.adopt(where);
+    }
+
+    private void result(Backend backend, Optional<FailureReason> failure, int times) {
+        InetSocketAddress where = new InetSocketAddress(InetAddress.ofLiteral("10.0.0.1"), 80);
+        for (int i = 0; i < times; i++) {
+            board.onResult(
+                    backend,
+                    new ProbeResult(NOW, new ProbeResult.Timings(0, 1, 0, 0, 1), failure, Optional.of(where), 0));
+        }
+    }
+
+    private void fails(Backend backend, Kind kind, int times) {
+        result(backend, Optional.of(new FailureReason(kind, kind.equals(Kind.STATUS) ? "404" : "")), times);
+    }
+
+    private void passes(Backend backend) {
+        result(backend, Optional.empty(), 1);
+    }
+
+    private Verdict verdict(Backend backend) {
+        return board.verdicts().get(backend.id());
+    }
+
+    @Test
+    void whoAnswersStaysAndWhatToWriteIsSaidOnce() {
+        serving(ONE);
+
+        fails(ONE, Kind.STATUS, 20);
+
+        assertThat(verdict(ONE).status()).isEqualTo(Status.UP);
+        assertThat(verdict(ONE).rule()).isEqualTo(DecidingRule.NEVER_PASSED);
+        assertThat(verdict(ONE).adopted()).isTrue();
+        assertThat(verdict(ONE).reason())
+                .startsWith("it was serving and stays, though our check has never passed: GET /: status:404.")
+                .contains("check: {expect: {status: 404}}");
+        assertThat(changes).hasSize(1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"refused", "connect_timeout", "unreachable"})
+    void whomNobodyCanConnectToGoesAndComesBackWhenItAnswersAgain(String reason) {
+        Kind kind = new Kind(reason);
+        serving(ONE);
+        fails(ONE, Kind.STATUS, 5);
+
+        fails(ONE, kind, 3);
+        assertThat(verdict(ONE).status()).isEqualTo(Status.DOWN);
+        assertThat(verdict(ONE).doubtful()).isTrue();
+
+        fails(ONE, Kind.STATUS, 2);
+        assertThat(verdict(ONE).status()).isEqualTo(Status.UP);
+    }
+
+    @Test
+    void aCheckThatPassesForOneAsksTheRightQuestionOfAll() {
+        serving(ONE, TWO);
+        fails(TWO, Kind.RESPONSE_TIMEOUT, 5);
+        assertThat(verdict(TWO).status()).isEqualTo(Status.UP);
+
+        passes(ONE);
+        fails(TWO, Kind.RESPONSE_TIMEOUT, 3);
+
+        assertThat(verdict(TWO).status()).isEqualTo(Status.DOWN);
+        assertThat(verdict(TWO).doubtful()).isFalse();
+    }
+
+    @Test
+    void aMistakeInAChangedCheckTakesNobodyOut() {
+        board.replace(List.of(ONE));
+        passes(ONE);
+        Backend mistaken = asked(ONE, "/helthz");
+
+        board.replace(List.of(mistaken));
+        fails(mistaken, Kind.STATUS, 20);
+        assertThat(verdict(ONE).status()).isEqualTo(Status.UP);
+
+        board.replace(List.of(ONE));
+        passes(ONE);
+        fails(ONE, Kind.STATUS, 3);
+        assertThat(verdict(ONE).status()).as("a check that had passed").isEqualTo(Status.DOWN);
+    }
+
+    @Test
+    void whoWasDownBeforeACheckWasChangedStaysDown() {
+        board.replace(List.of(ONE));
+        passes(ONE);
+        fails(ONE, Kind.STATUS, 3);
+        Backend mistaken = asked(ONE, "/helthz");
+
+        board.replace(List.of(mistaken));
+        fails(mistaken, Kind.STATUS, 5);
+
+        assertThat(verdict(ONE).status()).isEqualTo(Status.DOWN);
+    }
+
+    @Test
+    void whoNeverServedWaitsForAPassedCheck() {
+        board.replace(List.of(ONE));
+
+        fails(ONE, Kind.STATUS, 5);
+
+        assertThat(verdict(ONE).status()).isEqualTo(Status.DOWN);
+    }
+
+    @Test
+    void whatALateHaproxyServesIsTakenForServingUnlessNobodyIsThere() {
+        board.replace(List.of(ONE, TWO));
+        fails(ONE, Kind.STATUS, 1);
+        fails(TWO, Kind.REFUSED, 1);
+
+        InetAddress where = InetAddress.ofLiteral("10.0.0.1");
+        assertThat(board.adopt(Map.of(ONE.id(), where, TWO.id(), where))).isTrue();
+
+        assertThat(verdict(ONE).status()).isEqualTo(Status.UP);
+        assertThat(verdict(TWO).status()).isEqualTo(Status.DOWN);
+    }
+}

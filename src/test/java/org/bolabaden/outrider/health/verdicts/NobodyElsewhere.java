@@ -1,0 +1,28 @@
+package org.bolabaden.outrider.health.verdicts;
+
+import java.net.InetAddress;
+import java.util.List;
+import java.util.Optional;
+import org.bolabaden.outrider.config.registry.Backend;
+
+/** A world in which every backend is on this machine, so that nothing is guarded. */
+public record NobodyElsewhere() implements ReachabilityCheck {
+    @Override
+    public boolean isRemote(Backend backend, Optional<InetAddress> address) {
+        return false;
+    }
+
+    @Override
+    public List<String> witnesses() {
+        return List.of();
+    }
+
+    @Override
+    public void ask() {}
+
+    @Override
+    public void isolated(Isolation isolation) {}
+
+    @Override
+    public void ended(Isolation isolation, String why) {}
+}

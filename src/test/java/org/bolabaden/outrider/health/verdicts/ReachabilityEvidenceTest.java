@@ -1,0 +1,69 @@
+package org.bolabaden.outrider.health.verdicts;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Instant;
+import java.util.Optional;
+import org.bolabaden.outrider.health.probe.FailureReason;
+import org.bolabaden.outrider.health.probe.FailureReason.Kind;
+import org.bolabaden.outrider.health.probe.PeerDetails;
+import org.bolabaden.outrider.health.probe.ProbeResult;
+import org.junit.jupiter.api.Test;
+
+class ReachabilityEvidenceTest {
+    private static final PeerDetails SAID = new PeerDetails(Optional.empty(), Optional.of("OK"), true);
+
+    private static ProbeResult result(Kind failure, PeerDetails observed) {
+        return new ProbeResult(
+                Instant.EPOCH,
+                new ProbeResult.Timings(0, 0, 0, 0, 1),
+                Optional.ofNullable(failure).map(FailureReason::new),
+                Optional.empty(),
+                0,
+                observed);
+    }
+
+    private static Optional<ReachabilityEvidence> sign(ProbeResult result) {
+        return ReachabilityEvidence.of("node2", result, Instant.EPOCH);
+    }
+
+    @Test
+    void whoAnswersInWhateverWayWasHeard() {
+        assertThat(sign(result(null, PeerDetails.NOTHING))).isPresent();
+        assertThat(sign(result(Kind.REFUSED, PeerDetails.NOTHING))).isPresent();
+        assertThat(sign(result(Kind.STATUS, PeerDetails.NOTHING))).isPresent();
+        assertThat(sign(result(Kind.CONNECT_TIMEOUT, PeerDetails.NOTHING))).isEmpty();
+    }
+
+    @Test
+    void whatACommandSaysOfAHostIsNoWordFromThatHost() {
+        assertThat(sign(result(null, SAID))).isEmpty();
+        assertThat(sign(result(Kind.EXEC, SAID))).isEmpty();
+    }
+
+    @Test
+    void aCommandThatFailsMayFailForWantOfTheNetwork() {
+        assertThat(ReachabilityEvidence.silent(result(Kind.EXEC, SAID))).isTrue();
+        assertThat(ReachabilityEvidence.silent(result(Kind.RESPONSE_TIMEOUT, SAID)))
+                .isTrue();
+        assertThat(ReachabilityEvidence.silent(result(Kind.RESPONSE_TIMEOUT, PeerDetails.NOTHING)))
+                .isFalse();
+        assertThat(ReachabilityEvidence.silent(result(null, SAID))).isFalse();
+    }
+
+    @Test
+    void whoAnswersIsHeardWhenTheConnectionStoodOrElseWhenTheCheckEnded() {
+        Instant finished = Instant.EPOCH.plusSeconds(3);
+        ProbeResult connected = new ProbeResult(
+                Instant.EPOCH,
+                new ProbeResult.Timings(0, 1_000_000, 0, 0, 3_000_000_000L),
+                Optional.empty(),
+                Optional.empty(),
+                200);
+
+        assertThat(ReachabilityEvidence.of("node2", connected, finished))
+                .contains(new ReachabilityEvidence("node2", Instant.EPOCH, Instant.EPOCH.plusMillis(1)));
+        assertThat(ReachabilityEvidence.of("node2", result(Kind.REFUSED, PeerDetails.NOTHING), finished))
+                .contains(new ReachabilityEvidence("node2", Instant.EPOCH, finished));
+    }
+}

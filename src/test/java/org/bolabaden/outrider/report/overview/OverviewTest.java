@@ -1,0 +1,153 @@
+package org.bolabaden.outrider.report.overview;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.health.verdicts.Verdict.Status;
+import org.bolabaden.outrider.report.overview.Facts.Contact;
+import org.junit.jupiter.api.Test;
+
+class OverviewTest {
+    private static final Instant NOW = Instant.parse("2026-11-28T10:00:00Z");
+
+    private static Facts.OfBackend on(String node, Status status) {
+        return new Facts.OfBackend(node + ":80", node, status, status == Status.UP, false, false, NOW, "refused");
+    }
+
+    private static Facts.OfBackend untrusted(String node) {
+        return new Facts.OfBackend(
+                node + ":443",
+                node,
+                Status.DOWN,
+                false,
+                false,
+                false,
+                NOW,
+                "tls:untrusted",
+                Optional.of(CheckFault.UNTRUSTED_CERTIFICATE));
+    }
+
+    private static Facts.OfService site(String name, Facts.OfBackend... backends) {
+        return new Facts.OfService(name, true, List.of(backends), List.of(), Optional.empty(), Optional.empty());
+    }
+
+    private static Overview of(Contact second, Facts.OfService... services) {
+        return of(second, List.of(), services);
+    }
+
+    private static Overview of(Contact second, List<Cause> noted, Facts.OfService... services) {
+        return Overview.of(new Facts(
+                NOW,
+                List.of(
+                        new Facts.OfNode("a", Contact.ANSWERS, NOW, "", Map.of(), false),
+                        new Facts.OfNode("b", second, NOW, "", Map.of(), false)),
+                List.of(services),
+                List.of(),
+                Optional.empty(),
+                noted));
+    }
+
+    @Test
+    void aSiteThatAStageKnowsToFailIsDownThoughItsChecksPass() {
+        Cause outage = Cause.ofOutage("door", "www", "www answers 404", "why", "next", NOW, List.of("www"));
+
+        Overview overview = of(Contact.ANSWERS, List.of(outage), site("www", on("a", Status.UP)));
+
+        assertThat(overview.headline()).isEqualTo("1 site is down");
+        assertThat(overview.services()).containsEntry("www", Condition.DOWN);
+        assertThat(overview.causes()).containsExactly(outage);
+    }
+
+    @Test
+    void aHostThatAnswersIsNotCalledDownWithItsBackends() {
+        Overview overview = of(
+                Contact.ANSWERS,
+                site("www", on("a", Status.UP), on("b", Status.DOWN)),
+                site("shop", on("a", Status.UP), on("b", Status.DOWN)));
+
+        assertThat(overview.headline()).isEqualTo("All sites are up; all backends on b are down");
+        assertThat(overview.causes()).extracting(Cause::effect).containsExactly("2 backends, no site affected");
+    }
+
+    @Test
+    void aCertificateIsOneCauseBesideWhatElseIsWrongOnItsNode() {
+        Overview overview = of(
+                Contact.ANSWERS,
+                site("www", untrusted("b")),
+                site("wiki", untrusted("b")),
+                site("shop", on("b", Status.DOWN)));
+
+        assertThat(overview.headline()).isEqualTo("3 sites are down");
+        assertThat(overview.causes())
+                .extracting(Cause::sentence)
+                .containsExactly(
+                        "the certificate of b is not trusted here: 2 backends, 2 sites affected",
+                        "shop is down: no healthy backend");
+    }
+
+    @Test
+    void whatDependsOnADeadServiceIsNoCauseOfItsOwn() {
+        Overview overview = of(
+                Contact.ANSWERS,
+                site("db", on("a", Status.DOWN)),
+                new Facts.OfService(
+                        "shop",
+                        true,
+                        List.of(on("b", Status.DOWN)),
+                        List.of("db"),
+                        Optional.empty(),
+                        Optional.empty()));
+
+        assertThat(overview.headline()).isEqualTo("2 sites are down");
+        assertThat(overview.causes())
+                .extracting(Cause::sentence)
+                .containsExactly("db is down: no healthy backend, and with it 1 site");
+    }
+
+    @Test
+    void whatIsNotCheckedYetIsNeitherWellNorDown() {
+        assertThat(of(Contact.DOUBTFUL, site("www", on("b", Status.UNVERIFIED))).headline())
+                .isEqualTo("1 site is being checked");
+    }
+
+    @Test
+    void whatIsDownHasACauseAndWhatNobodyServesIsNeverWell() {
+        Random random = new Random(1);
+        List<Status> statuses = List.of(Status.UP, Status.UP, Status.DOWN, Status.DOWN, Status.HELD, Status.UNVERIFIED);
+        for (int round = 0; round < 5_000; round++) {
+            Facts.OfService[] services = IntStream.range(0, 1 + random.nextInt(3))
+                    .mapToObj(i -> new Facts.OfService(
+                            "s" + i,
+                            true,
+                            Stream.of("a", "b")
+                                    .filter(any -> random.nextInt(4) > 0)
+                                    .map(node -> random.nextInt(8) == 0
+                                            ? untrusted(node)
+                                            : on(node, statuses.get(random.nextInt(6))))
+                                    .toList(),
+                            i > 0 && random.nextBoolean() ? List.of("s" + (i - 1)) : List.of(),
+                            Optional.empty(),
+                            Optional.empty()))
+                    .toArray(Facts.OfService[]::new);
+
+            Overview overview = of(Contact.values()[random.nextInt(4)], services);
+
+            for (Facts.OfService service : services) {
+                boolean served = service.backends().stream().anyMatch(Facts.OfBackend::serving);
+                assertThat(served || overview.condition() != Condition.WELL)
+                        .as("round %d", round)
+                        .isTrue();
+                assertThat(overview.causes().stream()
+                                .anyMatch(cause -> cause.down().contains(service.name())))
+                        .as("round %d", round)
+                        .isEqualTo(overview.services().get(service.name()) == Condition.DOWN);
+            }
+        }
+    }
+}

@@ -1,0 +1,26 @@
+package org.bolabaden.outrider.support.observe;
+
+import io.micrometer.core.instrument.Clock;
+import java.util.List;
+
+/** Meters as the sidecar has them, read the way Prometheus does. */
+@SuppressWarnings("deprecation") // The registry that Quarkus uses.
+public final class ScrapedMeters {
+    private final SharedCollectors collectors = new SharedCollectors();
+    private final io.micrometer.prometheus.PrometheusMeterRegistry registry =
+            new io.micrometer.prometheus.PrometheusMeterRegistry(key -> null, collectors, Clock.SYSTEM);
+    private final SampledMeters sampled = new SampledMeters(registry);
+
+    public ScrapedMeters() {
+        collectors.sample(sampled);
+    }
+
+    public SampledMeters sampled() {
+        return sampled;
+    }
+
+    /** The samples, without comments. */
+    public List<String> lines() {
+        return registry.scrape().lines().filter(line -> !line.startsWith("#")).toList();
+    }
+}
