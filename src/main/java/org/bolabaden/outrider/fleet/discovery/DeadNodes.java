@@ -9,7 +9,6 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.Map;
-import org.bolabaden.outrider.config.registry.Endpoint;
 import org.bolabaden.outrider.config.registry.NodeName;
 
 /**
@@ -27,14 +26,6 @@ final class DeadNodes {
     private final Map<NodeName, Silent> watched = new HashMap<>();
     private final InstantSource clock;
     private final Runnable changed;
-
-    /**
-     * The address at which a connection shows that a node is alive.
-     *
-     * @param hostOnly true if a refused connection is a sign of life too: the node has no Traefik, and this is its
-     *     Outrider's port
-     */
-    record Sign(Endpoint address, boolean hostOnly) {}
 
     private static final class Silent {
         private Instant alive;
@@ -68,7 +59,7 @@ final class DeadNodes {
      *
      * @param signs the address to try for every other node of the fleet
      */
-    synchronized void look(NodeContact contact, Map<NodeName, Sign> signs) {
+    synchronized void look(NodeContact contact, Map<NodeName, LivenessTarget> signs) {
         dead.keySet().retainAll(signs.keySet());
         dead.keySet().removeAll(contact.heard());
         watched.keySet().retainAll(contact.silent().keySet());
@@ -98,7 +89,7 @@ final class DeadNodes {
         }
     }
 
-    private static boolean answers(Sign sign) {
+    private static boolean answers(LivenessTarget sign) {
         try (Socket socket = new Socket()) {
             socket.connect(
                     new InetSocketAddress(sign.address().host(), sign.address().port()), CONNECT_MILLIS);

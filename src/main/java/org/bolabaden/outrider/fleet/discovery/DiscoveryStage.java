@@ -22,6 +22,7 @@ import org.bolabaden.outrider.config.registry.Stage;
 import org.bolabaden.outrider.fleet.discovery.passthrough.PassThrough;
 import org.bolabaden.outrider.fleet.discovery.passthrough.PassedName;
 import org.bolabaden.outrider.fleet.discovery.passthrough.PassedOffers;
+import org.bolabaden.outrider.fleet.discovery.ways.Links;
 import org.bolabaden.outrider.fleet.ownership.HeardClaims;
 import org.bolabaden.outrider.fleet.traefik.TraefikPoller;
 import org.bolabaden.outrider.report.overview.Cause;
@@ -46,9 +47,9 @@ public final class DiscoveryStage implements Stage, CauseSource {
     private final Worker worker;
     private final OwnerWatch owners;
     private final FleetOffers fleet;
-    private final HopProver prover;
+
     private final OwnOffers offers;
-    private final NodeLinks links;
+    private final FleetLinks links;
     private final PassedNames passed;
     private final SharedChallenges challenges;
     private final MergedConfiguration merged;
@@ -57,6 +58,7 @@ public final class DiscoveryStage implements Stage, CauseSource {
     private final DrainedContainers drained =
             new DrainedContainers(() -> running().registry());
     private final LastResult<DiscoveryStatus> status = new LastResult<>();
+    private final LastResult<Map<NodeName, LivenessTarget>> targets = new LastResult<>();
     private final LastResult<HopChoices> challengeChoices = new LastResult<>();
 
     private volatile Supplier<Map<NodeName, Optional<NodeOffers>>> peerOffers = Map::of;
@@ -97,12 +99,15 @@ public final class DiscoveryStage implements Stage, CauseSource {
                 Duration.ZERO,
                 this::turn,
                 bug -> events.emit(Event.error("discovery_fault").reason(bug.toString())));
-        this.owners = new OwnerWatch(stateDirectory, events, clock, worker::wake);
+        this.owners = new OwnerWatch(stateDirectory, events, clock);
         this.fleet = new FleetOffers(stateDirectory, events, restored -> owners.underPresentName(self, restored));
-        this.prover = new HopProver(files, fleet::byNode, stateDirectory, worker::wake, events);
+
         Optional<NodeOffers> restored = Optional.ofNullable(fleet.byNode().get(self));
-        this.offers = new OwnOffers(restored, () -> prover.known().resolved(), this::onOwnOffersChanged, clock);
-        this.links = new NodeLinks(offers);
+        FleetLinks.Restored saved =
+                new FleetLinks.Restored(restored.map(NodeOffers::links).orElse(Links.WHOLE), owners.savedDead());
+        this.links = new FleetLinks(files, fleet::byNode, stateDirectory, saved, worker::wake, events, clock);
+        this.offers = new OwnOffers(restored, () -> links.hops().resolved(), this::onOwnOffersChanged, clock);
+
         PassedOffers restoredNames = restored.map(NodeOffers::passed).orElse(PassedOffers.NONE);
         this.passed = new PassedNames(
                 new PassThrough(stateDirectory, restoredNames, worker::wake, events, clock), this::onOwnOffersChanged);
@@ -110,7 +115,7 @@ public final class DiscoveryStage implements Stage, CauseSource {
                 (config, version, edge, running, tlsChallenge) -> {
                     // Read the TCP routers before the HTTP routers, so that this node never publishes offers without
                     // its TCP routers.
-                    passed.take(config, edge, running, prover.known().resolved());
+                    passed.take(config, edge, running, links.hops().resolved());
                     offers.take(config, version, edge, running, tlsChallenge);
                 },
                 api -> {
@@ -182,6 +187,11 @@ public final class DiscoveryStage implements Stage, CauseSource {
         return merged.pace(backend);
     }
 
+    /** Returns the watcher of the connections to the other nodes. */
+    public FleetLinks links() {
+        return links;
+    }
+
     public Vouching vouching() {
         return vouching;
     }
@@ -246,7 +256,7 @@ public final class DiscoveryStage implements Stage, CauseSource {
         }
         List<String> faults = Stream.of(
                         challenges.fault(),
-                        prover.fault(),
+                        links.fault(),
                         authorities.fault(),
                         passed.through().fault())
                 .flatMap(Optional::stream)
@@ -279,13 +289,13 @@ public final class DiscoveryStage implements Stage, CauseSource {
 
     /** Collects what discovery knows of the fleet, to be merged with the user's configuration. */
     private SharedServices.Known known(Configuration now) {
-        NodeMoves moved = moves.follow(now, fleet.byNode(), prover.known(), clock.instant());
+        NodeMoves moved = moves.follow(now, fleet.byNode(), links.hops(), clock.instant());
         return new SharedServices.Known(
                 moved.offers(),
                 offers.seen().containers(),
                 authorities.usable(now.settings(), moved.hops()),
                 authorities.text(now.settings()),
-                MoveWatch.states(moved, owners.dead()));
+                MoveWatch.states(moved, links.dead()));
     }
 
     /** One round of the worker. Returns the pause until the next round. */
@@ -295,7 +305,7 @@ public final class DiscoveryStage implements Stage, CauseSource {
             gather(now);
             apply(now);
             // Saving comes last, so that a slow disk does not delay new routes.
-            owners.tell(merged.state());
+            owners.tell(merged.state(), links.dead());
             fleet.save();
         } else {
             passed.through().withdraw(now.settings().templates());
@@ -304,20 +314,27 @@ public final class DiscoveryStage implements Stage, CauseSource {
     }
 
     private void gather(Configuration now) {
-        links.look(merged.choices());
+        DiscoveredState state = merged.state();
+        links.follow(
+                merged.choices(),
+                contact.get(),
+                targets.of(
+                        List.of(state),
+                        () -> LivenessTarget.ofPeers(
+                                state.files(), state.choices().offers())));
+        offers.tell(links.links());
         Optional<NodeOffers> told = own();
-        if (fleet.update(now, peerOffers.get(), ownOffers(), owners.dead(), clock.instant())) {
-            prover.worker().wake();
+        if (fleet.update(now, peerOffers.get(), ownOffers(), links.dead(), clock.instant())) {
+            links.worker().wake();
             if (!own().equals(told)) {
                 newsListener.run();
             }
         }
         offers.followNames();
-        authorities.update(now.settings(), prover.known());
+        authorities.update(now.settings(), links.hops());
         // Set up the relay for HTTP-01 challenges before writing the routers, because Traefik orders a certificate as
         // soon as a router names a host.
         shareChallenges(now.settings());
-        owners.look(merged.state(), contact.get());
     }
 
     private void apply(Configuration now) {
@@ -350,8 +367,8 @@ public final class DiscoveryStage implements Stage, CauseSource {
      */
     private HopChoices latestChoices(NodeSettings settings) {
         return challengeChoices.of(
-                List.of(files.get(), fleet.byNode(), prover.known()),
-                () -> HopChoices.of(settings, files.get().registry(), fleet.byNode(), prover.known()));
+                List.of(files.get(), fleet.byNode(), links.hops()),
+                () -> HopChoices.of(settings, files.get().registry(), fleet.byNode(), links.hops()));
     }
 
     @Override
@@ -368,14 +385,14 @@ public final class DiscoveryStage implements Stage, CauseSource {
     }
 
     private Stream<Worker> ownWorkers() {
-        return Stream.of(worker, prover.worker(), passed.through().worker());
+        return Stream.of(worker, links.worker(), passed.through().worker());
     }
 
     @Override
     public void close() {
         worker.close();
         links.close();
-        prover.close();
+
         passed.through().close();
         challenges.close();
     }

@@ -3,7 +3,6 @@ package org.bolabaden.outrider.fleet.discovery;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -11,10 +10,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.config.registry.Configuration;
-import org.bolabaden.outrider.config.registry.Endpoint;
 import org.bolabaden.outrider.config.registry.NodeName;
-import org.bolabaden.outrider.config.registry.PeerList;
 import org.bolabaden.outrider.fleet.ownership.Refusal;
 import org.bolabaden.outrider.report.overview.Cause;
 import org.bolabaden.outrider.support.files.StateFile;
@@ -23,7 +19,7 @@ import org.bolabaden.outrider.support.observe.EventSink;
 import org.bolabaden.outrider.support.observe.LastResult;
 
 /**
- * Finds the dead nodes, and reports when a name changes its owner or becomes a pool. It keeps the dead nodes and the
+ * Reports when a name changes its owner or becomes a pool. It keeps the dead nodes and the
  * reported pools on disk.
  */
 final class OwnerWatch {
@@ -31,27 +27,25 @@ final class OwnerWatch {
     private final EventSink events;
     private final InstantSource clock;
     private final StateFile kept;
-    private final DeadNodes dead;
+
     private volatile NewPools pools;
 
     // The fields below are used only by discovery's worker.
-    private final LastResult<Map<NodeName, DeadNodes.Sign>> lastSigns = new LastResult<>();
+
     private final LastResult<NodeName> lastTold = new LastResult<>();
     private OwnersFile written;
     private Optional<Set<String>> moved = Optional.empty();
 
     /**
      * Starts with the dead nodes and pools that an earlier process saved.
-     *
-     * @param changed is run when a node is found dead, or alive again
      */
-    OwnerWatch(Path stateDirectory, EventSink events, InstantSource clock, Runnable changed) {
+    OwnerWatch(Path stateDirectory, EventSink events, InstantSource clock) {
         this.stateDirectory = stateDirectory;
         this.events = events;
         this.clock = clock;
         this.kept = new StateFile(events, "after a restart, the names of dead nodes would go back to them for a while");
         this.written = OwnersFile.read(stateDirectory);
-        this.dead = new DeadNodes(written.dead(), clock, changed);
+
         this.pools = new NewPools(written.pools());
     }
 
@@ -65,36 +59,13 @@ final class OwnerWatch {
         return offers;
     }
 
-    Map<NodeName, Instant> dead() {
-        return dead.all();
-    }
-
-    /** Looks for signs of life of the silent nodes. Never blocks. */
-    void look(DiscoveredState state, NodeContact contact) {
-        dead.look(
-                contact,
-                lastSigns.of(
-                        List.of(state),
-                        () -> signs(state.files(), state.choices().offers())));
-    }
-
-    /**
-     * Returns the address at which each peer is tried for a sign of life. An edge that is not the peer's own is not
-     * used.
-     */
-    private static Map<NodeName, DeadNodes.Sign> signs(Configuration files, Map<NodeName, NodeOffers> accepted) {
-        Map<NodeName, DeadNodes.Sign> signs = new HashMap<>();
-        PeerList.of(files.settings(), files.registry())
-                .forEach((node, url) -> signs.put(
-                        node,
-                        Optional.ofNullable(accepted.get(node))
-                                .map(said -> new DeadNodes.Sign(Endpoint.of(said.edge()), false))
-                                .orElseGet(() -> new DeadNodes.Sign(Endpoint.of(url), true))));
-        return signs;
+    /** Returns the dead nodes as they were last saved. */
+    Map<NodeName, Instant> savedDead() {
+        return written.dead();
     }
 
     /** Emits the events for new pools and moved names, and writes {@code owners.json} if it has changed. */
-    void tell(DiscoveredState state) {
+    void tell(DiscoveredState state, Map<NodeName, Instant> dead) {
         NodeName self = lastTold.of(List.of(state), () -> {
             List<SharedRoute> routes = state.shared().routes();
             pools.events(routes).forEach(events::emit);
@@ -102,7 +73,7 @@ final class OwnerWatch {
             reportMoves(state.shared().refused());
             return state.self();
         });
-        OwnersFile next = new OwnersFile(Optional.of(self), dead.all(), pools.told());
+        OwnersFile next = new OwnersFile(Optional.of(self), dead, pools.told());
         if (!next.equals(written) || kept.isBehind()) {
             written = next;
             kept.write(() -> next.write(stateDirectory));
