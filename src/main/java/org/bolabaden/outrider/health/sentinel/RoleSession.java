@@ -37,7 +37,7 @@ final class RoleSession {
     private final InstantSource clock;
     private final RoleSet listener;
 
-    private Backoff backoff = Backoff.NONE;
+    private int failedAttempts;
     private boolean urgent;
     private boolean offered;
     private @Nullable RedisConnection link;
@@ -128,7 +128,7 @@ final class RoleSession {
         // Only a connection that lasted resets the backoff; else a server that answers and hangs up is redialled
         // without a pause.
         if (System.nanoTime() - connectedAt >= CALM.toNanos()) {
-            backoff = Backoff.NONE;
+            failedAttempts = 0;
         }
         role.ifPresent(said -> listener.answered(this, said, asked));
         askForFacts();
@@ -161,8 +161,9 @@ final class RoleSession {
         Duration longest = why instanceof RedisProtocolException
                 ? LONGEST_WAIT_AFTER_PROTOCOL_ERROR
                 : urgent ? LONGEST_URGENT_WAIT : LONGEST_WAIT;
-        wake(backoff.wait(longest, ThreadLocalRandom.current().nextDouble()));
-        backoff = backoff.failed();
+        wake(ReconnectPause.after(
+                failedAttempts, longest, ThreadLocalRandom.current().nextDouble()));
+        failedAttempts++;
     }
 
     /** Schedules the next question, or the next connection attempt if the server is not connected. */

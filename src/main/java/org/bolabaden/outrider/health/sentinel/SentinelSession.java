@@ -54,7 +54,7 @@ final class SentinelSession {
 
     private Set<String> masters = Set.of();
     private boolean urgent;
-    private Backoff backoff = Backoff.NONE;
+    private int failedAttempts;
     private @Nullable RedisConnection events;
     private @Nullable RedisConnection questions;
     private @Nullable SentinelId id;
@@ -365,11 +365,12 @@ final class SentinelSession {
         }
         hangUp();
         boolean steady = useful && System.nanoTime() - connectedAt >= STEADY.toNanos();
-        backoff = steady ? Backoff.NONE : backoff.failed();
+        failedAttempts = steady ? 0 : failedAttempts + 1;
         useful = false;
         listener.down(this, ConnectionError.why(why));
         Duration longest = why instanceof RedisProtocolException ? LONGEST_WAIT_AFTER_PROTOCOL_ERROR : LONGEST_WAIT;
-        Duration wait = backoff.wait(longest, ThreadLocalRandom.current().nextDouble());
+        Duration wait = ReconnectPause.after(
+                failedAttempts, longest, ThreadLocalRandom.current().nextDouble());
         dialer.vertx().setTimer(Math.max(1, wait.toMillis()), fired -> connect());
     }
 

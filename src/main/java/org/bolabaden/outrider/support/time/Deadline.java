@@ -1,0 +1,41 @@
+package org.bolabaden.outrider.support.time;
+
+import java.time.Duration;
+
+/**
+ * The moment at which a wait ends or some work is due. It lies on the monotonic clock, so setting the system's time
+ * does not move it. It means nothing to another process: never store it, send it, or keep it in a static field.
+ */
+public final class Deadline {
+    // Values of System.nanoTime() may wrap around, so only their differences are compared.
+    private final long nanoTime;
+
+    private Deadline(long nanoTime) {
+        this.nanoTime = nanoTime;
+    }
+
+    /** Returns a deadline that has just passed, for work that is due at once. */
+    public static Deadline now() {
+        return new Deadline(System.nanoTime());
+    }
+
+    /** Returns the deadline that passes this long from now. */
+    public static Deadline after(Duration wait) {
+        return now().plus(wait);
+    }
+
+    /** Returns the deadline that passes this long after this one. */
+    public Deadline plus(Duration longer) {
+        return new Deadline(nanoTime + longer.toNanos());
+    }
+
+    /** Returns true from the moment of the deadline on. */
+    public boolean hasPassed() {
+        return System.nanoTime() - nanoTime >= 0;
+    }
+
+    /** Returns the time until the deadline, or zero if it has passed. */
+    public Duration remaining() {
+        return Duration.ofNanos(Math.max(0, nanoTime - System.nanoTime()));
+    }
+}
