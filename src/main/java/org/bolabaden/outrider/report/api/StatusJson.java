@@ -6,15 +6,12 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
-import org.bolabaden.outrider.apply.dns.DnsStatus;
 import org.bolabaden.outrider.apply.haproxy.ActualState;
 import org.bolabaden.outrider.apply.render.OutputStatus;
 import org.bolabaden.outrider.config.distribution.DistributionStatus;
-import org.bolabaden.outrider.fleet.discovery.NodeHop;
 import org.bolabaden.outrider.fleet.peers.Peer;
 import org.bolabaden.outrider.health.verdicts.Isolation;
 import org.bolabaden.outrider.health.verdicts.Verdict;
-import org.bolabaden.outrider.report.overview.Condition;
 import org.bolabaden.outrider.report.overview.Overview;
 import org.bolabaden.outrider.report.stages.Stages;
 import org.bolabaden.outrider.support.observe.Version;
@@ -27,9 +24,7 @@ public final class StatusJson {
     /**
      * A summary of this sidecar's state.
      *
-     * @param status {@code ok}, or {@code degraded}: a proxy does not answer, files are broken, an output is not live,
-     *     a service has no backend, fails its clients or is in panic, the node seems cut off, its public records are
-     *     not as they should be
+     * @param status {@code ok} or {@code degraded}, as {@link Overview#isOk} decides
      * @param peers the sidecars of the other nodes, and how many answer; absent: there is none
      * @param isolation why the node seems cut off from all others; absent: it does not
      * @param dns the state of this node's public DNS records; absent: it keeps none
@@ -117,28 +112,14 @@ public final class StatusJson {
                 .flatMap(service -> service.backends().stream())
                 .toList();
         Collection<Peer> peers = stages.peers().fleet().members();
-        HaproxyStatus haproxy = haproxy(stages);
         Overview overview = stages.overview();
-        boolean ok = overview.condition() != Condition.DOWN
-                && services.stream()
-                        .filter(service -> service.backends().isEmpty()
-                                || !service.backends().stream().allMatch(StatusJson::isAbsent))
-                        .allMatch(service ->
-                                !service.serving().isEmpty() && service.panic().isEmpty())
-                && (!haproxy.configured() || haproxy.up())
-                && stages.traefik().silence().isEmpty()
-                && isSettled(stages)
-                && stages.health().isolation().isEmpty()
-                && stages.discovery().status().fault().isEmpty()
-                && stages.discovery().status().hops().stream().noneMatch(NodeHop::broken)
-                && stages.records().status().flatMap(DnsStatus::complaint).isEmpty();
         return new Status(
-                ok ? "ok" : "degraded",
+                overview.isOk() ? "ok" : "degraded",
                 stages.settings().node().value(),
                 Version.number(),
                 stages.started(),
                 registry(stages),
-                haproxy,
+                haproxy(stages),
                 outputs(stages.outputs().statuses()),
                 count(services, service -> !service.serving().isEmpty()),
                 count(backends, ServiceJson.Backend::up),

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import org.bolabaden.outrider.report.overview.Cause;
 import org.bolabaden.outrider.report.overview.Condition;
+import org.bolabaden.outrider.report.overview.NotReadyCauses;
 
 /** Tracks the faults that last now, and since when. Pure; not thread-safe. */
 final class OpenIncidents {
@@ -46,12 +47,12 @@ final class OpenIncidents {
 
     /**
      * Records the present causes, and returns the incidents that have ended. A cause whose condition is well is only a
-     * note, and no incident.
+     * note, and no incident. A cause for something that is merely not ready is none either.
      */
     List<Incident> see(List<Cause> causes, Instant now) {
         Map<String, Entry> gone = new LinkedHashMap<>(open);
         for (Cause cause : causes) {
-            if (cause.condition() == Condition.WELL) {
+            if (cause.condition() == Condition.WELL || NotReadyCauses.includes(cause)) {
                 continue;
             }
             Entry before = gone.remove(cause.key());

@@ -30,7 +30,8 @@ record Headline(Condition condition, String text) {
         }
         long troubles =
                 causes.stream().filter(cause -> cause.condition().isBad()).count();
-        Headline served = served(words, services, troubles > 0);
+        Headline served =
+                served(words, services, troubles > 0 || causes.stream().anyMatch(DegradingFault::includes));
         if (worst.isEmpty()) {
             return served;
         }

@@ -30,6 +30,7 @@ public record Overview(
         NodeCauses nodes = new NodeCauses(facts, words, services);
         List<Cause> causes = Stream.of(
                         nodes.causes(),
+                        NotReadyCauses.ofProxies(facts, words),
                         CheckFaultCauses.of(facts, words, services),
                         facts.noted(),
                         services.causes(nodes.failed()))
@@ -39,7 +40,19 @@ public record Overview(
         Map<String, Condition> conditions = new LinkedHashMap<>(services.conditions());
         facts.noted().forEach(cause -> cause.down().forEach(service -> conditions.replace(service, Condition.DOWN)));
         Headline top = Headline.of(facts, words, causes, conditions);
-        return new Overview(top.condition(), top.text(), causes, conditions, nodes.conditions());
+        // The headline counts the services that are not ready by itself, so their causes are added after it.
+        List<Cause> all = Stream.concat(causes.stream(), NotReadyCauses.ofServices(facts, words, conditions).stream())
+                .sorted(WORST_FIRST)
+                .toList();
+        return new Overview(top.condition(), top.text(), all, conditions, nodes.conditions());
+    }
+
+    /**
+     * Returns true if the status is {@code ok} and {@code outrider status} exits with 0: nothing is down, and no cause
+     * is a {@link DegradingFault}. Other trouble, such as one dead backend of two, leaves the status {@code ok}.
+     */
+    public boolean isOk() {
+        return condition != Condition.DOWN && causes.stream().noneMatch(DegradingFault::includes);
     }
 
     /** Returns the overview with the change applied to each cause. */

@@ -132,7 +132,7 @@ final class ServiceCauses {
 
     private Cause panic(OfService service, String why) {
         return new Cause(
-                "panic",
+                DegradingFault.PANIC.word(),
                 service.name(),
                 Condition.TROUBLE,
                 service.name() + " is in panic",

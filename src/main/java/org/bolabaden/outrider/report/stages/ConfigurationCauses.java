@@ -13,6 +13,9 @@ import org.bolabaden.outrider.config.registry.load.UnreadRegistry;
 import org.bolabaden.outrider.fleet.discovery.DiscoveryStatus;
 import org.bolabaden.outrider.fleet.discovery.NodeHop;
 import org.bolabaden.outrider.report.overview.Cause;
+import org.bolabaden.outrider.report.overview.DegradingFault;
+import org.bolabaden.outrider.report.overview.Facts;
+import org.bolabaden.outrider.report.overview.NotReadyCauses;
 
 /** Collects what is wrong with this node's files and with external services, each with its next step. */
 final class ConfigurationCauses {
@@ -27,20 +30,20 @@ final class ConfigurationCauses {
         ConfigurationCauses found = new ConfigurationCauses(now);
         if (stages.registry().isHeld()) {
             found.add(
-                    "registry_held",
+                    DegradingFault.REGISTRY_HELD.word(),
                     stages.registry().error(),
                     "a change that removes most services is held",
                     "Put them back. If it is meant: 'outrider render --allow-shrink'.");
         } else {
             found.add(
-                    "registry",
+                    DegradingFault.REGISTRY.word(),
                     stages.registry().error(),
                     "an earlier registry runs",
                     "Correct the files: 'outrider lint' names each mistake.");
         }
         DistributionStatus distribution = stages.distribution().status();
         found.add(
-                "distribution",
+                DegradingFault.DISTRIBUTION.word(),
                 distribution.remoteError(),
                 "git fetch failed",
                 "Look at the repository, and at distribution.yaml.");
@@ -60,7 +63,7 @@ final class ConfigurationCauses {
                 "an edit of services.yaml is not read",
                 "Move the file as is said, or delete it. bootstrap.sh then makes the link again.");
         found.add(
-                "dns",
+                DegradingFault.DNS.word(),
                 stages.records().status().flatMap(DnsStatus::complaint),
                 "the public DNS records are not right",
                 "'outrider dns plan' shows what differs.");
@@ -82,6 +85,12 @@ final class ConfigurationCauses {
                 "a part of Outrider hangs",
                 "Restart Outrider. The proxies go on meanwhile.");
         stages.outputs().statuses().forEach(output -> OutputCauses.of(output).ifPresent(found.causes::add));
+        if (stages.settings().haproxy().socket().isPresent()
+                && stages.actual().isEmpty()
+                && !stages.deadProxies().containsKey(Facts.HAPROXY)) {
+            found.causes.add(NotReadyCauses.waiting(
+                    Facts.HAPROXY, "HAProxy has not answered yet", "its runtime socket has not been read yet", now));
+        }
         stages.services().services().values().forEach(found::addOwnPort);
         return found.causes;
     }
@@ -92,7 +101,7 @@ final class ConfigurationCauses {
 
     private void add(DiscoveryStatus discovery) {
         add(
-                "hop",
+                DegradingFault.HOP.word(),
                 discovery.hops().stream()
                         .filter(NodeHop::broken)
                         .map(NodeHop::reason)

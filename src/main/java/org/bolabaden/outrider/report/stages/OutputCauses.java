@@ -6,6 +6,8 @@ import java.util.Optional;
 import org.bolabaden.outrider.apply.render.OutputStatus;
 import org.bolabaden.outrider.fleet.traefik.RunningTraefik;
 import org.bolabaden.outrider.report.overview.Cause;
+import org.bolabaden.outrider.report.overview.DegradingFault;
+import org.bolabaden.outrider.report.overview.NotReadyCauses;
 
 /**
  * Says why a rendered file is not in force, or why Traefik's routers are not read, with the step that mends just that.
@@ -15,7 +17,8 @@ final class OutputCauses {
 
     static Optional<Cause> of(OutputStatus output) {
         return switch (output.state()) {
-            case LIVE, CHECKING -> Optional.empty();
+            case LIVE -> Optional.empty();
+            case CHECKING -> Optional.of(beingChecked(output));
             case PENDING -> cause(output, "is not what its proxy runs", "Have the proxy load the file.");
             case HELD ->
                 cause(
@@ -38,11 +41,20 @@ final class OutputCauses {
         };
     }
 
+    private static Cause beingChecked(OutputStatus output) {
+        Path file = output.template().output();
+        return NotReadyCauses.waiting(
+                file.toString(),
+                file.getFileName() + " is being checked",
+                output.reason().orElse(""),
+                output.since());
+    }
+
     private static Optional<Cause> cause(OutputStatus output, String title, String next) {
         Path file = output.template().output();
         String reason = output.reason().orElse("");
         return Optional.of(Cause.ofConfiguration(
-                "output",
+                DegradingFault.OUTPUT.word(),
                 file.toString(),
                 file.getFileName() + " " + title,
                 reason.startsWith(file.toString()) ? reason : file + ": " + reason,
@@ -58,7 +70,8 @@ final class OutputCauses {
         } else if (fault.contains(RunningTraefik.API_OFF)) {
             next = "Switch Traefik's API on, or correct discovery.traefik in watcher.yaml.";
         }
-        return Cause.ofConfiguration("discovery", "", "new containers are not found", fault, next, now);
+        return Cause.ofConfiguration(
+                DegradingFault.DISCOVERY.word(), "", "new containers are not found", fault, next, now);
     }
 
     private static String writable(String directory) {

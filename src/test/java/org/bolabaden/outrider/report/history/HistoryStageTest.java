@@ -19,6 +19,7 @@ import java.util.Random;
 import java.util.stream.IntStream;
 import org.bolabaden.outrider.report.overview.Cause;
 import org.bolabaden.outrider.report.overview.Condition;
+import org.bolabaden.outrider.report.overview.NotReadyCauses;
 import org.bolabaden.outrider.report.overview.Overview;
 import org.bolabaden.outrider.support.files.DirectoryListing;
 import org.bolabaden.outrider.support.observe.EventJson;
@@ -116,6 +117,19 @@ class HistoryStageTest {
 
         assertThat(history.ofService("www").month()).contains(100.0);
         assertThat(history.ofService("www").year()).contains(92.0);
+    }
+
+    @Test
+    void aPartThatIsMerelyNotReadyIsNoIncidentHoweverLongItLasts() {
+        OpenIncidents open = new OpenIncidents(List.of(), now, now);
+        List<Cause> causes = List.of(
+                NotReadyCauses.waiting("http.cfg", "http.cfg is being checked", "why", now),
+                Cause.ofConfiguration("dns", "", "the records are not right", "why", "next", now));
+
+        open.see(causes, now);
+        open.see(causes, now.plusSeconds(60));
+
+        assertThat(open.lasting()).extracting(Incident::kind).containsExactly("dns");
     }
 
     @Test

@@ -12,6 +12,8 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.health.verdicts.Verdict.Status;
 import org.bolabaden.outrider.report.overview.Facts.Contact;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class OverviewTest {
     private static final Instant NOW = Instant.parse("2026-11-28T10:00:00Z");
@@ -116,6 +118,85 @@ class OverviewTest {
                 .isEqualTo("1 site is being checked");
     }
 
+    private static Facts.OfBackend drained(String node) {
+        return new Facts.OfBackend(node + ":80", node, Status.UP, false, false, true, NOW, "drained");
+    }
+
+    @Test
+    void oneDeadBackendOfTwoIsTroubleAndLeavesTheStatusOk() {
+        Overview overview = of(Contact.ANSWERS, site("www", on("a", Status.UP), on("b", Status.DOWN)));
+
+        assertThat(overview.condition()).isEqualTo(Condition.TROUBLE);
+        assertThat(overview.isOk()).isTrue();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "registry, false",
+        "registry_held, false",
+        "distribution, false",
+        "output, false",
+        "discovery, false",
+        "hop, false",
+        "dns, false",
+        "certificate, true",
+        "conflict, true",
+        "front_door, true",
+        "stuck, true"
+    })
+    void theKindOfAFaultDecidesWhetherTheStatusStaysOk(String kind, boolean ok) {
+        Cause fault = Cause.ofConfiguration(kind, "", "title", "why", "next", NOW);
+
+        assertThat(of(Contact.ANSWERS, List.of(fault), site("www", on("a", Status.UP)))
+                        .isOk())
+                .isEqualTo(ok);
+    }
+
+    @Test
+    void aServiceInPanicDegradesTheStatus() {
+        Facts.OfService panicking = new Facts.OfService(
+                "www", true, List.of(on("a", Status.UP)), List.of(), Optional.of("1 of 3 is up"), Optional.empty());
+
+        assertThat(of(Contact.ANSWERS, panicking).isOk()).isFalse();
+    }
+
+    @Test
+    void aServiceWhoseBackendsAreAllDrainedDegradesTheStatusWithACause() {
+        Overview overview =
+                of(Contact.ANSWERS, site("www", drained("a")), site("shop", drained("a"), on("b", Status.UP)));
+
+        assertThat(overview.isOk()).isFalse();
+        assertThat(overview.headline()).isEqualTo("1 site is out as planned");
+        assertThat(overview.causes())
+                .extracting(Cause::why)
+                .containsExactly("www: the backends are drained or in a maintenance window");
+    }
+
+    @Test
+    void aProxyThatIsStoppedOnADrainedNodeDegradesTheStatusAndIsNotDown() {
+        Overview overview = Overview.of(new Facts(
+                NOW,
+                List.of(new Facts.OfNode("a", Contact.ANSWERS, NOW, "", Map.of(Facts.TRAEFIK, "refused"), true)),
+                List.of(site("www", on("b", Status.UP))),
+                List.of(),
+                Optional.empty(),
+                List.of()));
+
+        assertThat(overview.isOk()).isFalse();
+        assertThat(overview.condition()).isEqualTo(Condition.PLANNED);
+        assertThat(overview.headline()).isEqualTo("All sites are up; Traefik on a is stopped");
+    }
+
+    @Test
+    void theHeadlineDoesNotSayThatAllIsWellWhileAFileIsBeingChecked() {
+        Cause checking = NotReadyCauses.waiting("/etc/http.cfg", "http.cfg is being checked", "why", NOW);
+
+        Overview overview = of(Contact.ANSWERS, List.of(checking), site("www", on("a", Status.UP)));
+
+        assertThat(overview.isOk()).isFalse();
+        assertThat(overview.headline()).isEqualTo("All sites are up; http.cfg is being checked");
+    }
+
     @Test
     void whatIsDownHasACauseAndWhatNobodyServesIsNeverWell() {
         Random random = new Random(1);
@@ -137,6 +218,14 @@ class OverviewTest {
                     .toArray(Facts.OfService[]::new);
 
             Overview overview = of(Contact.values()[random.nextInt(4)], services);
+
+            assertThat(overview.isOk())
+                    .as("round %d", round)
+                    .isEqualTo(Stream.of(services)
+                            .allMatch(service -> service.backends().stream().anyMatch(Facts.OfBackend::serving)));
+            assertThat(overview.isOk() || !overview.causes().isEmpty())
+                    .as("round %d", round)
+                    .isTrue();
 
             for (Facts.OfService service : services) {
                 boolean served = service.backends().stream().anyMatch(Facts.OfBackend::serving);

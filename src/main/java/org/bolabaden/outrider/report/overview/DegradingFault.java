@@ -1,0 +1,33 @@
+package org.bolabaden.outrider.report.overview;
+
+import org.bolabaden.outrider.support.observe.Worded;
+
+/**
+ * The kinds of cause that turn this node's status from {@code ok} into {@code degraded} although no service is down.
+ * Scripts depend on that word and on the exit code of {@code outrider status}, so a new constant is a breaking change.
+ */
+public enum DegradingFault implements Worded {
+    /** The files have a mistake, and an earlier registry runs. */
+    REGISTRY,
+    /** A change that removes most services is held. */
+    REGISTRY_HELD,
+    /** The registry cannot be fetched. */
+    DISTRIBUTION,
+    /** A rendered file is not in force. */
+    OUTPUT,
+    /** Traefik's routers cannot be read. */
+    DISCOVERY,
+    /** The hop to another node is broken. */
+    HOP,
+    /** This node's public DNS records are not right. */
+    DNS,
+    /** A service gives requests to backends that are down. */
+    PANIC,
+    /** A service, a proxy or a file is not ready, by plan or for a moment. */
+    NOT_READY;
+
+    /** Returns true if the cause is of one of these kinds. */
+    static boolean includes(Cause cause) {
+        return Worded.of(values(), cause.kind()).isPresent();
+    }
+}
