@@ -2,13 +2,13 @@ package org.bolabaden.outrider.sidecar;
 
 import java.util.Optional;
 import org.bolabaden.outrider.apply.certificates.CertificateStage;
-import org.bolabaden.outrider.apply.certificates.edge.EdgeWatch;
 import org.bolabaden.outrider.apply.certificates.order.AccountProofs;
 import org.bolabaden.outrider.apply.certificates.order.AuthorityClock;
 import org.bolabaden.outrider.apply.certificates.order.OrderStage;
 import org.bolabaden.outrider.apply.haproxy.HaproxyStage;
 import org.bolabaden.outrider.fleet.peers.PeerStage;
 import org.bolabaden.outrider.fleet.peers.SealedFetch;
+import org.bolabaden.outrider.report.frontdoor.EdgeWatch;
 
 /** The stages that share certificates between the nodes, order them, and watch which ones the proxies serve. */
 record CertificateStages(CertificateStage shared, OrderStage orders, EdgeWatch served) {

@@ -1,4 +1,4 @@
-package org.bolabaden.outrider.apply.certificates.edge;
+package org.bolabaden.outrider.report.frontdoor;
 
 import java.time.Duration;
 import java.time.Instant;

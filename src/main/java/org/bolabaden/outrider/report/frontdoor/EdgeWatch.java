@@ -1,4 +1,4 @@
-package org.bolabaden.outrider.apply.certificates.edge;
+package org.bolabaden.outrider.report.frontdoor;
 
 import io.micrometer.core.instrument.Tags;
 import java.time.Duration;
@@ -23,7 +23,6 @@ import org.bolabaden.outrider.apply.certificates.ProblemLog;
 import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.NodeSettings;
 import org.bolabaden.outrider.config.registry.Stage;
-import org.bolabaden.outrider.report.frontdoor.ShownChain;
 import org.bolabaden.outrider.report.overview.Cause;
 import org.bolabaden.outrider.report.overview.CauseSource;
 import org.bolabaden.outrider.support.observe.Event;

@@ -1,9 +1,8 @@
-package org.bolabaden.outrider.apply.certificates.edge;
+package org.bolabaden.outrider.report.frontdoor;
 
 import java.time.Instant;
 import java.util.Optional;
 import org.bolabaden.outrider.apply.certificates.NameSet;
-import org.bolabaden.outrider.report.frontdoor.ShownChain;
 
 /** The result of a TLS handshake with this node's proxy for one name. */
 sealed interface EdgeAnswer {

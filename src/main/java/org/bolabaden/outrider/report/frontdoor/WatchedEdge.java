@@ -1,4 +1,4 @@
-package org.bolabaden.outrider.apply.certificates.edge;
+package org.bolabaden.outrider.report.frontdoor;
 
 import java.net.URI;
 import java.util.Optional;
@@ -19,7 +19,6 @@ import org.bolabaden.outrider.config.registry.MachineAddresses;
 import org.bolabaden.outrider.config.registry.Node;
 import org.bolabaden.outrider.config.registry.NodeSettings;
 import org.bolabaden.outrider.config.registry.Registry;
-import org.bolabaden.outrider.report.frontdoor.DoorAddresses;
 
 /**
  * The address at which this node's proxy terminates TLS, and the names to test there.
