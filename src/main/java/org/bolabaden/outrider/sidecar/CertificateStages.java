@@ -8,10 +8,10 @@ import org.bolabaden.outrider.apply.certificates.order.OrderStage;
 import org.bolabaden.outrider.apply.haproxy.HaproxyStage;
 import org.bolabaden.outrider.fleet.peers.PeerStage;
 import org.bolabaden.outrider.fleet.peers.SealedFetch;
-import org.bolabaden.outrider.report.frontdoor.EdgeWatch;
+import org.bolabaden.outrider.report.frontdoor.EdgeCertificates;
 
 /** The stages that share certificates between the nodes, order them, and watch which ones the proxies serve. */
-record CertificateStages(CertificateStage shared, OrderStage orders, EdgeWatch served) {
+record CertificateStages(CertificateStage shared, OrderStage orders, EdgeCertificates served) {
 
     static CertificateStages of(
             StageContext context,
@@ -39,7 +39,7 @@ record CertificateStages(CertificateStage shared, OrderStage orders, EdgeWatch s
         shared.orderBy(orders);
         shared.onNews(peers::publishSoon);
         peers.watchCertificates(shared::heard);
-        EdgeWatch served = new EdgeWatch(shared, context.events(), context.clock());
+        EdgeCertificates served = new EdgeCertificates(shared, context.events(), context.clock());
         fleet.records().watchCertificates(served::unservedRecords);
         return new CertificateStages(shared, orders, served);
     }

@@ -34,10 +34,10 @@ final class CertificateFaults {
      * @param proxy the proxy's name, for messages
      * @param trusted tells whether a known authority has signed the chain
      */
-    static Optional<DoorFault> of(
+    static Optional<EdgeFault> of(
             String proxy, String host, ShownChain shown, Predicate<ShownChain> trusted, Instant now) {
         if (shown.chain().isEmpty()) {
-            return Optional.of(new DoorFault(
+            return Optional.of(new EdgeFault(
                     "no_certificate",
                     "no certificate",
                     proxy + " refuses the TLS handshake",
@@ -46,7 +46,7 @@ final class CertificateFaults {
         }
         X509Certificate leaf = shown.chain().getFirst();
         if (!HostName.isAddress(host) && !covers(leaf, host)) {
-            return Optional.of(new DoorFault(
+            return Optional.of(new EdgeFault(
                     "wrong_certificate",
                     "a certificate for another name",
                     proxy + " shows " + quoted(leaf.getSubjectX500Principal().getName()) + ", which browsers refuse",
@@ -57,11 +57,11 @@ final class CertificateFaults {
         return outOfDate(proxy, leaf, now).or(() -> trusted.test(shown) ? Optional.empty() : untrusted(proxy, leaf));
     }
 
-    private static Optional<DoorFault> outOfDate(String proxy, X509Certificate leaf, Instant now) {
+    private static Optional<EdgeFault> outOfDate(String proxy, X509Certificate leaf, Instant now) {
         Instant from = leaf.getNotBefore().toInstant().truncatedTo(ChronoUnit.SECONDS);
         Instant until = leaf.getNotAfter().toInstant().truncatedTo(ChronoUnit.SECONDS);
         if (now.isAfter(until)) {
-            return Optional.of(new DoorFault(
+            return Optional.of(new EdgeFault(
                     "expired",
                     "an expired certificate",
                     "the certificate that " + proxy + " shows ended at " + until,
@@ -69,7 +69,7 @@ final class CertificateFaults {
                     true));
         }
         return now.isBefore(from)
-                ? Optional.of(new DoorFault(
+                ? Optional.of(new EdgeFault(
                         "not_yet_valid",
                         "a certificate that is not valid yet",
                         "the certificate that " + proxy + " shows begins at " + from,
@@ -78,8 +78,8 @@ final class CertificateFaults {
                 : Optional.empty();
     }
 
-    private static Optional<DoorFault> untrusted(String proxy, X509Certificate leaf) {
-        return Optional.of(new DoorFault(
+    private static Optional<EdgeFault> untrusted(String proxy, X509Certificate leaf) {
+        return Optional.of(new EdgeFault(
                 "untrusted",
                 "an untrusted certificate",
                 "the certificate that " + proxy + " shows is signed by "

@@ -22,7 +22,7 @@ import org.bolabaden.outrider.config.registry.Stage;
 import org.bolabaden.outrider.fleet.traefik.TraefikPoller;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 import org.bolabaden.outrider.plan.PlanUpdate;
-import org.bolabaden.outrider.report.frontdoor.DoorCertificates.Asked;
+import org.bolabaden.outrider.report.frontdoor.Handshakes.Asked;
 import org.bolabaden.outrider.report.overview.Cause;
 import org.bolabaden.outrider.report.overview.CauseSource;
 import org.bolabaden.outrider.report.overview.Facts;
@@ -41,11 +41,11 @@ public final class FrontDoorStage implements Stage, CauseSource {
     private final Inputs inputs;
     private final EventSink events;
     private final Worker worker;
-    private final DoorRouting routing;
-    private final DoorCertificates certificates = new DoorCertificates();
+    private final RoutingWatch routing;
+    private final Handshakes certificates = new Handshakes();
     private @Nullable Named named;
     private List<Long> certifiedBy = List.of();
-    private volatile Map<ServedName, DoorFault> faults = Map.of();
+    private volatile Map<ServedName, EdgeFault> faults = Map.of();
 
     /**
      * The inputs of the check that this node's proxies have a router and a valid certificate for each host name.
@@ -66,7 +66,7 @@ public final class FrontDoorStage implements Stage, CauseSource {
     public FrontDoorStage(Inputs inputs, EventSink events) {
         this.inputs = inputs;
         this.events = events;
-        this.routing = new DoorRouting(inputs.traefik().allRouters());
+        this.routing = new RoutingWatch(inputs.traefik().allRouters());
         this.worker = new Worker(
                 "front-door",
                 Duration.ofMinutes(3),
@@ -92,16 +92,16 @@ public final class FrontDoorStage implements Stage, CauseSource {
         return PACE;
     }
 
-    private Map<ServedName, DoorFault> look(PlanUpdate update, FrontDoorRules rules) throws InterruptedException {
+    private Map<ServedName, EdgeFault> look(PlanUpdate update, FrontDoorRules rules) throws InterruptedException {
         Configuration running = update.running();
         if (named == null || named.plan() != update.plan().sequence()) {
             named = new Named(
                     update.plan().sequence(),
                     ServedName.of(update.plan(), running.settings().traefik()),
-                    DoorAddresses.authorities(running));
+                    ProxyAddresses.authorities(running));
         }
         Named now = named;
-        Map<ServedName, DoorFault> found = new LinkedHashMap<>();
+        Map<ServedName, EdgeFault> found = new LinkedHashMap<>();
         Optional<TraefikConfig> traefik = inputs.traefik().running();
         Optional<Path> file = liveFile();
         if (traefik.isPresent() && file.isPresent()) {
@@ -111,10 +111,10 @@ public final class FrontDoorStage implements Stage, CauseSource {
         List<Long> basis = List.of(now.plan(), routing.lastRead());
         if (rules.certificates() && !(basis.equals(certifiedBy) && certificates.rests())) {
             certifiedBy = basis;
-            Map<ServedName, List<Asked>> doors = secureDoors(now.names(), running, traefik);
-            Map<Asked, DoorFault> refused = certificates.look(
-                    doors.values().stream().flatMap(List::stream).collect(Collectors.toSet()), now.authorities());
-            doors.forEach((name, asked) -> asked.stream()
+            Map<ServedName, List<Asked>> targets = httpsTargets(now.names(), running, traefik);
+            Map<Asked, EdgeFault> refused = certificates.look(
+                    targets.values().stream().flatMap(List::stream).collect(Collectors.toSet()), now.authorities());
+            targets.forEach((name, asked) -> asked.stream()
                     .filter(refused::containsKey)
                     .forEach(one -> found.putIfAbsent(name, refused.get(one))));
         }
@@ -134,30 +134,30 @@ public final class FrontDoorStage implements Stage, CauseSource {
                 .findFirst();
     }
 
-    private Map<ServedName, List<Asked>> secureDoors(
+    private Map<ServedName, List<Asked>> httpsTargets(
             List<ServedName> names, Configuration running, Optional<TraefikConfig> traefik) {
-        Optional<Endpoint> haproxy = DoorAddresses.ofHaproxy(running.settings())
+        Optional<Endpoint> haproxy = ProxyAddresses.ofHaproxy(running.settings())
                 .filter(_ -> inputs.haproxyAnswers().getAsBoolean());
         Map<String, Optional<Endpoint>> entryPoints = new HashMap<>();
-        Map<ServedName, List<Asked>> doors = new LinkedHashMap<>();
+        Map<ServedName, List<Asked>> targets = new LinkedHashMap<>();
         for (ServedName name : names) {
             routing.secureEntryPoint(name)
                     .flatMap(entryPoint -> entryPoints.computeIfAbsent(
                             entryPoint,
                             _ -> traefik.map(config -> config.entryPoints().get(entryPoint))
-                                    .flatMap(known -> DoorAddresses.ofTraefik(running, known))))
-                    .ifPresent(door -> add(doors, name, new Asked(Facts.TRAEFIK, door, name.host())));
+                                    .flatMap(known -> ProxyAddresses.ofTraefik(running, known))))
+                    .ifPresent(address -> add(targets, name, new Asked(Facts.TRAEFIK, address, name.host())));
             haproxy.filter(_ -> name.written())
-                    .ifPresent(door -> add(doors, name, new Asked(Facts.HAPROXY, door, name.host())));
+                    .ifPresent(address -> add(targets, name, new Asked(Facts.HAPROXY, address, name.host())));
         }
-        return doors;
+        return targets;
     }
 
-    private static void add(Map<ServedName, List<Asked>> doors, ServedName name, Asked asked) {
-        doors.computeIfAbsent(name, _ -> new ArrayList<>()).add(asked);
+    private static void add(Map<ServedName, List<Asked>> targets, ServedName name, Asked asked) {
+        targets.computeIfAbsent(name, _ -> new ArrayList<>()).add(asked);
     }
 
-    private void publish(Map<ServedName, DoorFault> next) {
+    private void publish(Map<ServedName, EdgeFault> next) {
         Map<String, String> before = byService(faults);
         Map<String, String> after = byService(next);
         faults = next;
@@ -173,7 +173,7 @@ public final class FrontDoorStage implements Stage, CauseSource {
                         .reason("this node's edge no longer shows that fault")));
     }
 
-    private static Map<String, String> byService(Map<ServedName, DoorFault> faults) {
+    private static Map<String, String> byService(Map<ServedName, EdgeFault> faults) {
         Map<String, String> reasons = new LinkedHashMap<>();
         faults.forEach((name, fault) -> reasons.putIfAbsent(
                 name.service(), fault.titleFor(List.of(name.host())) + ": " + fault.why() + ". " + fault.next()));
@@ -182,6 +182,6 @@ public final class FrontDoorStage implements Stage, CauseSource {
 
     @Override
     public List<Cause> causes(Instant now) {
-        return DoorFault.causes(faults, now);
+        return EdgeFault.causes(faults, now);
     }
 }

@@ -22,7 +22,7 @@ record RoutingFaults(Path file, Predicate<String> written, List<String> unreadab
     private static final int LONGEST_ERROR = 200;
     private static final Pattern ABOUT_A_RULE = Pattern.compile("\\b(rule|matcher|regexp)\\b");
 
-    Optional<DoorFault> of(ServedName name, Fate fate) {
+    Optional<EdgeFault> of(ServedName name, Fate fate) {
         return switch (fate) {
             case Fate.Routed _ -> Optional.empty();
             case Fate.Taken taken -> Optional.of(taken(taken.by()));
@@ -32,17 +32,17 @@ record RoutingFaults(Path file, Predicate<String> written, List<String> unreadab
     }
 
     /** Describes the fault of a catch-all router. Its rule is not quoted, since it may hold a secret key. */
-    private static DoorFault taken(Router by) {
+    private static EdgeFault taken(Router by) {
         String router = "the router " + PrintableText.line(by.shortName(), LONGEST_ERROR);
         if (by.protocol() == Protocol.TCP) {
-            return new DoorFault(
+            return new EdgeFault(
                     "catch_all",
                     "a catch-all in the way",
                     router + " takes every connection at the entry point",
                     "Give that TCP router an entry point of its own.",
                     true);
         }
-        return new DoorFault(
+        return new EdgeFault(
                 "catch_all",
                 "a catch-all in the way",
                 router + " comes first with its priority of " + by.priority() + ", and gets the requests",
@@ -52,14 +52,14 @@ record RoutingFaults(Path file, Predicate<String> written, List<String> unreadab
                 true);
     }
 
-    private static DoorFault disabled(Router router) {
+    private static EdgeFault disabled(Router router) {
         String errors = String.join("; ", router.definition().at("error").texts());
         // Traefik's error about a rule may quote the rule, or a single value of it, and a value may be a secret.
         boolean ofRule = errors.contains(router.ruleText())
                 || (ABOUT_A_RULE.matcher(errors).find()
                         && !ShownRule.of(router.ruleText()).equals(router.ruleText()));
         String message = ofRule ? "its rule is wrong" : PrintableText.line(errors, LONGEST_ERROR);
-        return new DoorFault(
+        return new EdgeFault(
                 "disabled",
                 "a router that Traefik has disabled",
                 "Traefik says: " + message,
@@ -67,8 +67,8 @@ record RoutingFaults(Path file, Predicate<String> written, List<String> unreadab
                 true);
     }
 
-    private DoorFault notLoaded() {
-        return new DoorFault(
+    private EdgeFault notLoaded() {
+        return new EdgeFault(
                 "not_loaded",
                 "no router in Traefik",
                 "Traefik has not loaded " + file
@@ -78,8 +78,8 @@ record RoutingFaults(Path file, Predicate<String> written, List<String> unreadab
                 true);
     }
 
-    private DoorFault notWritten() {
-        return new DoorFault(
+    private EdgeFault notWritten() {
+        return new EdgeFault(
                 "not_written",
                 "no router in Traefik",
                 "Outrider has written none into " + file,

@@ -31,12 +31,12 @@ public record ShownChain(List<X509Certificate> chain) {
      * refuses the name; the result is empty if the handshake fails otherwise before a certificate comes. Blocks for
      * some seconds at most.
      */
-    public static Optional<ShownChain> at(Endpoint door, String host) {
+    public static Optional<ShownChain> at(Endpoint address, String host) {
         ChainRecorder recorder = new ChainRecorder();
         try (Socket plain = new Socket(java.net.Proxy.NO_PROXY)) {
-            plain.connect(new InetSocketAddress(door.host(), door.port()), TIMEOUT_MILLIS);
+            plain.connect(new InetSocketAddress(address.host(), address.port()), TIMEOUT_MILLIS);
             plain.setSoTimeout(TIMEOUT_MILLIS);
-            greet(plain, host, recorder);
+            handshake(plain, host, recorder);
         } catch (IOException | GeneralSecurityException | IllegalArgumentException ended) {
             // A handshake that fails for lack of a client certificate has already recorded the proxy's chain.
             if (String.valueOf(ended.getMessage()).contains("unrecognized_name")) {
@@ -53,7 +53,7 @@ public record ShownChain(List<X509Certificate> chain) {
     }
 
     /** Makes the TLS handshake. The context is new each time, since a resumed session shows no certificate. */
-    private static void greet(Socket plain, String host, ChainRecorder recorder)
+    private static void handshake(Socket plain, String host, ChainRecorder recorder)
             throws IOException, GeneralSecurityException {
         SSLContext context = SSLContext.getInstance("TLS");
         context.init(new KeyManager[0], new TrustManager[] {recorder}, null);

@@ -45,7 +45,7 @@ record WatchedEdge(Endpoint address, Set<String> names) {
         Optional<DnsSettings.EdgeCheck> check = settings.dns()
                 .flatMap(dns -> dns.withdrawal().edge())
                 .filter(one -> "https".equals(one.url().getScheme()));
-        Optional<Endpoint> address = DoorAddresses.ofHaproxy(settings)
+        Optional<Endpoint> address = ProxyAddresses.ofHaproxy(settings)
                 .or(() -> check.map(one -> Endpoint.of(one.url())))
                 .or(() -> traefik(settings, registry));
         return address.map(known -> new WatchedEdge(known, names(registry, check)))

@@ -44,7 +44,7 @@ import org.bolabaden.outrider.plan.LatestPlan;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.plan.PlannerThread;
 import org.bolabaden.outrider.plan.Proxies;
-import org.bolabaden.outrider.report.frontdoor.EdgeWatch;
+import org.bolabaden.outrider.report.frontdoor.EdgeCertificates;
 import org.bolabaden.outrider.report.history.HistoryStage;
 import org.bolabaden.outrider.report.otlp.OtlpExport;
 import org.bolabaden.outrider.report.overview.CauseSource;
@@ -79,7 +79,7 @@ public record Stages(
         PrimaryStage primaries,
         PeerStage peers,
         CertificateStage certificates,
-        EdgeWatch edgeCertificates,
+        EdgeCertificates edgeCertificates,
         DrainStage drains,
         PublicRecords records,
         PlannerThread planner,

@@ -57,7 +57,7 @@ class OverviewTest {
 
     @Test
     void aSiteThatAStageKnowsToFailIsDownThoughItsChecksPass() {
-        Cause outage = Cause.ofOutage("door", "www", "www answers 404", "why", "next", NOW, List.of("www"));
+        Cause outage = Cause.ofOutage("front_door", "www", "www answers 404", "why", "next", NOW, List.of("www"));
 
         Overview overview = of(Contact.ANSWERS, List.of(outage), site("www", on("a", Status.UP)));
 

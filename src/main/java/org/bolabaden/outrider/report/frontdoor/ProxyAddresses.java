@@ -17,11 +17,11 @@ import org.bolabaden.outrider.fleet.traefik.TraefikPoller;
 import org.bolabaden.outrider.fleet.traefik.model.EntryPoint;
 
 /** Where this node's proxies take HTTPS, as far as its settings and Traefik say. Pure. */
-public final class DoorAddresses {
+public final class ProxyAddresses {
     private static final String HAPROXY_HTTP = "builtin:haproxy-http";
     private static final Set<String> EVERY_ADDRESS = Set.of("", "*", "0.0.0.0");
 
-    private DoorAddresses() {}
+    private ProxyAddresses() {}
 
     /** Returns where HAProxy takes HTTPS, or empty if Outrider writes no HTTPS bind for it. */
     public static Optional<Endpoint> ofHaproxy(NodeSettings settings) {

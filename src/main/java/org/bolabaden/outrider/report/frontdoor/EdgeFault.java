@@ -14,7 +14,7 @@ import org.bolabaden.outrider.report.overview.Cause;
  * @param title what the names have, such as {@code no router in Traefik}
  * @param outage false where visitors may be served all the same, as behind a CDN that accepts any certificate
  */
-record DoorFault(String kind, String title, String why, String next, boolean outage) {
+record EdgeFault(String kind, String title, String why, String next, boolean outage) {
     private static final int MOST_NAMED = 3;
 
     String titleFor(List<String> hosts) {
@@ -22,8 +22,8 @@ record DoorFault(String kind, String title, String why, String next, boolean out
     }
 
     /** Returns one cause for each distinct fault, covering all names that have it. */
-    static List<Cause> causes(Map<ServedName, DoorFault> faults, Instant now) {
-        Map<DoorFault, List<ServedName>> names = new LinkedHashMap<>();
+    static List<Cause> causes(Map<ServedName, EdgeFault> faults, Instant now) {
+        Map<EdgeFault, List<ServedName>> names = new LinkedHashMap<>();
         faults.forEach((name, fault) ->
                 names.computeIfAbsent(fault, _ -> new ArrayList<>()).add(name));
         return names.entrySet().stream()

@@ -35,7 +35,7 @@ import org.bolabaden.outrider.support.observe.Worker;
  * The stage that watches which certificates this node's proxy presents. Its thread starts when the node first has a
  * proxy with names, or shares certificates.
  */
-public final class EdgeWatch implements Stage, CauseSource {
+public final class EdgeCertificates implements Stage, CauseSource {
     private static final Duration BUSY = Duration.ofSeconds(1);
     private static final Duration CALM = Duration.ofSeconds(5);
     private static final Duration LONGEST_TURN = Duration.ofHours(1);
@@ -61,7 +61,7 @@ public final class EdgeWatch implements Stage, CauseSource {
      */
     private record Found(EdgeView view, Set<String> missing) {}
 
-    public EdgeWatch(FleetCertificates fleet, EventSink events, InstantSource clock) {
+    public EdgeCertificates(FleetCertificates fleet, EventSink events, InstantSource clock) {
         this.fleet = fleet;
         this.clock = clock;
         this.problems = new ProblemLog(events);

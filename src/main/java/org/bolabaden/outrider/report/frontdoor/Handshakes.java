@@ -20,7 +20,7 @@ import org.bolabaden.outrider.config.registry.Endpoint;
  * has its turn before any has a second. If a name's certificate has changed, all names that had the same one are asked
  * again.
  */
-final class DoorCertificates {
+final class Handshakes {
     private static final Duration PACE = Duration.ofSeconds(5);
     // A fault is confirmed after this time, since a proxy that is starting shows its default certificate for a moment.
     private static final Duration SECOND_LOOK = Duration.ofSeconds(2);
@@ -38,7 +38,7 @@ final class DoorCertificates {
     private long trustSince = lastSample;
 
     /** A name at one proxy's address for HTTPS. */
-    record Asked(String proxy, Endpoint door, String host) {}
+    record Asked(String proxy, Endpoint address, String host) {}
 
     /**
      * The last certificate chain seen for a name. A fault in it is reported only once it is confirmed by a second look.
@@ -48,7 +48,7 @@ final class DoorCertificates {
     /**
      * Makes the handshakes that are due, and returns the faults of all those names. Blocks for some seconds at most.
      */
-    Map<Asked, DoorFault> look(Set<Asked> names, List<Path> authorityFiles) {
+    Map<Asked, EdgeFault> look(Set<Asked> names, List<Path> authorityFiles) {
         long began = System.nanoTime();
         seen.keySet().retainAll(names);
         due.retainAll(names);
@@ -83,7 +83,7 @@ final class DoorCertificates {
     }
 
     private void ask(Asked name) {
-        Optional<ShownChain> shown = ShownChain.at(name.door(), name.host());
+        Optional<ShownChain> shown = ShownChain.at(name.address(), name.host());
         Seen before = seen.get(name);
         boolean same = before != null && before.shown().equals(shown);
         // Equal certificate chains share one copy in memory.
@@ -107,8 +107,8 @@ final class DoorCertificates {
         }
     }
 
-    private Map<Asked, DoorFault> faults(List<Path> authorityFiles) {
-        Map<Asked, DoorFault> faults = new HashMap<>();
+    private Map<Asked, EdgeFault> faults(List<Path> authorityFiles) {
+        Map<Asked, EdgeFault> faults = new HashMap<>();
         Instant now = Instant.now();
         allWell = true;
         Predicate<ShownChain> isTrusted =

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * Knows what this node's Traefik does with each name. It reads all routers when a name, Outrider's file or Traefik has
  * changed, while a name has a fault, and every five minutes. Not thread-safe.
  */
-final class DoorRouting {
+final class RoutingWatch {
     private static final Duration SHORTEST_PAUSE = Duration.ofSeconds(1);
     private static final Duration LONGEST_PAUSE = Duration.ofMinutes(5);
     // The pause is ten times as long as the last reading, since thousands of routers cost Traefik tenths of a second.
@@ -33,13 +33,13 @@ final class DoorRouting {
     private @Nullable TraefikConfig traefik;
     private Map<ServedName, Fate> fates = Map.of();
     private Map<ServedName, Long> wrongSince = Map.of();
-    private Map<ServedName, DoorFault> faults = Map.of();
+    private Map<ServedName, EdgeFault> faults = Map.of();
     private long read = System.nanoTime() - LONGEST_PAUSE.toNanos();
     private long fileModified;
     private long fileChanged = read;
     private long pause = SHORTEST_PAUSE.toNanos();
 
-    DoorRouting(AllRouters source) {
+    RoutingWatch(AllRouters source) {
         this.source = source;
     }
 
@@ -51,7 +51,7 @@ final class DoorRouting {
      * @param file the file that Outrider writes for Traefik
      */
     @SuppressWarnings("ReferenceEquality")
-    Map<ServedName, DoorFault> look(List<ServedName> wanted, TraefikConfig now, Path file) throws InterruptedException {
+    Map<ServedName, EdgeFault> look(List<ServedName> wanted, TraefikConfig now, Path file) throws InterruptedException {
         long age = System.nanoTime() - read;
         long modified = file.toFile().lastModified();
         if (modified != fileModified) {
@@ -95,7 +95,7 @@ final class DoorRouting {
         String text = wrong.isEmpty() ? "" : text(file);
         RoutingFaults routingFaults =
                 new RoutingFaults(file, host -> text.contains("Host(`" + host + "`)"), now.unreadableFiles());
-        Map<ServedName, DoorFault> lasting = new LinkedHashMap<>();
+        Map<ServedName, EdgeFault> lasting = new LinkedHashMap<>();
         wrong.forEach((name, since) -> routingFaults
                 .of(name, Objects.requireNonNull(fates.get(name)))
                 .filter(_ -> read - since >= LASTING.toNanos())
