@@ -74,7 +74,9 @@ record ReloadPrinter(Terminal terminal, boolean json, boolean registry) {
         boolean ok = error.isEmpty() && last.outputs().stream().allMatch(ReloadPrinter::isLive);
         if (json) {
             ObjectNode whole = JsonNodeFactory.instance.objectNode().put("status", ok ? "ok" : "degraded");
-            last.registry().filter(known -> registry).ifPresent(known -> whole.set("registry", Json.tree(known)));
+            if (registry) {
+last.registry().ifPresent(known -> whole.set("registry", Json.tree(known)));
+}
             terminal.say(whole.set("outputs", Json.tree(last.outputs())).toString());
         } else {
             print(last, printed, true);

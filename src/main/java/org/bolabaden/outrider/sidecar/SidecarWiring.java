@@ -105,9 +105,9 @@ class SidecarWiring {
         FleetStages fleet = FleetStages.of(context, configuration, checks, sentinels, planner::replan);
         ProxyStages proxies =
                 ProxyStages.of(context, configuration, checks.engine(), fleet.primaries(), otlp, this::stages);
-        proxies.haproxy()
-                .filter(stage -> upgraded)
-                .ifPresent(stage -> stage.applier().upgraded());
+        if (upgraded) {
+proxies.haproxy().ifPresent(stage -> stage.applier().upgraded());
+}
         CertificateStages certificates = CertificateStages.of(context, configuration, fleet, proxies.haproxy());
         stages = new Stages(
                 version,

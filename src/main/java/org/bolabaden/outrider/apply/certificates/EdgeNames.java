@@ -30,7 +30,7 @@ public final class EdgeNames {
     private static Stream<String> of(Service service) {
         return service.route()
                 .map(route ->
-                        Stream.of(route.host()).filter(host -> route.link().startsWith("https:")))
+                        route.link().startsWith("https:") ? Stream.of(route.host()) : Stream.<String>empty())
                 .orElseGet(() -> service.hosts().stream().map(HostPattern::text));
     }
 }

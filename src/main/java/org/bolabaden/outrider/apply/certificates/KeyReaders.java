@@ -40,7 +40,7 @@ record KeyReaders(Optional<Integer> group, boolean closed) {
         boolean closed = (mode & OTHERS_ENTER) == 0;
         boolean shared = (mode & GROUP_ENTERS) != 0 && (closed || (mode & SET_GROUP) != 0);
         Integer group = (Integer) Files.getAttribute(directory, "unix:gid");
-        return new KeyReaders(Optional.of(group).filter(any -> shared), closed);
+        return new KeyReaders(shared ? Optional.of(group) : Optional.empty(), closed);
     }
 
     /**

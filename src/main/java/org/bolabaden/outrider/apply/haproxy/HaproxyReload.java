@@ -12,6 +12,7 @@ import java.util.SortedSet;
 import java.util.function.Consumer;
 import org.bolabaden.outrider.apply.render.Reload;
 import org.bolabaden.outrider.config.registry.NodeSettings.Template;
+import org.bolabaden.outrider.report.notify.send.Outcome;
 import org.bolabaden.outrider.support.process.Commands;
 
 /**
@@ -99,8 +100,8 @@ public final class HaproxyReload implements Reload {
     private Outcome attempt(Template template) throws ReloadFailedException {
         long from = ticks.nanos();
         ReloadVerifier newWorker = new ReloadVerifier(runtime, master, commands::stopped, ticks);
-        writtenWhileAway = Optional.of(template).filter(any -> newWorker.nobodyBefore());
-        if (newWorker.nobodyBefore()) {
+        writtenWhileAway = newWorker.nobodyBefore() ? Optional.of(template) : Optional.empty();
+if (newWorker.nobodyBefore()) {
             return new Outcome.Idle("HAProxy does not run; it reads the file when it starts");
         }
         if (newWorker.masterAnswers()) {

@@ -32,7 +32,8 @@ final class PassiveCheckLimit {
             histories.remove(backend);
             return Optional.empty();
         }
-        return PassiveCheckSignal.between(before, after).filter(signal -> admits(backend, now));
+        Optional<PassiveCheckSignal> signal = PassiveCheckSignal.between(before, after);
+return signal.isPresent() && admits(backend, now) ? signal : Optional.empty();
     }
 
     /**

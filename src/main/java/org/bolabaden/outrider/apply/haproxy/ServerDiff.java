@@ -130,10 +130,9 @@ final class ServerDiff {
             return;
         }
         // A hand-written server with another port takes its own route, such as a tunnel, so its address stays.
-        server.address()
-                .filter(address -> !now.address().equals(Optional.of(address)) || now.port() != server.port())
-                .filter(address -> !pool.handWritten() || now.port() == server.port())
-                .ifPresent(address -> phases.prepare.add(new SetAddress(server.ref(), address, server.port())));
+        if (!pool.handWritten() || now.port() == server.port()) {
+server.address().filter(address -> !now.address().equals(Optional.of(address)) || now.port() != server.port()).ifPresent(address -> phases.prepare.add(new SetAddress(server.ref(), address, server.port())));
+}
         // Checks are enabled only on servers that we added; an operator's "disable health" on other servers stands.
         if (now.checkConfigured()
                 && !now.checkEnabled()
@@ -167,10 +166,9 @@ final class ServerDiff {
             return;
         }
         handWritten.ready(server, now, phases.in);
-        weight(server, now)
-                .filter(command ->
-                        limits.touched().mayWeigh(now, server.weight().value()))
-                .ifPresent(lowers(server, now) ? phases.out::add : phases.prepare::add);
+        if (limits.touched().mayWeigh(now, server.weight().value())) {
+weight(server, now).ifPresent(lowers(server, now) ? phases.out::add : phases.prepare::add);
+}
     }
 
     private void ready(DesiredState.Server server, ServerState now, Turns phases, DesiredState.Pool pool) {

@@ -127,7 +127,7 @@ final class EdgeRouters {
     private Optional<EdgeRouter> router(ServicePlan plan, DiscoveredRoute route, RouteLeg leg) {
         List<ServerPlan> others = others(plan, leg);
         Optional<Forwarding.Listener> listener =
-                forwarding.listener().filter(any -> leg.way() != RouteLeg.Way.HEADERS && !hasLostAllCopies(plan));
+                leg.way() == RouteLeg.Way.HEADERS || hasLostAllCopies(plan) ? Optional.empty() : forwarding.listener();
         List<EdgeRouter.Place> places = listener.map(
                         own -> List.of(new EdgeRouter.Place(written(own.url(), route.http2()), 1, "")))
                 .orElseGet(() -> places(others, route, leg));

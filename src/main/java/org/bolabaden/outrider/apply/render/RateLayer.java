@@ -51,11 +51,14 @@ public record RateLayer(
         String direct = directHost.isEmpty() || first.rank() <= ServiceRouter.OF_PATTERNS
                 ? ""
                 : TraefikRules.like(new HostPattern(directHost));
-        List<ServiceRouter> parents = own.stream()
+        if (children.size() <= 1 && direct.isEmpty()) {
+return Optional.empty();
+}
+List<ServiceRouter> parents = own.stream()
                 .map(router -> parent(router, router.equals(first) ? direct : "", shared))
                 .toList();
         return Optional.of(new RateLayer(parents, children, direct, rest))
-                .filter(layer -> children.size() > 1 || !direct.isEmpty());
+                ;
     }
 
     private static ServiceRouter parent(ServiceRouter router, String direct, List<String> shared) {

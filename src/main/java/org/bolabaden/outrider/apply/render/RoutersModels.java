@@ -22,8 +22,8 @@ record RoutersModels(NodeSettings.Traefik settings, TraefikRouters routers, Trae
         List<ServiceRouter> own = open && (!site.claims().isEmpty() || rules.sharesAHost(service))
                 ? ServiceRouter.of(service, site, planned, rules, settings)
                 : List.of();
-        return new RoutersModel(
-                open,
+        Optional<RateLayer> rate = RateLayer.of(service, own, planned, direct ? directHost : "");
+return new RoutersModel(open,
                 direct,
                 planned.cached(),
                 planned.priority(),
@@ -31,9 +31,7 @@ record RoutersModels(NodeSettings.Traefik settings, TraefikRouters routers, Trae
                 planned.middlewares(),
                 own,
                 planned.tlsOptions(),
-                RateLayer.of(service, own, planned, direct ? directHost : "")
-                        .filter(any -> hasChildRouters())
-                        .orElse(null),
+                rate.isPresent() && hasChildRouters() ? rate.get() : null,
                 refusal(service, planned).orElse(null),
                 routers.twins().getOrDefault(service.name(), ""));
     }
@@ -68,9 +66,10 @@ record RoutersModels(NodeSettings.Traefik settings, TraefikRouters routers, Trae
     }
 
     private Optional<PathRefusal> refusal(Service service, TraefikRouters.OfService planned) {
-        return Optional.of(service)
-                .filter(any -> planned.priority() == TraefikRouters.ABOVE_LABELS)
-                .map(rules::ofGuardedPaths)
+        if (planned.priority() != TraefikRouters.ABOVE_LABELS) {
+return Optional.empty();
+}
+return Optional.of(rules.ofGuardedPaths(service))
                 .filter(rule -> !rule.isEmpty())
                 .map(rule -> new PathRefusal(rule, routers.entryPoints(), routers.secureEntryPoints()));
     }

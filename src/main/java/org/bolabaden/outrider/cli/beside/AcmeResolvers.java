@@ -24,7 +24,7 @@ final class AcmeResolvers {
         Optional<String> chosen = secure.map(one ->
                         one.definition().at("http", "tls", "certResolver").text())
                 .filter(name -> !name.isEmpty())
-                .or(() -> names.stream().findFirst().filter(any -> names.size() == 1));
+                .or(() -> names.size() == 1 ? Optional.of(names.getFirst()) : Optional.empty());
         if (chosen.isEmpty() && names.size() > 1) {
             lacks.warnings.add("Traefik has several certificate resolvers (" + String.join(", ", names)
                     + "): traefik.cert_resolver in watcher.yaml names the one for the other nodes' host names");

@@ -77,7 +77,9 @@ final class EntranceServices {
         } else if (wider.isEmpty() && !fate.isServed()) {
             unserved.addAll(fate.draft().notes);
         } else {
-            wider.filter(_ -> !fate.isServed()).ifPresent(place::refuseInside);
+            if (!fate.isServed()) {
+wider.ifPresent(place::refuseInside);
+}
             services.put(List.of(place.host(), place.path()), place);
         }
     }

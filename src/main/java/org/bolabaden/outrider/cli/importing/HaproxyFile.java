@@ -123,13 +123,14 @@ final class HaproxyFile {
         }
         HaproxyProxy proxy = proxy(section, section.isHttp());
         if (!section.all("server").isEmpty() || !section.isFrontend()) {
-            return Optional.of("no imported service leads to this backend")
-                    .filter(_ -> !pools.contains(section.name()));
+            return pools.contains(section.name()) ? Optional.empty() : Optional.of("no imported service leads to this backend");
         }
         if (proxy.binds().isEmpty()) {
             return Optional.of("it binds no port");
         }
-        return Optional.of("it leads to no backend")
-                .filter(_ -> proxy.rules().stream().allMatch(rule -> rule.action() == Action.UNKNOWN));
+        if (proxy.rules().stream().allMatch(rule -> rule.action() == Action.UNKNOWN)) {
+return Optional.of("it leads to no backend");
+}
+return Optional.empty();
     }
 }

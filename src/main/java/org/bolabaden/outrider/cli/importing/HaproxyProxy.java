@@ -40,7 +40,10 @@ record HaproxyProxy(
                     .map(Line::toString)
                     .collect(Collectors.joining(", ")));
         }
-        lines.takeLast("compression algo .+").filter(_ -> http).ifPresent(_ -> common.keys.put("compress", true));
+        boolean compresses = lines.takeLast("compression algo .+").isPresent();
+if (compresses && http) {
+common.keys.put("compress", true);
+}
         List<HaproxyRule> rules = RuleReader.take(section, lines, http);
         List<Line> binds = section.isFrontend() ? lines.take("bind .+") : List.of();
         // Read backend settings in frontends too. A frontend inherits them from "defaults" without effect, and they

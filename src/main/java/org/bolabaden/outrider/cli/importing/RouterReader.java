@@ -97,7 +97,7 @@ final class RouterReader {
                 .map(first -> setUp.settings.entryPoints().get(first.entryPoint()));
         entryPoint.ifPresent(known -> EntryPointKeys.say(known, draft));
         entrances.stream().findFirst().ifPresent(this::entrance);
-        tls(entryPoint.filter(known -> !tcp && router.tlsOptions().isEmpty()));
+        tls(!tcp && router.tlsOptions().isEmpty() ? entryPoint : Optional.empty());
         keys.rest().forEach(key -> draft.close("the key " + key + " of its router"));
         Optional<String> leftOut = new BalancerKeys(setUp, draft).say(router);
         if (leftOut.isPresent() && draft.backends.isEmpty() && !BalancerKeys.hasServers(passages)) {

@@ -55,9 +55,9 @@ record StaticSettings(
         running.config().entryPoints().forEach((name, known) -> entryPoints.put(lower(name), known));
         boolean asked = !entryPoints.isEmpty();
         for (Container traefik : traefiks) {
-            traefik.unclear()
-                    .filter(reason -> !asked)
-                    .ifPresent(reason -> closedBy.add("the entry points of " + traefik.name() + ", since " + reason));
+            if (!asked) {
+traefik.unclear().ifPresent(reason -> closedBy.add("the entry points of " + traefik.name() + ", since " + reason));
+}
             if (traefik.traefik().orElseThrow().isWhole()) {
                 trees.add(tree(traefik.traefik().orElseThrow().flags()));
             } else if (files.isEmpty() && !asked) {

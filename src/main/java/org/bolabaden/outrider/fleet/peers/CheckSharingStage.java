@@ -114,7 +114,8 @@ public final class CheckSharingStage implements CheckPacing {
     @Override
     public Optional<Duration> pace(BackendId backend, Verdict.Status settled) {
         CheckAssignment now = assignment;
-        return now.seldom(backend).filter(seldom -> agree(now, backend, settled));
+        Optional<Duration> seldom = now.seldom(backend);
+return seldom.isPresent() && agree(now, backend, settled) ? seldom : Optional.empty();
     }
 
     /**

@@ -143,7 +143,7 @@ final class PeerPolling implements AutoCloseable {
      */
     private Next next(Duration pause) {
         try {
-            Optional<Path> file = settings.tokenFile().filter(_ -> pause.isZero() && !closed);
+            Optional<Path> file = pause.isZero() && !closed ? settings.tokenFile() : Optional.empty();
             return new Next(pause, file.isPresent() ? Optional.of(token.read(file.get())) : Optional.empty());
         } catch (IOException unreadable) {
             // The next request reads the token file again, and reports the failure.

@@ -211,9 +211,7 @@ public final class Peers implements DrainSource {
     /** Returns the Traefik routes offered by each peer that was heard since this process began. */
     public Map<NodeName, Optional<NodeOffers>> offers() {
         Map<NodeName, Optional<NodeOffers>> all = new LinkedHashMap<>();
-        members.forEach((node, member) -> member.view()
-                .filter(view -> member.heard().isPresent())
-                .ifPresent(view -> all.put(node, view.offers())));
+        members.forEach((node, member) -> member.heardView().ifPresent(view -> all.put(node, view.offers())));
         return all;
     }
 
@@ -224,16 +222,18 @@ public final class Peers implements DrainSource {
     public Map<NodeName, Set<String>> vouched() {
         Map<NodeName, Set<String>> all = new LinkedHashMap<>();
         members.forEach((node, member) ->
-                member.view().filter(view -> member.up()).ifPresent(view -> all.put(node, view.vouched())));
+                {
+if (member.up()) {
+member.view().ifPresent(view -> all.put(node, view.vouched()));
+}
+});
         return all;
     }
 
     /** Returns the published containers of each peer that was heard since this process began. */
     public Map<NodeName, List<PublishedService>> containers() {
         Map<NodeName, List<PublishedService>> all = new LinkedHashMap<>();
-        members.forEach((node, member) -> member.view()
-                .filter(view -> member.heard().isPresent())
-                .ifPresent(view -> all.put(node, view.containers())));
+        members.forEach((node, member) -> member.heardView().ifPresent(view -> all.put(node, view.containers())));
         return all;
     }
 

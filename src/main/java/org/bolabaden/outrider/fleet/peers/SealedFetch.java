@@ -54,7 +54,7 @@ public final class SealedFetch implements CertificatePeers, EditionPeers {
                             case UP -> PeerCertificates.Contact.UP;
                             case DOWN -> PeerCertificates.Contact.DOWN;
                         },
-                        peer.view().filter(view -> peer.heard().isPresent()).flatMap(NodeReport::certificates)))
+                        peer.heardView().flatMap(NodeReport::certificates)))
                 .toList();
     }
 

@@ -29,7 +29,7 @@ final class ApiHealth {
 
     /** Returns why the last poll failed, but only after several failures in a row. */
     Optional<String> fault() {
-        return lastFault.filter(any -> failures >= REPORTED_AT);
+        return failures >= REPORTED_AT ? lastFault : Optional.empty();
     }
 
     /** Returns why Traefik counts as down; empty if it does not. */

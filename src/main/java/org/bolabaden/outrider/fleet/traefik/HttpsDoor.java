@@ -23,9 +23,12 @@ record HttpsDoor(String entryPoint, List<Router> tcpRouters) {
     private static final int HTTPS = 443;
 
     static Optional<HttpsDoor> of(TraefikConfig config, NodeSettings.Traefik settings) {
-        boolean marked = config.entryPoints().values().stream().anyMatch(EntryPoint::asDefault);
+        if (!isUnnamed(settings)) {
+return Optional.empty();
+}
+boolean marked = config.entryPoints().values().stream().anyMatch(EntryPoint::asDefault);
         return EntryPoint.forVisitors(HTTPS, "websecure", config.entryPoints())
-                .filter(any -> isUnnamed(settings))
+                
                 .map(config.entryPoints()::get)
                 .filter(one -> (one.asDefault() || !marked) && !one.name().equals("traefik"))
                 .filter(one -> !one.tls() && !one.udp() && one.unknownKeys().isEmpty())

@@ -27,7 +27,7 @@ record RouterTls(ExistingTraefik around, Consumer<Note> notes) {
             return new OfService(false, false, false, planned.priority(), List.of(), List.of());
         }
         Optional<String> demanding = own.or(entrances::options).filter(entrances::mayDemandCertificate);
-        return planned.with(demanding.filter(any -> own.isEmpty()).orElse(""), patterns(service, planned, demanding));
+        return planned.with(own.isEmpty() ? demanding.orElse("") : "", patterns(service, planned, demanding));
     }
 
     private Patterns patterns(Service service, OfService planned, Optional<String> demanding) {

@@ -27,7 +27,7 @@ final class TraefikReader {
 
     /** Returns Traefik's API if the last reading succeeded. */
     Optional<TraefikApi> api() {
-        return search.answering().filter(any -> counts.isPresent());
+        return counts.isPresent() ? search.answering() : Optional.empty();
     }
 
     /** Returns true if the last read failed only because Traefik has not loaded Outrider's own router yet. */

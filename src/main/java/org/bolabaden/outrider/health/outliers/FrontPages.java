@@ -49,7 +49,7 @@ record FrontPages(Instant asked, Map<BackendId, String> failing, Set<BackendId> 
      * while one of the twins served that page promptly.
      */
     Optional<String> against(BackendId backend, Set<BackendId> twins) {
-        return Optional.ofNullable(failing.get(backend)).filter(_ -> !Collections.disjoint(prompt, twins));
+        return Collections.disjoint(prompt, twins) ? Optional.empty() : Optional.ofNullable(failing.get(backend));
     }
 
     /** Requests the front page from all twins at once. */
@@ -116,11 +116,11 @@ record FrontPages(Instant asked, Map<BackendId, String> failing, Set<BackendId> 
     }
 
     private static Check request(Service service, Backend backend) {
-        Optional<String> host = service.route()
+        List<HostPattern> hosts = backend.url().isEmpty() ? service.hosts() : List.of();
+Optional<String> host = service.route()
                 .map(DiscoveredRoute::host)
                 .or(() -> backend.wire().host())
-                .or(() -> service.hosts().stream()
-                        .filter(_ -> backend.url().isEmpty())
+                .or(() -> hosts.stream()
                         .map(pattern -> HostPattern.sample(pattern.text()))
                         .findFirst());
         return new Check.Http(
@@ -141,9 +141,7 @@ record FrontPages(Instant asked, Map<BackendId, String> failing, Set<BackendId> 
     private static String path(Service service) {
         return service.route()
                 .map(DiscoveredRoute::path)
-                .or(() -> service.site().reach().paths().stream()
-                        .filter(_ -> !service.site().changes().stripPath())
-                        .findFirst())
+                .or(() -> service.site().changes().stripPath() ? Optional.empty() : service.site().reach().paths().stream().findFirst())
                 .filter(path -> path.matches("/[!-~]*"))
                 .orElse("/");
     }

@@ -135,8 +135,10 @@ final class ServiceWatch {
                         .isPresent();
         boolean fresh = pages.asked().plus(BETWEEN_FRONT_PAGES).isAfter(now)
                 && !pages.asked().plus(GRACE).isAfter(now);
-        return pages.against(backend, trusted)
-                .filter(_ -> confirmed && fresh)
+        if (!confirmed || !fresh) {
+return Optional.empty();
+}
+return pages.against(backend, trusted)
                 .map(how -> new Ejection(now, ejections + 1, true, how + ", while a twin serves that page"));
     }
 

@@ -69,7 +69,7 @@ record CutOffWatch(ReplicaAcks acks, MajorityContact sentinels, boolean healthy,
             // acknowledgement, which can arrive when the network returns, proves nothing.
             Cut present = new Cut(cut.get().since(), Math.min(cut.get().written(), offsets.written()));
             boolean over = offsets.acknowledged() >= present.written();
-            return new CutOffWatch(next, sentinels, false, Optional.of(present).filter(any -> !over));
+            return new CutOffWatch(next, sentinels, false, over ? Optional.empty() : Optional.of(present));
         }
         boolean together = stillHealthy
                 && next.overdueFor(ANSWER)

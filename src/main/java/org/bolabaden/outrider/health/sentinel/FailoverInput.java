@@ -115,8 +115,10 @@ record FailoverInput(
      * failover of our master in that epoch.
      */
     private Optional<Voted> led(Sentinel.Vote vote, int by) {
-        return Optional.ofNullable(heard.get(vote.leader()))
-                .filter(leader -> roster.members().contains(vote.leader()))
+        if (!roster.members().contains(vote.leader())) {
+return Optional.empty();
+}
+return Optional.ofNullable(heard.get(vote.leader()))
                 .flatMap(Sentinel::attempt)
                 .filter(attempt -> attempt.epoch().equals(vote.epoch()) && !attempt.given())
                 .map(attempt -> new Voted(vote.leader(), vote.epoch(), attempt.replica(), by));

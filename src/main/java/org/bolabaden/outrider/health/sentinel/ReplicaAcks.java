@@ -42,7 +42,7 @@ record ReplicaAcks(
         return new ReplicaAcks(
                 offsets.acknowledged(),
                 waitingSince,
-                overdueSince.or(() -> Optional.of(at).filter(any -> due)),
+                overdueSince.isEmpty() && due ? Optional.of(at) : overdueSince,
                 overdueSince.isPresent() ? Math.min(overdueAnswers + 1, ENOUGH) : 0,
                 at);
     }

@@ -204,7 +204,7 @@ public record BackendHealth(
             }
             FlapDamping damping = rules.get();
             double next = Math.min(damping.ceiling(), penalty(now) + step.cost);
-            Optional<Instant> held = heldDownSince.filter(since -> next >= damping.reuse());
+            Optional<Instant> held = next >= damping.reuse() ? heldDownSince : Optional.empty();
             if (heldDownSince.isEmpty() && step == Step.FELL && next >= damping.suppress()) {
                 held = Optional.of(now);
             }

@@ -55,7 +55,8 @@ final class BearerToken {
             byte[] decoded =
                     Base64.getDecoder().decode(header.substring(LOGIN.length()).strip());
             String login = new String(decoded, StandardCharsets.UTF_8);
-            return Optional.of(login.substring(login.indexOf(':') + 1).strip()).filter(text -> login.indexOf(':') >= 0);
+            int colon = login.indexOf(':');
+return colon < 0 ? Optional.empty() : Optional.of(login.substring(colon + 1).strip());
         } catch (IllegalArgumentException noLogin) {
             return Optional.empty();
         }

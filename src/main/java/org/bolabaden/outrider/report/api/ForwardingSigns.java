@@ -101,20 +101,14 @@ final class ForwardingSigns {
     }
 
     static Optional<String> in(Set<String> headers, List<String> hosts, boolean old, Set<String> typed) {
-        return Stream.of(
-                        headers.stream()
-                                .filter(ForwardingSigns::isForwarders)
-                                .sorted()
-                                .findFirst()
-                                .map(name -> "it has the header " + name),
-                        hosts.stream()
-                                .filter(host -> !typed.contains(host.toLowerCase(Locale.ROOT)))
-                                .findFirst()
-                                .map(host ->
-                                        "it was sent to another name or port than this sidecar's own on 127.0.0.1"),
-                        Optional.of("it is HTTP/1.0").filter(sign -> old))
-                .flatMap(Optional::stream)
-                .findFirst();
+        Optional<String> header = headers.stream().filter(ForwardingSigns::isForwarders).sorted().findFirst();
+if (header.isPresent()) {
+return Optional.of("it has the header " + header.get());
+}
+if (hosts.stream().anyMatch(host -> !typed.contains(host.toLowerCase(Locale.ROOT)))) {
+return Optional.of("it was sent to another name or port than this sidecar's own on 127.0.0.1");
+}
+return old ? Optional.of("it is HTTP/1.0") : Optional.empty();
     }
 
     private static boolean isForwarders(String header) {

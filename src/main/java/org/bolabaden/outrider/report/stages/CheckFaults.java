@@ -19,7 +19,7 @@ final class CheckFaults {
             return Optional.of(CheckFault.UNREADABLE_FILE);
         }
         if (why.kind().equals(FailureReason.Kind.DNS)) {
-            return Optional.of(CheckFault.UNRESOLVED_NAME).filter(any -> node && !why.isForbidden());
+            return node && !why.isForbidden() ? Optional.of(CheckFault.UNRESOLVED_NAME) : Optional.empty();
         }
         return switch (why.kind().equals(FailureReason.Kind.TLS) ? why.detail() : "") {
             case "untrusted" -> Optional.of(CheckFault.UNTRUSTED_CERTIFICATE);

@@ -67,17 +67,14 @@ final class ConfigurationCauses {
                 stages.records().status().flatMap(DnsStatus::complaint),
                 "the public DNS records are not right",
                 "'outrider dns plan' shows what differs.");
-        stages.discovery()
-                .status()
-                .fault()
-                .filter(any -> stages.traefik().silence().isEmpty())
-                .ifPresent(fault -> found.causes.add(OutputCauses.ofDiscovery(fault, now)));
-        found.add(
-                "listen",
-                ListenAdvice.of(stages.settings(), stages.services())
-                        .filter(any -> stages.settings().discovery().isPresent()),
+        if (stages.traefik().silence().isEmpty()) {
+stages.discovery().status().fault().ifPresent(fault -> found.causes.add(OutputCauses.ofDiscovery(fault, now)));
+}
+if (stages.settings().discovery().isPresent()) {
+found.add("listen", ListenAdvice.of(stages.settings(), stages.services()),
                 "the other nodes cannot reach this node's Outrider",
                 "Set api.listen in watcher.yaml, and restart Outrider.");
+}
         found.add(stages.discovery().status());
         found.add(
                 "stuck",
@@ -127,8 +124,10 @@ final class ConfigurationCauses {
      * replica once the primary moves. For other services it may be intended.
      */
     private void addOwnPort(Service service) {
-        OwnPortWarning.of(service)
-                .filter(any -> service.primary().isPresent())
+        if (service.primary().isEmpty()) {
+return;
+}
+OwnPortWarning.of(service)
                 .ifPresent(why -> causes.add(Cause.ofService(
                         "own_port",
                         service.name().value(),

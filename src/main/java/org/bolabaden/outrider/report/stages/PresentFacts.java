@@ -143,10 +143,7 @@ final class PresentFacts {
                         contact(peer),
                         peer.since(),
                         peer.fault().orElse(""),
-                        peer.view()
-                                .filter(any -> peer.up())
-                                .map(NodeReport::deadProxies)
-                                .orElse(Map.of()),
+                        peer.up() ? peer.view().map(NodeReport::deadProxies).orElse(Map.of()) : Map.of(),
                         away,
                         link(peer)))
                 .orElseGet(() -> new Facts.OfNode(name.value(), Facts.Contact.NONE, now, "", Map.of(), away));
@@ -196,23 +193,19 @@ final class PresentFacts {
         Backend backend = server.backend();
         Verdict verdict = Objects.requireNonNullElseGet(health.get(backend.id()), () -> BackendHealth.unverified(now))
                 .verdict();
-        Optional<Proxies.Out> out = served.out(server).filter(any -> verdict.alive());
+        Optional<Proxies.Out> out = verdict.alive() ? served.out(server) : Optional.empty();
+Optional<FailureReason> failure = out.isEmpty() ? verdict.evidence().lastFailure() : Optional.empty();
         return new Facts.OfBackend(
                 backend.id().endpoint().toString(),
                 backend.node().value(),
                 out.isPresent() ? Verdict.Status.DOWN : verdict.status(),
                 served.serving(server),
-                out.isEmpty()
-                        && verdict.evidence()
-                                .lastFailure()
-                                .filter(why -> NO_HOST.contains(why.kind()))
+                failure.filter(why -> NO_HOST.contains(why.kind()))
                                 .isPresent(),
                 planned.reason(backend).isPresent(),
                 out.isPresent() ? now : stages.history().since(backend.id(), verdict),
                 out.map(Proxies.Out::reason).orElse(verdict.up() ? server.reason() : verdict.reason()),
-                verdict.evidence()
-                        .lastFailure()
-                        .filter(any -> out.isEmpty())
+                failure
                         .flatMap(why ->
                                 CheckFaults.of(why, stages.services().nodes().containsKey(backend.node()))));
     }

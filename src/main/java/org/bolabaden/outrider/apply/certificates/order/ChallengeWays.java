@@ -28,10 +28,10 @@ record ChallengeWays(
     }
 
     ChallengeAnswers of(WantedSet set, NodeSettings settings, String thumbprint, boolean insisting) {
-        return settings.dns()
-                .filter(dns -> set.byDns())
-                .<ChallengeAnswers>map(dns -> new DnsAnswers(ZoneTexts.of(dns, environment, web), propagation))
-                .orElseGet(() -> new HttpAnswers(set.names().names().getFirst(), thumbprint, fetcher, insisting));
+        if (set.byDns() && settings.dns().isPresent()) {
+return new DnsAnswers(ZoneTexts.of(settings.dns().get(), environment, web), propagation);
+}
+return new HttpAnswers(set.names().names().getFirst(), thumbprint, fetcher, insisting);
     }
 
     @Override

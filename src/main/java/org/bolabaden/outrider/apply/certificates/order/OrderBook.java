@@ -99,7 +99,7 @@ final class OrderBook {
 
     /** Returns the state that must survive a restart: the history, and the order that the authority is working on. */
     synchronized OrderReport toKeep() {
-        return identity.remembering(claim.filter(any -> asking), memory.history());
+        return identity.remembering(asking ? claim : Optional.empty(), memory.history());
     }
 
     private static Set<NameSet> able(Stream<WantedSet> sets) {
@@ -167,7 +167,7 @@ final class OrderBook {
      */
     synchronized boolean claim(Instant now) {
         List<WantedSet> sets = ready(now).stream().limit(MOST_CLAIMED).toList();
-        claim = Optional.of(new OrderClaim(now, false, sets)).filter(any -> !sets.isEmpty());
+        claim = sets.isEmpty() ? Optional.empty() : Optional.of(new OrderClaim(now, false, sets));
         return claim.isPresent();
     }
 

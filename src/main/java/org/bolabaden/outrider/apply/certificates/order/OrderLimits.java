@@ -2,6 +2,7 @@ package org.bolabaden.outrider.apply.certificates.order;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -51,15 +52,21 @@ final class OrderLimits {
     static OrderTurn earliest(NameSet names, OrderReport own, Optional<CertificateFacts> held, boolean forced) {
         SetHistory history = own.historyOf(names);
         boolean strict = isLetsEncrypt(own.authority());
-        return Stream.of(
-                        history.refusal().map(failure -> backoff(failure, held, forced)),
-                        held.filter(any -> !forced).flatMap(one -> spacing(history, one)),
-                        Optional.of(perSet(history, held, forced)).filter(any -> strict),
-                        newNames(own, set -> domain(set).equals(domain(names)), PER_DOMAIN, "this domain")
-                                .filter(any -> strict && held.isEmpty()),
-                        newNames(own, set -> true, PER_FLEET, "the fleet").filter(any -> !forced && held.isEmpty()))
-                .flatMap(Optional::stream)
-                .reduce(FREE, OrderTurn::orLater);
+        List<OrderTurn> limits = new ArrayList<>();
+history.refusal().map(failure -> backoff(failure, held, forced)).ifPresent(limits::add);
+if (!forced) {
+held.flatMap(one -> spacing(history, one)).ifPresent(limits::add);
+}
+if (strict) {
+limits.add(perSet(history, held, forced));
+}
+if (strict && held.isEmpty()) {
+newNames(own, set -> domain(set).equals(domain(names)), PER_DOMAIN, "this domain").ifPresent(limits::add);
+}
+if (!forced && held.isEmpty()) {
+newNames(own, set -> true, PER_FLEET, "the fleet").ifPresent(limits::add);
+}
+return limits.stream().reduce(FREE, OrderTurn::orLater);
     }
 
     private static OrderTurn backoff(FailedOrder failure, Optional<CertificateFacts> held, boolean forced) {

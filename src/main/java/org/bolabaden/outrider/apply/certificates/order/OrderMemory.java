@@ -71,7 +71,7 @@ final class OrderMemory {
                 new SetHistory(
                         Optional.of(at),
                         exempt ? List.of() : List.of(at),
-                        Optional.of(at).filter(any -> first),
+                        first ? Optional.of(at) : Optional.empty(),
                         Optional.empty()));
     }
 
@@ -80,10 +80,10 @@ final class OrderMemory {
             stuck.put(names, FailedOrder.after(Optional.ofNullable(stuck.get(names)), node, failure, now));
             return;
         }
-        Optional<Instant> lost = Optional.of(now).filter(any -> failure.kind() == OrderException.Kind.LOST);
+        Optional<Instant> lost = failure.kind() == OrderException.Kind.LOST ? Optional.of(now) : Optional.empty();
         FailedOrder refusal = FailedOrder.after(refusal(names), node, failure, now);
         stuck.remove(names);
-        add(names, new SetHistory(lost, lost.stream().toList(), lost.filter(any -> first), Optional.of(refusal)));
+        add(names, new SetHistory(lost, lost.stream().toList(), first ? lost : Optional.empty(), Optional.of(refusal)));
     }
 
     private Optional<FailedOrder> refusal(NameSet names) {

@@ -90,7 +90,7 @@ public final class EditionStage implements Stage {
 
     /** Returns the edition that this node offers, or empty if the registry is not distributed between peers. */
     public Optional<Edition> edition() {
-        return replica.edition().filter(any -> wanted.getAsBoolean());
+        return wanted.getAsBoolean() ? replica.edition() : Optional.empty();
     }
 
     /** Returns the text of this node's edition, for a peer. This call blocks. */

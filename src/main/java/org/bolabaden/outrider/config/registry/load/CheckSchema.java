@@ -87,6 +87,6 @@ final class CheckSchema {
             fields.error(key, "too many checks, expected at most " + Check.Several.MOST);
         }
         List<RawCheck> parts = written.stream().limit(Check.Several.MOST).toList();
-        return Optional.of(new RawCheck.Parts(mode, parts)).filter(any -> !parts.isEmpty());
+        return parts.isEmpty() ? Optional.empty() : Optional.of(new RawCheck.Parts(mode, parts));
     }
 }

@@ -278,7 +278,7 @@ public final class ConfigurationDirectory {
 
     private RegistrySource source(NodeSettings settings, Optional<DistributionSettings> distribution) {
         return new RegistrySource(
-                directory, settings, distribution.filter(any -> distributed).orElse(DistributionSettings.NONE));
+                directory, settings, distributed ? distribution.orElse(DistributionSettings.NONE) : DistributionSettings.NONE);
     }
 
     private RegistryLoader loader(Origin origin, Path source, NodeSettings settings, Problems problems) {

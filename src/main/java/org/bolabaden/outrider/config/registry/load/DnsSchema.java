@@ -154,9 +154,12 @@ final class DnsSchema {
     private static Optional<DnsSettings> build(Fields fields) {
         refuseOfOthers(fields);
         List<String> names = names(fields);
-        return provider(fields)
-                .flatMap(provider -> fields.get(ADDRESS)
-                        .filter(any -> !names.isEmpty())
+        // The provider is read first, so that its mistakes are reported even if the names are missing.
+Optional<DnsSettings.Provider> chosen = provider(fields);
+if (names.isEmpty()) {
+return Optional.empty();
+}
+return chosen.flatMap(provider -> fields.get(ADDRESS)
                         .map(address -> new DnsSettings(
                                 provider,
                                 names,

@@ -28,6 +28,6 @@ final class PathUrls {
                 && url.getRawUserInfo() == null
                 && url.getRawFragment() == null
                 && url.getPort() <= 65_535;
-        return Optional.of(url).filter(any -> fits);
+        return fits ? Optional.of(url) : Optional.empty();
     }
 }

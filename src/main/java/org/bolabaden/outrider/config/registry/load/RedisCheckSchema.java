@@ -38,9 +38,9 @@ final class RedisCheckSchema implements CheckKind {
 
     @Override
     public void verify(Values own, Problems problems) {
-        own.located(USER)
-                .filter(user -> own.get(PASSWORD_FILE).isEmpty())
-                .ifPresent(user -> problems.add(user, "a user without a password, expected password_file beside it"));
+        if (own.get(PASSWORD_FILE).isEmpty()) {
+own.located(USER).ifPresent(user -> problems.add(user, "a user without a password, expected password_file beside it"));
+}
     }
 
     @Override

@@ -85,9 +85,8 @@ final class SentinelSchema {
                 refuseUser(SENTINEL_USER, "sentinel-password-file or password-file", fields);
             }
         }
-        return Optional.<Values>of(fields)
-                .filter(any -> fields.get(MASTER).isPresent()
-                        && !fields.list(SENTINELS).isEmpty());
+        boolean complete = fields.get(MASTER).isPresent() && !fields.list(SENTINELS).isEmpty();
+return complete ? Optional.of(fields) : Optional.empty();
     }
 
     private static void refuseUser(Key<String> user, String missing, Fields fields) {

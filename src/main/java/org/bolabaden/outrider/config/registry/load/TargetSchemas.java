@@ -99,7 +99,7 @@ final class TargetSchemas {
                     "a chat of Telegram",
                     "its number, or \"@name\" of a channel",
                     Set.of(Scalar.Type.TEXT, Scalar.Type.NUMBER),
-                    text -> Optional.of(text).filter(any -> text.matches(CHATS)),
+                    text -> Optional.of(text).filter(chat -> chat.matches(CHATS)),
                     schema -> schema.put("pattern", "^(" + CHATS + ")$")
                             .putArray("type")
                             .add("string")

@@ -87,7 +87,7 @@ final class WireSchema {
         boolean direct = wire.tls()
                 && service.keys().list(ServiceSchema.BACKENDS).stream()
                         .allMatch(backend -> backend.value().url().isEmpty());
-        Optional<Check> checked = checkedByTls(service, check).filter(any -> direct);
+        Optional<Check> checked = direct ? checkedByTls(service, check) : Optional.empty();
         Optional<String> name = written.get(SERVER_NAME)
                 .or(() -> checked.flatMap(Check::tls).flatMap(CheckTls::serverName))
                 .or(() -> checked.flatMap(Check::askedHost));

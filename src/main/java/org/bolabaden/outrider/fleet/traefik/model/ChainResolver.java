@@ -42,10 +42,8 @@ public final class ChainResolver {
      * @param entryPoint its name; one that the configuration does not have adds no middlewares
      */
     public List<Passage> passages(Router root, String entryPoint) {
-        List<String> defaults = Optional.ofNullable(config.entryPoints().get(entryPoint))
-                .filter(known -> root.protocol() == Protocol.HTTP)
-                .map(known -> known.middlewares().stream().map(root::qualify).toList())
-                .orElse(List.of());
+        EntryPoint known = config.entryPoints().get(entryPoint);
+List<String> defaults = known != null && root.protocol() == Protocol.HTTP ? known.middlewares().stream().map(root::qualify).toList() : List.of();
         List<String> listed = root.middlewares();
         // The API has put the entry point's middlewares in front of the router's own.
         boolean included = Collections.indexOfSubList(listed, defaults) == 0;
