@@ -2,15 +2,14 @@ package org.bolabaden.outrider.apply.dns;
 
 import java.time.Duration;
 import java.util.Optional;
+import org.bolabaden.outrider.support.time.Backoff;
 
 /**
  * The pause after a DNS provider has failed: two seconds, doubled with each failure in a row up to a minute. It varies
  * at random by a fifth, so that nodes that failed together do not retry together.
  */
 public final class ProviderBackoff {
-    private static final Duration FIRST = Duration.ofSeconds(2);
-    private static final Duration LONGEST = Duration.ofMinutes(1);
-    private static final int DOUBLINGS = 5;
+    private static final Backoff PAUSES = new Backoff(Duration.ofSeconds(2), Duration.ofMinutes(1));
     private static final double SPREAD = 0.2;
 
     private ProviderBackoff() {}
@@ -23,12 +22,10 @@ public final class ProviderBackoff {
      * @param random a random number from 0 to 1
      */
     public static Duration after(int failures, Optional<Duration> asked, double random) {
-        Duration doubled = FIRST.multipliedBy(1L << Math.min(failures - 1, DOUBLINGS));
-        Duration bounded = doubled.compareTo(LONGEST) > 0 ? LONGEST : doubled;
         double factor = 1 + SPREAD * (2 * random - 1);
-        Duration own = Duration.ofMillis((long) (bounded.toMillis() * factor));
+        Duration own = Duration.ofMillis((long) (PAUSES.after(failures).toMillis() * factor));
         // Add jitter, so that nodes that were told the same time do not retry at the same moment.
-        return asked.map(time -> time.plusMillis((long) (FIRST.toMillis() * random)))
+        return asked.map(time -> time.plusMillis((long) (PAUSES.first().toMillis() * random)))
                 .filter(time -> time.compareTo(own) > 0)
                 .orElse(own);
     }

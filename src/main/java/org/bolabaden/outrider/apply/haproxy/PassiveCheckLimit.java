@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import org.bolabaden.outrider.config.registry.BackendId;
+import org.bolabaden.outrider.support.time.Backoff;
 
 /**
  * Limits how often signs in HAProxy's counters trigger a check. A backend's first sign always does. A backend that
@@ -13,13 +14,12 @@ import org.bolabaden.outrider.config.registry.BackendId;
  * when it leaves rotation. Pure: the time is an argument.
  */
 final class PassiveCheckLimit {
-    private static final long FIRST_PAUSE = Duration.ofMillis(500).toNanos();
-    private static final long LONGEST_PAUSE = Duration.ofSeconds(10).toNanos();
+    private static final Backoff PAUSES = new Backoff(Duration.ofMillis(500), Duration.ofSeconds(10));
     private static final long FORGOTTEN = Duration.ofSeconds(30).toNanos();
 
     private final Map<BackendId, History> histories = new HashMap<>();
 
-    private record History(long admittedAt, long seenAt, long pause) {}
+    private record History(long admittedAt, long seenAt, int admitted) {}
 
     /**
      * Compares two readings of a backend's counters in HAProxy, and returns the sign of trouble if it should trigger a
@@ -43,14 +43,14 @@ return signal.isPresent() && admits(backend, now) ? signal : Optional.empty();
     boolean admits(BackendId backend, long now) {
         History known = histories.get(backend);
         if (known == null || now - known.seenAt > FORGOTTEN) {
-            histories.put(backend, new History(now, now, FIRST_PAUSE));
+            histories.put(backend, new History(now, now, 1));
             return true;
         }
-        if (now - known.admittedAt < known.pause) {
-            histories.put(backend, new History(known.admittedAt, now, known.pause));
+        if (now - known.admittedAt < PAUSES.after(known.admitted).toNanos()) {
+            histories.put(backend, new History(known.admittedAt, now, known.admitted));
             return false;
         }
-        histories.put(backend, new History(now, now, Math.min(LONGEST_PAUSE, known.pause * 2)));
+        histories.put(backend, new History(now, now, known.admitted + 1));
         return true;
     }
 

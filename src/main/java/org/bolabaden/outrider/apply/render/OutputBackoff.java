@@ -6,27 +6,26 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
+import org.bolabaden.outrider.support.time.Backoff;
 
 /**
  * Decides when a failed step for an output is tried again: after 10 s, then after twice the last pause, at most 5
  * minutes.
  */
 final class OutputBackoff {
-    private static final Duration FIRST = Duration.ofSeconds(10);
-    private static final Duration LONGEST = Duration.ofMinutes(5);
+    private static final Backoff PAUSES = new Backoff(Duration.ofSeconds(10), Duration.ofMinutes(5));
 
     private final Map<Path, Attempt> failed = new HashMap<>();
 
-    private record Attempt(String what, Duration pause, Instant next) {}
+    private record Attempt(String what, int failures, Instant at) {}
 
     /** Returns true if the same attempt for this file has failed, and the pause before its retry is not over. */
     boolean waits(Path output, String what, Instant now) {
         Attempt attempt = failed.get(output);
-        // If the retry is more than one pause away, the clock was set back: do not wait for it.
+        // If the failure lies in the future, the clock was set back: do not wait for the retry.
         return attempt != null
                 && attempt.what().equals(what)
-                && now.isBefore(attempt.next())
-                && !attempt.next().isAfter(now.plus(attempt.pause()));
+                && now.isBefore(attempt.at().plus(PAUSES.after(attempt.failures()))) && !attempt.at().isAfter(now);
     }
 
     /**
@@ -40,12 +39,8 @@ final class OutputBackoff {
 
     void failed(Path output, String what, Instant now) {
         Attempt before = failed.get(output);
-        Duration pause = FIRST;
-        if (before != null && before.what().equals(what)) {
-            Duration twice = before.pause().multipliedBy(2);
-            pause = twice.compareTo(LONGEST) < 0 ? twice : LONGEST;
-        }
-        failed.put(output, new Attempt(what, pause, now.plus(pause)));
+        int failures = before != null && before.what().equals(what) ? before.failures() + 1 : 1;
+failed.put(output, new Attempt(what, failures, now));
     }
 
     void passed(Path output) {

@@ -2,6 +2,7 @@ package org.bolabaden.outrider.health.outliers;
 
 import java.time.Duration;
 import java.time.Instant;
+import org.bolabaden.outrider.support.time.Backoff;
 
 /** The state of a backend that is distrusted because visitors' requests failed there. */
 sealed interface Suspicion {
@@ -56,16 +57,14 @@ sealed interface Suspicion {
      *     show its recovery; otherwise only visitors' requests can
      */
     record Ejection(Instant since, int ejections, boolean byFrontPage, String evidence) implements Suspicion {
-        private static final Duration FIRST_TERM = Duration.ofSeconds(10);
-        private static final int MOST_DOUBLINGS = 5;
+        private static final Backoff TERMS = new Backoff(Duration.ofSeconds(10), Duration.ofSeconds(320));
 
         /**
          * Returns when the ejected backend is tried again. Trying it with visitors' requests makes some of them fail,
          * so the wait doubles with each such ejection, up to a limit, unless its twins fail too.
          */
         Instant end(boolean twinsFailToo) {
-            int doublings = byFrontPage || twinsFailToo ? 0 : Math.min(ejections - 1, MOST_DOUBLINGS);
-            return since.plus(FIRST_TERM.multipliedBy(1L << doublings));
+            return since.plus(byFrontPage || twinsFailToo ? TERMS.first() : TERMS.after(ejections));
         }
     }
 }

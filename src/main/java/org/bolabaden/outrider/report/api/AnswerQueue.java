@@ -6,11 +6,13 @@ import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerResponse;
 import io.vertx.ext.web.RoutingContext;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Collections;
 import java.util.Deque;
 import java.util.IdentityHashMap;
 import java.util.Set;
+import org.bolabaden.outrider.support.time.Backoff;
 
 /**
  * Limits how many GET requests are answered at once. Two run, and the others wait without a thread. Eight workers that
@@ -22,8 +24,7 @@ final class AnswerQueue {
 
     // A slow client is polled at growing intervals between these bounds, so that a thousand stalled clients cost the
     // event loop almost nothing.
-    private static final long TAKING_MILLIS = 50;
-    private static final long LONGEST_MILLIS = 1_600;
+    private static final Backoff POLLS = new Backoff(Duration.ofMillis(50), Duration.ofMillis(1_600));
 
     private record Waiting(RoutingContext context, Context loop) {}
 
@@ -40,14 +41,14 @@ final class AnswerQueue {
      * that reads nothing is sent little. Call it on the request's event loop.
      */
     void await(RoutingContext context) {
-        await(context, TAKING_MILLIS);
+        await(context, 1);
     }
 
-    private void await(RoutingContext context, long millis) {
+    private void await(RoutingContext context, int attempt) {
         if (!context.request().method().equals(HttpMethod.GET)) {
             context.next();
         } else if (ConnectionLimit.unsent(context.request().connection()) > 0) {
-            vertx.setTimer(millis, later -> await(context, Math.min(2 * millis, LONGEST_MILLIS)));
+            vertx.setTimer(POLLS.after(attempt).toMillis(), later -> await(context, attempt + 1));
         } else {
             synchronized (this) {
                 waiting.add(new Waiting(context, vertx.getOrCreateContext()));

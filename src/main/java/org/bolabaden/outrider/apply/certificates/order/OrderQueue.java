@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import org.bolabaden.outrider.apply.certificates.CertificateOrigin;
 import org.bolabaden.outrider.apply.certificates.NameSet;
+import org.bolabaden.outrider.support.time.Backoff;
 
 /**
  * Decides when it is this node's turn to order a certificate that is due.
@@ -19,8 +20,7 @@ import org.bolabaden.outrider.apply.certificates.NameSet;
 final class OrderQueue {
     private static final Duration STEP_IF_MISSING = Duration.ofMinutes(2);
     private static final Duration STEP_IF_DUE = Duration.ofHours(1);
-    private static final Duration FIRST_RETRY = Duration.ofSeconds(10);
-    private static final Duration LAST_RETRY = Duration.ofMinutes(10);
+    private static final Backoff RETRIES = new Backoff(Duration.ofSeconds(10), Duration.ofMinutes(10));
     // The delay from one node in the queue to the next is short enough that twenty nodes can try before the certificate
     // expires.
     private static final int STEPS = 20;
@@ -118,9 +118,9 @@ final class OrderQueue {
 
     private Optional<OrderTurn> ownRetry() {
         return Optional.ofNullable(own.stuck().get(names)).map(failure -> {
-            Duration wait = FIRST_RETRY.multipliedBy(1L << Math.clamp(failure.count() - 1, 0, 10));
+            Duration wait = RETRIES.after(failure.count());
             return new OrderTurn(
-                    Times.greatest(failure.at().plus(Times.least(wait, LAST_RETRY)), failure.retryAfter()),
+                    Times.greatest(failure.at().plus(wait), failure.retryAfter()),
                     "this node waits after a failure");
         });
     }

@@ -18,6 +18,7 @@ import org.bolabaden.outrider.support.observe.EventSink;
 import org.bolabaden.outrider.support.observe.RecordedEvent;
 import org.bolabaden.outrider.support.observe.Trouble;
 import org.bolabaden.outrider.support.observe.Worker;
+import org.bolabaden.outrider.support.time.Backoff;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,6 +26,7 @@ import org.jspecify.annotations.Nullable;
  * sent. A slow or retried delivery holds up nothing else, and the next attempt reports the state by then.
  */
 final class ReceiverWorker implements AutoCloseable {
+    private static final Backoff RETRIES = new Backoff(Duration.ofSeconds(1), Duration.ofMinutes(5));
     // The queue must hold a mass failure of 1,000 backends, plus the events that arrive during a delivery of 30 s.
     private static final int QUEUE = 4_096;
     private static final Duration LONGEST_SLEEP = Duration.ofMinutes(1);
@@ -144,7 +146,13 @@ final class ReceiverWorker implements AutoCloseable {
         }
     }
 
-    private void send(Instant now) throws InterruptedException {
+    /** Returns the pause before a failed delivery is retried, or the receiver's own wish if that is longer. */
+private Duration pauseAfter(Outcome.Failed last) {
+Duration own = RETRIES.after(failures);
+return last.retryAfter().filter(asked -> asked.compareTo(own) > 0).orElse(own);
+}
+
+private void send(Instant now) throws InterruptedException {
         Message message = tracker.message(now);
         if (message.items().isEmpty() && message.missed() == 0) {
             return;
@@ -166,7 +174,7 @@ final class ReceiverWorker implements AutoCloseable {
                 counts.failed(receiver.name());
                 failures++;
                 failedAt = clock.instant();
-                notBefore = failedAt.plus(Retries.after(failures, failed));
+                notBefore = failedAt.plus(pauseAfter(failed));
                 if (!failed.limited()) {
                     failing(failed.words() + "; it is tried again, and what there is to tell is kept", now);
                 }
