@@ -9,6 +9,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.bolabaden.outrider.report.stages.Stages;
 import org.bolabaden.outrider.support.observe.Cadence;
 import org.bolabaden.outrider.support.observe.Event;
+import org.bolabaden.outrider.support.observe.FaultTracker;
 import org.bolabaden.outrider.support.observe.Worker;
 
 /**
@@ -26,7 +27,8 @@ final class ThreadWatchdog implements AutoCloseable {
     private final Stages stages;
     private final List<EventLoop> loops;
     private final Worker worker;
-    private volatile Map<String, String> stuck = Map.of();
+    private final FaultTracker<String> reported = new FaultTracker<>();
+private volatile Map<String, String> stuck = Map.of();
 
     // Only the watchdog's thread uses this field.
     private Map<String, String> suspected = Map.of();
@@ -99,22 +101,19 @@ final class ThreadWatchdog implements AutoCloseable {
         Map<String, String> now = new TreeMap<>(found);
         now.keySet().retainAll(suspected.keySet());
         suspected = found;
-        reportChanges(stuck, now);
+        reportChanges(now);
         stuck = Map.copyOf(now);
         return Cadence.pause(PACE);
     }
 
-    private void reportChanges(Map<String, String> before, Map<String, String> now) {
-        now.forEach((name, how) -> {
-            if (!before.containsKey(name)) {
-                stages.events().emit(Event.error("thread_stuck").reason("thread " + name + " " + how));
-            }
-        });
-        before.forEach((name, how) -> {
-            if (!now.containsKey(name)) {
-                stages.events().emit(Event.info("thread_unstuck").reason("thread " + name + " is at work again"));
-            }
-        });
+    private void reportChanges(Map<String, String> now) {
+FaultTracker.Changes<String> changes = reported.update(now.keySet());
+for (String name : changes.begun()) {
+stages.events().emit(Event.error("thread_stuck").reason("thread " + name + " " + now.get(name)));
+}
+for (String name : changes.ended()) {
+stages.events().emit(Event.info("thread_unstuck").reason("thread " + name + " is at work again"));
+}
     }
 
     @Override

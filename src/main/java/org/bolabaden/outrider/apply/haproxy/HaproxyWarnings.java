@@ -13,6 +13,7 @@ import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.plan.ServicePlan;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
+import org.bolabaden.outrider.support.observe.FaultTracker;
 
 /** Warns the operator where HAProxy differs from the plan: of a missing backend once, and of each drift. */
 final class HaproxyWarnings {
@@ -21,7 +22,7 @@ final class HaproxyWarnings {
 
     private final EventSink events;
     private final Map<ServiceName, Long> missingSince = new HashMap<>();
-    private final Set<ServiceName> reportedMissing = new HashSet<>();
+    private final FaultTracker<ServiceName> reportedMissing = new FaultTracker<>();
 
     HaproxyWarnings(EventSink events) {
         this.events = events;
@@ -35,15 +36,15 @@ final class HaproxyWarnings {
      */
     void observe(Plan plan, ServerMapping mapping, long delivered) {
         missingSince.keySet().retainAll(plan.services().keySet());
-        reportedMissing.retainAll(missingSince.keySet());
+        reportedMissing.retain(missingSince.keySet());
         for (ServicePlan service : plan.services().values()) {
             ServiceName name = service.service().name();
             if (mapping.backends().containsKey(name)) {
                 missingSince.remove(name);
-                reportedMissing.remove(name);
+                reportedMissing.ends(name);
             } else if (service.service().section() == Section.TCP
                     && missingSince.computeIfAbsent(name, first -> plan.sequence()) <= delivered
-                    && reportedMissing.add(name)) {
+                    && reportedMissing.begins(name)) {
                 events.emit(Event.warn("haproxy_backend_missing")
                         .service(name)
                         .reason("HAProxy has no backend for the tcp service " + name + "; one named so, or be_" + name

@@ -20,6 +20,7 @@ import org.bolabaden.outrider.plan.ServerPlan.Role;
 import org.bolabaden.outrider.plan.ServicePlan;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
+import org.bolabaden.outrider.support.observe.FaultTracker;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,7 +32,7 @@ final class ServerAdditions {
     private final ConfigurationFiles configuration;
     private final EventSink events;
     private final Map<ServerRef, Long> missing = new HashMap<>();
-    private final Set<ServerRef> reported = new HashSet<>();
+    private final FaultTracker<ServerRef> reported = new FaultTracker<>();
     private @Nullable Configured configured;
     private @Nullable Pass latest;
 
@@ -68,7 +69,7 @@ final class ServerAdditions {
         Set<ServerRef> wanted = new HashSet<>();
         additions.forEach(add -> wanted.add(add.server()));
         missing.keySet().retainAll(wanted);
-        reported.retainAll(wanted);
+        reported.retain(wanted);
         if (additions.isEmpty()) {
             return todo;
         }
@@ -95,7 +96,7 @@ final class ServerAdditions {
                 case ServerReach.Unknown unknown -> {
                     left.add(add.server());
                     boolean lasting = missing.computeIfAbsent(add.server(), first -> plan.sequence()) <= delivered;
-                    if (lasting && reported.add(add.server())) {
+                    if (lasting && reported.begins(add.server())) {
                         tell(add, unknown, pass.backend(add));
                     }
                 }

@@ -5,6 +5,7 @@ import java.util.HashSet;
 import java.util.Set;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
+import org.bolabaden.outrider.support.observe.FaultTracker;
 import org.bolabaden.outrider.support.secret.SecretFile;
 
 /**
@@ -13,7 +14,7 @@ import org.bolabaden.outrider.support.secret.SecretFile;
  */
 final class ExposedOutputs {
     private final EventSink events;
-    private final Set<Path> reported = new HashSet<>();
+    private final FaultTracker<Path> reported = new FaultTracker<>();
 
     ExposedOutputs(EventSink events) {
         this.events = events;
@@ -21,14 +22,14 @@ final class ExposedOutputs {
 
     void look(RenderedOutput written, TemplateModel model) {
         Path output = written.output();
-        if (reported.contains(output)) {
+        if (reported.isPresent(output)) {
             if (!SecretFile.isExposed(output)) {
-                reported.remove(output);
+                reported.ends(output);
             }
             return;
         }
         OutputSecrets.exposure(output, model, written::text).ifPresent(warning -> {
-            reported.add(output);
+            reported.begins(output);
             events.emit(Event.warn("secret_exposed").reason(warning));
         });
     }

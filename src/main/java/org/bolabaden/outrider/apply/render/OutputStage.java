@@ -18,6 +18,7 @@ import org.bolabaden.outrider.report.overview.Cause;
 import org.bolabaden.outrider.report.overview.CauseSource;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
+import org.bolabaden.outrider.support.observe.FaultTracker;
 import org.bolabaden.outrider.support.observe.Heartbeat;
 import org.bolabaden.outrider.support.observe.Worker;
 import org.jspecify.annotations.Nullable;
@@ -44,7 +45,7 @@ public final class OutputStage implements Stage, CauseSource {
 
     // Only the stage's thread uses these fields.
     private final TemplateModelBuilder.Kept models = new TemplateModelBuilder.Kept();
-    private List<String> loginFaults = List.of();
+    private final FaultTracker<String> loginFaults = new FaultTracker<>();
 
     // The fields below are guarded by the lock.
     private @Nullable Wanted wanted;
@@ -190,10 +191,7 @@ public final class OutputStage implements Stage, CauseSource {
                         .map(ServicePlan::service)
                         .toList(),
                 now.settings());
-        faults.stream()
-                .filter(fault -> !loginFaults.contains(fault))
-                .forEach(fault -> events.emit(Event.warn("login_unusable").reason(fault)));
-        loginFaults = faults;
+        loginFaults.update(faults).begun().forEach(fault -> events.emit(Event.warn("login_unusable").reason(fault)));
     }
 
     private void render(Round round) {

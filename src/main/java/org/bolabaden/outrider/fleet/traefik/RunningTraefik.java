@@ -24,6 +24,7 @@ import org.bolabaden.outrider.fleet.traefik.RouterPlanner.Decision;
 import org.bolabaden.outrider.fleet.traefik.RouterPlanner.Note;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
+import org.bolabaden.outrider.support.observe.FaultTracker;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -62,7 +63,8 @@ public final class RunningTraefik implements TraefikBeside {
     private Optional<Taken> taken = Optional.empty();
     // The next two fields are guarded by this object's lock.
     private TraefikMemory memory;
-    private Set<Note> known = new HashSet<>();
+    private final FaultTracker<Note> reportedNotes = new FaultTracker<>();
+private final FaultTracker<String> heldServices = new FaultTracker<>();
 
     private record Taken(TraefikSnapshot snapshot, NodeSettings.Traefik settings) {}
 
@@ -220,21 +222,14 @@ public final class RunningTraefik implements TraefikBeside {
     }
 
     private void reportNotes(List<Note> notes) {
-        notes.stream()
-                .filter(note -> !known.contains(note))
+        reportedNotes.update(notes).begun()
                 .forEach(note -> events.emit((note.held() ? Event.warn("router_held") : Event.info("router_shared"))
                         .service(note.service())
                         .reason(note.service() + " " + note.text())));
-        Set<String> held = notes.stream().filter(Note::held).map(Note::service).collect(Collectors.toSet());
-        known.stream()
-                .filter(Note::held)
-                .map(Note::service)
-                .distinct()
-                .filter(service -> !held.contains(service))
+        heldServices.update(notes.stream().filter(Note::held).map(Note::service).toList()).ended()
                 .forEach(service -> events.emit(Event.info("router_released")
                         .service(service)
                         .reason("Outrider's routers for it are in Traefik's file again")));
-        known = Set.copyOf(notes);
     }
 
     /**

@@ -13,6 +13,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.bolabaden.outrider.config.registry.Endpoint;
 import org.bolabaden.outrider.config.registry.ServiceName;
 import org.bolabaden.outrider.support.observe.Event;
+import org.bolabaden.outrider.support.observe.FaultTracker;
 
 /**
  * Warns of a primary without persistence, and reports each restart of a primary. A primary that is back before the
@@ -24,7 +25,7 @@ final class DataLossWatch {
     private static final Duration SHOWN = Duration.ofHours(1);
 
     private final Map<ServiceName, Seen> seen = new HashMap<>();
-    private final Set<ServiceName> warned = new HashSet<>();
+    private final FaultTracker<ServiceName> warned = new FaultTracker<>();
     private final Map<ServiceName, DataLoss> losses = new ConcurrentHashMap<>();
 
     private record Seen(Endpoint primary, ServerInfo info) {}
@@ -32,7 +33,7 @@ final class DataLossWatch {
     /** Compares each primary with its last report, and returns the new restart and persistence events. */
     List<Event> look(PrimaryTracker.Snapshot snapshot, Map<Endpoint, PrimaryFacts> facts, Instant now) {
         seen.keySet().retainAll(snapshot.services());
-        warned.retainAll(snapshot.services());
+        warned.retain(snapshot.services());
         losses.keySet().retainAll(snapshot.services());
         losses.values().removeIf(loss -> loss.at().plus(SHOWN).isBefore(now));
         List<Event> events = new ArrayList<>();
@@ -42,7 +43,7 @@ final class DataLossWatch {
                     known.info()
                             .flatMap(info -> restart(service, new Seen(primary, info), now))
                             .ifPresent(events::add);
-                    if (known.lacksPersistence() && warned.add(service)) {
+                    if (known.lacksPersistence() && warned.begins(service)) {
                         events.add(notPersistent(service, primary));
                     }
                 }));

@@ -13,6 +13,7 @@ import java.util.stream.Collectors;
 import org.bolabaden.outrider.config.registry.Endpoint;
 import org.bolabaden.outrider.config.registry.ServiceName;
 import org.bolabaden.outrider.support.observe.Event;
+import org.bolabaden.outrider.support.observe.FaultTracker;
 
 /**
  * Warns of problems that last for a while: no primary is proven, no majority of the Sentinels is heard, or a Sentinel
@@ -26,8 +27,8 @@ public final class PrimaryWarnings {
     static final Duration DISAGREES = Duration.ofSeconds(10);
 
     private final Map<List<Object>, Instant> since = new HashMap<>();
-    private final Set<List<Object>> reported = new HashSet<>();
-    private final Set<ServiceName> minReplicasReported = new HashSet<>();
+    private final FaultTracker<List<Object>> reported = new FaultTracker<>();
+private final FaultTracker<ServiceName> minReplicasReported = new FaultTracker<>();
 
     /** A present problem, with the event that reports it once it has lasted for {@code limit}. */
     private record Wrong(Duration limit, Event event) {}
@@ -41,7 +42,7 @@ public final class PrimaryWarnings {
             PrimaryTracker.Snapshot snapshot, Map<Endpoint, Optional<MinReplicas>> minReplicas, Instant now) {
         List<Event> events = new ArrayList<>();
         Map<List<Object>, Wrong> problems = new HashMap<>();
-        minReplicasReported.retainAll(snapshot.services());
+        minReplicasReported.retain(snapshot.services());
         snapshot.finders().forEach((service, detector) -> {
             if (detector.primary() instanceof Primary.Unknown unknown) {
                 Event event = Event.warn("primary_unknown").service(service).reason(unknown.reason());
@@ -57,10 +58,10 @@ public final class PrimaryWarnings {
             }
         });
         since.keySet().retainAll(problems.keySet());
-        reported.retainAll(problems.keySet());
+        reported.retain(problems.keySet());
         problems.forEach((topic, one) -> {
             Instant first = since.computeIfAbsent(topic, begins -> now);
-            if (!first.plus(one.limit()).isAfter(now) && reported.add(topic)) {
+            if (!first.plus(one.limit()).isAfter(now) && reported.begins(topic)) {
                 events.add(one.event());
             }
         });
@@ -85,7 +86,7 @@ public final class PrimaryWarnings {
             problems.put(topic, new Wrong(Duration.ZERO, event));
             return Optional.empty();
         }
-        return reported.contains(topic)
+        return reported.isPresent(topic)
                 ? Optional.of(Event.info("sentinel_quorum")
                         .service(service)
                         .reason("a majority of the sentinels is heard again"))
@@ -118,7 +119,7 @@ public final class PrimaryWarnings {
             ServiceName service, PrimaryDetector detector, Map<Endpoint, Optional<MinReplicas>> known) {
         Optional<MinReplicas> found =
                 detector.offeredAt().flatMap(address -> known.getOrDefault(address, Optional.empty()));
-        if (found.isEmpty() || found.get().set() || !minReplicasReported.add(service)) {
+        if (found.isEmpty() || found.get().set() || !minReplicasReported.begins(service)) {
             return Optional.empty();
         }
         return Optional.of(Event.info("min_replicas_unset")

@@ -6,20 +6,21 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.bolabaden.outrider.config.registry.BackendId;
 import org.bolabaden.outrider.health.verdicts.Verdict.Status;
 import org.bolabaden.outrider.support.observe.Event;
+import org.bolabaden.outrider.support.observe.FaultTracker;
 
 /**
  * Decides which changes of a verdict are events. A backend that is held down for flapping is reported once when its
  * checks pass but it is not trusted, and once when the hold ends. Its changes in between are not reported.
  */
 public final class HealthEvents {
-    private final Set<BackendId> reportedHeld = ConcurrentHashMap.newKeySet();
+    private final FaultTracker<BackendId> reportedHeld = new FaultTracker<>();
 
     /** Returns the event for a change of verdict, or empty if an operator need not read of it. */
     public Optional<Event> of(VerdictChange change) {
         BackendId id = change.backend().id();
         boolean wasHeldDown = heldDown(change.before());
         boolean isHeldDown = heldDown(change.after());
-        if (!isHeldDown && wasHeldDown && reportedHeld.remove(id)) {
+        if (!isHeldDown && wasHeldDown && reportedHeld.ends(id)) {
             return Optional.of(event(Event.info("backend_released"), change, Status.HELD));
         }
         Status from = change.before().status();
@@ -32,7 +33,7 @@ public final class HealthEvents {
         return switch (to) {
             case UP -> Optional.of(event(Event.info("backend_up"), change, from));
             case HELD ->
-                reportedHeld.add(id) ? Optional.of(event(Event.warn("backend_held"), change, from)) : Optional.empty();
+                reportedHeld.begins(id) ? Optional.of(event(Event.warn("backend_held"), change, from)) : Optional.empty();
             case DOWN ->
                 from == Status.HELD ? Optional.empty() : Optional.of(event(Event.warn("backend_down"), change, from));
             // A container is usually stopped on purpose, so its absence is only logged as information.
@@ -43,7 +44,7 @@ public final class HealthEvents {
 
     /** Forgets backends that are no longer listed. */
     public void retain(Set<BackendId> listed) {
-        reportedHeld.retainAll(listed);
+        reportedHeld.retain(listed);
     }
 
     private static boolean heldDown(Verdict verdict) {

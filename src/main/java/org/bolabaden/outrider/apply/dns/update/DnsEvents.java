@@ -1,5 +1,6 @@
 package org.bolabaden.outrider.apply.dns.update;
 
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -13,12 +14,13 @@ import org.bolabaden.outrider.apply.dns.SetPlan;
 import org.bolabaden.outrider.apply.dns.SetPlan.Standing;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
+import org.bolabaden.outrider.support.observe.FaultTracker;
 
 /** Emits the events about DNS records: only changes of state, each once. */
 final class DnsEvents {
     private final EventSink events;
     private final Set<RecordKey> withdrawn = new HashSet<>();
-    private Map<RecordKey, String> reported = new HashMap<>();
+    private final FaultTracker<Event> warnings = new FaultTracker<>();
     private Optional<String> failing = Optional.empty();
 
     DnsEvents(EventSink events) {
@@ -53,17 +55,12 @@ final class DnsEvents {
      * Reports the problems of the record sets after a pass over the zone. An unchanged problem is not reported again.
      */
     void stand(List<DnsStatus.OfSet> sets) {
-        Map<RecordKey, String> now = new HashMap<>();
+        List<Event> now = new ArrayList<>();
         for (DnsStatus.OfSet set : sets) {
             SetPlan plan = set.plan();
-            eventName(plan.standing()).ifPresent(name -> {
-                now.put(plan.key(), name + plan.reason());
-                if (!now.get(plan.key()).equals(reported.get(plan.key()))) {
-                    events.emit(Event.warn(name).reason(plan.key() + ": " + plan.reason()));
-                }
-            });
+            eventName(plan.standing()).ifPresent(name -> now.add(Event.warn(name).reason(plan.key() + ": " + plan.reason())));
         }
-        reported = now;
+        warnings.update(now).begun().forEach(events::emit);
     }
 
     private static Optional<String> eventName(Standing standing) {

@@ -11,6 +11,7 @@ import org.bolabaden.outrider.config.registry.load.SecretPaths;
 import org.bolabaden.outrider.support.files.PrivateFiles;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
+import org.bolabaden.outrider.support.observe.FaultTracker;
 import org.bolabaden.outrider.support.secret.SecretDoubts;
 import org.bolabaden.outrider.support.secret.SecretFile;
 
@@ -21,8 +22,8 @@ import org.bolabaden.outrider.support.secret.SecretFile;
 public final class SecretFileWarnings implements Stage {
     private final Path stateDirectory;
     private final EventSink events;
-    private Set<Path> reported = Set.of();
-    private Set<String> guessable = Set.of();
+    private final FaultTracker<Path> exposed = new FaultTracker<>();
+private final FaultTracker<String> guessable = new FaultTracker<>();
 
     public SecretFileWarnings(Path stateDirectory, EventSink events) {
         this.stateDirectory = stateDirectory;
@@ -44,11 +45,11 @@ public final class SecretFileWarnings implements Stage {
     @Override
     public synchronized void configure(Configuration running) {
         Map<String, Path> paths = SecretPaths.of(running.settings(), running.registry());
-        Set<Path> exposed = new TreeSet<>();
+        Set<Path> found = new TreeSet<>();
         paths.forEach((setting, file) -> {
             if (SecretFile.isExposed(file)) {
-                exposed.add(file);
-                if (!reported.contains(file)) {
+                found.add(file);
+if (!exposed.isPresent(file)) {
                     events.emit(Event.warn("secret_exposed")
                             .reason(setting + ": " + file
                                     + " can be read by everybody on this machine; it is used all the"
@@ -56,7 +57,7 @@ public final class SecretFileWarnings implements Stage {
                 }
             }
         });
-        reported = Set.copyOf(exposed);
+        exposed.update(found);
         warnOfGuessable(paths);
     }
 
@@ -66,7 +67,7 @@ public final class SecretFileWarnings implements Stage {
             try {
                 SecretDoubts.ofGuessing(setting, file).ifPresent(doubt -> {
                     found.add(doubt);
-                    if (!guessable.contains(doubt)) {
+                    if (!guessable.isPresent(doubt)) {
                         events.emit(Event.warn("token_guessable").reason(setting + ": " + doubt));
                     }
                 });
@@ -75,6 +76,6 @@ public final class SecretFileWarnings implements Stage {
                 return;
             }
         });
-        guessable = Set.copyOf(found);
+        guessable.update(found);
     }
 }
