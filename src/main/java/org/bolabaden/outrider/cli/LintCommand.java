@@ -93,7 +93,9 @@ final class LintCommand extends JsonCommand {
      */
     private List<ConfigurationError> unreachable(Path where, NodeSettings settings, Registry registry) {
         // When only a services.yaml is checked, the node's settings are unknown.
-        List<String> lines = Files.isDirectory(where) ? ListenAdvice.of(settings, registry).stream().toList() : List.of();
+        List<String> lines = Files.isDirectory(where)
+                ? ListenAdvice.of(settings, registry).stream().toList()
+                : List.of();
         if (settings.discovery().isEmpty()) {
             warn(lines);
             return List.of();

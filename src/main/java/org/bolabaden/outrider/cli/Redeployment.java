@@ -12,6 +12,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.report.api.DrainsJson.Drain;
 import org.bolabaden.outrider.report.api.ServiceJson;
+import org.bolabaden.outrider.support.time.Deadline;
 
 /**
  * Replaces one container: drains it, runs the command, and waits for the new one. At the end it undoes its drains, or
@@ -130,9 +131,9 @@ final class Redeployment {
     }
 
     private boolean awaitEmpty() throws IOException, InterruptedException {
-        long end = System.nanoTime() + options.patience().toNanos();
+        Deadline end = Deadline.after(options.patience());
         List<Drain> busy = busy();
-        while (!busy.isEmpty() && System.nanoTime() - end < 0) {
+        while (!busy.isEmpty() && !end.hasPassed()) {
             Thread.sleep(POLL);
             busy = busy();
         }

@@ -12,6 +12,7 @@ import java.util.concurrent.locks.LockSupport;
 import org.bolabaden.outrider.report.api.StatusJson;
 import org.bolabaden.outrider.report.api.StatusJson.Output;
 import org.bolabaden.outrider.report.api.StatusJson.RegistryStatus;
+import org.bolabaden.outrider.support.time.Deadline;
 
 /**
  * Prints the state of each output file after a reload, one per line. Outputs that do not wait for a validate command
@@ -65,9 +66,9 @@ record ReloadPrinter(Terminal terminal, boolean json, boolean registry) {
         if (!json) {
             print(first, printed, false);
         }
-        long end = System.nanoTime() + LONGEST_CHECK.toNanos();
+        Deadline end = Deadline.after(LONGEST_CHECK);
         Round last = first;
-        while (last.isChecking() && System.nanoTime() - end < 0) {
+        while (last.isChecking() && !end.hasPassed()) {
             last = later.next();
         }
         String error = registry ? last.error() : "";
@@ -75,8 +76,8 @@ record ReloadPrinter(Terminal terminal, boolean json, boolean registry) {
         if (json) {
             ObjectNode whole = JsonNodeFactory.instance.objectNode().put("status", ok ? "ok" : "degraded");
             if (registry) {
-last.registry().ifPresent(known -> whole.set("registry", Json.tree(known)));
-}
+                last.registry().ifPresent(known -> whole.set("registry", Json.tree(known)));
+            }
             terminal.say(whole.set("outputs", Json.tree(last.outputs())).toString());
         } else {
             print(last, printed, true);

@@ -106,8 +106,8 @@ class SidecarWiring {
         ProxyStages proxies =
                 ProxyStages.of(context, configuration, checks.engine(), fleet.primaries(), otlp, this::stages);
         if (upgraded) {
-proxies.haproxy().ifPresent(stage -> stage.applier().upgraded());
-}
+            proxies.haproxy().ifPresent(stage -> stage.applier().upgraded());
+        }
         CertificateStages certificates = CertificateStages.of(context, configuration, fleet, proxies.haproxy());
         stages = new Stages(
                 version,

@@ -7,6 +7,7 @@ import org.bolabaden.outrider.health.verdicts.BackendHealth;
 import org.bolabaden.outrider.report.stages.Stages;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.systemd.SystemdNotify;
+import org.bolabaden.outrider.support.time.Deadline;
 
 /** Reports this sidecar's readiness, health and status to systemd, if it runs as a systemd service. */
 final class SystemdNotifier implements SystemdNotify.Service {
@@ -15,7 +16,7 @@ final class SystemdNotifier implements SystemdNotify.Service {
 
     private final Stages stages;
     private final ThreadWatchdog watchdog;
-    private final long began = System.nanoTime();
+    private final Deadline firstChecks = Deadline.after(FIRST_CHECKS);
 
     private SystemdNotifier(Stages stages, ThreadWatchdog watchdog) {
         this.stages = stages;
@@ -32,7 +33,7 @@ final class SystemdNotifier implements SystemdNotify.Service {
 
     @Override
     public boolean begun() {
-        boolean patient = System.nanoTime() - began < FIRST_CHECKS.toNanos();
+        boolean patient = !firstChecks.hasPassed();
         return stages.sharing().isChecking()
                 && stages.planned()
                         .get()

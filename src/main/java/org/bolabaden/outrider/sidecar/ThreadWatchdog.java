@@ -11,6 +11,7 @@ import org.bolabaden.outrider.support.observe.Cadence;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.FaultTracker;
 import org.bolabaden.outrider.support.observe.Worker;
+import org.bolabaden.outrider.support.time.Deadline;
 
 /**
  * Checks once a second that Outrider's own threads work, on a thread that does nothing else. It reports each thread
@@ -28,7 +29,7 @@ final class ThreadWatchdog implements AutoCloseable {
     private final List<EventLoop> loops;
     private final Worker worker;
     private final FaultTracker<String> reported = new FaultTracker<>();
-private volatile Map<String, String> stuck = Map.of();
+    private volatile Map<String, String> stuck = Map.of();
 
     // Only the watchdog's thread uses this field.
     private Map<String, String> suspected = Map.of();
@@ -38,7 +39,7 @@ private volatile Map<String, String> stuck = Map.of();
         private final String name;
         private final Vertx vertx;
         private AtomicBoolean turned = new AtomicBoolean(true);
-        private long asked = System.nanoTime();
+        private Deadline answerDue = Deadline.after(LOOP);
 
         EventLoop(String name, Vertx vertx) {
             this.name = name;
@@ -49,11 +50,11 @@ private volatile Map<String, String> stuck = Map.of();
             if (turned.get()) {
                 AtomicBoolean next = new AtomicBoolean();
                 turned = next;
-                asked = System.nanoTime();
+                answerDue = Deadline.after(LOOP);
                 vertx.runOnContext(now -> next.set(true));
                 return true;
             }
-            return System.nanoTime() - asked < LOOP.toNanos();
+            return !answerDue.hasPassed();
         }
     }
 
@@ -107,13 +108,13 @@ private volatile Map<String, String> stuck = Map.of();
     }
 
     private void reportChanges(Map<String, String> now) {
-FaultTracker.Changes<String> changes = reported.update(now.keySet());
-for (String name : changes.begun()) {
-stages.events().emit(Event.error("thread_stuck").reason("thread " + name + " " + now.get(name)));
-}
-for (String name : changes.ended()) {
-stages.events().emit(Event.info("thread_unstuck").reason("thread " + name + " is at work again"));
-}
+        FaultTracker.Changes<String> changes = reported.update(now.keySet());
+        for (String name : changes.begun()) {
+            stages.events().emit(Event.error("thread_stuck").reason("thread " + name + " " + now.get(name)));
+        }
+        for (String name : changes.ended()) {
+            stages.events().emit(Event.info("thread_unstuck").reason("thread " + name + " is at work again"));
+        }
     }
 
     @Override

@@ -3,6 +3,7 @@ package org.bolabaden.outrider.apply.certificates;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -13,6 +14,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import org.bolabaden.outrider.config.registry.NodeName;
+import org.bolabaden.outrider.support.time.Deadline;
 
 /**
  * Fetches from peers the certificates that are better than this node's. A peer's description of a certificate only
@@ -32,7 +34,7 @@ final class PeerFetches {
 
     private record Offer(NodeName peer, CertificateFacts certificate) {}
 
-    private record Failed(int times, long untilNanos, String why) {}
+    private record Failed(int times, Deadline retry, String why) {}
 
     PeerFetches(CertificatePeers peers, HeldCertificates held) {
         this.peers = peers;
@@ -80,13 +82,13 @@ final class PeerFetches {
 
     private boolean isDue(Offer offer) {
         Failed last = failed.get(offer);
-        return last == null || System.nanoTime() - last.untilNanos() >= 0;
+        return last == null || last.retry().hasPassed();
     }
 
     private void fail(Offer offer, String why) {
         int times = Optional.ofNullable(failed.get(offer)).map(Failed::times).orElse(0) + 1;
-        long pause = Math.min(FIRST_PAUSE.toNanos() * times, LONGEST_PAUSE.toNanos());
-        failed.put(offer, new Failed(times, System.nanoTime() + pause, why));
+        Duration pause = Collections.min(List.of(FIRST_PAUSE.multipliedBy(times), LONGEST_PAUSE));
+        failed.put(offer, new Failed(times, Deadline.after(pause), why));
     }
 
     /** Returns one problem for each peer from which fetching keeps failing. */

@@ -101,7 +101,7 @@ public final class HaproxyReload implements Reload {
         long from = ticks.nanos();
         ReloadVerifier newWorker = new ReloadVerifier(runtime, master, commands::stopped, ticks);
         writtenWhileAway = newWorker.nobodyBefore() ? Optional.of(template) : Optional.empty();
-if (newWorker.nobodyBefore()) {
+        if (newWorker.nobodyBefore()) {
             return new Outcome.Idle("HAProxy does not run; it reads the file when it starts");
         }
         if (newWorker.masterAnswers()) {

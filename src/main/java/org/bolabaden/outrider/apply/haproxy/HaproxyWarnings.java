@@ -2,11 +2,9 @@ package org.bolabaden.outrider.apply.haproxy;
 
 import java.net.InetAddress;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import org.bolabaden.outrider.config.registry.Section;
 import org.bolabaden.outrider.config.registry.ServiceName;
 import org.bolabaden.outrider.plan.Plan;

@@ -33,7 +33,7 @@ final class PassiveCheckLimit {
             return Optional.empty();
         }
         Optional<PassiveCheckSignal> signal = PassiveCheckSignal.between(before, after);
-return signal.isPresent() && admits(backend, now) ? signal : Optional.empty();
+        return signal.isPresent() && admits(backend, now) ? signal : Optional.empty();
     }
 
     /**

@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.bolabaden.outrider.config.registry.Endpoint;
+import org.bolabaden.outrider.support.time.Deadline;
 
 /**
  * The client of HAProxy's runtime API. Each exchange has its own connection, so nothing is left over from the previous
@@ -232,7 +233,7 @@ public final class RuntimeSocket {
 
             @Override
             public String say(String line) throws IOException {
-                long end = System.nanoTime() + deadline.toNanos();
+                Deadline end = Deadline.after(deadline);
                 // A host's name is looked up anew each time, because a container's address changes.
                 SocketAddress to = target instanceof InetSocketAddress host
                         ? new InetSocketAddress(host.getHostString(), host.getPort())
@@ -264,14 +265,14 @@ public final class RuntimeSocket {
                 return SelectionKey.OP_READ;
             }
 
-            private String converse(SelectionKey key, ByteBuffer out, long end) throws IOException {
+            private String converse(SelectionKey key, ByteBuffer out, Deadline end) throws IOException {
                 SocketChannel channel = (SocketChannel) key.channel();
                 ByteBuffer in = ByteBuffer.allocate(FIRST_CHUNK);
                 ByteArrayOutputStream answer = new ByteArrayOutputStream();
                 while (answer.size() <= LARGEST_ANSWER) {
                     // Each MiB received extends the deadline: a long table takes time, but a peer that only drips bytes
                     // gains nothing.
-                    await(key.selector(), end + answer.size() / BYTES_PER_DEADLINE * deadline.toNanos());
+                    await(key.selector(), end.plus(deadline.multipliedBy(answer.size() / BYTES_PER_DEADLINE)));
                     if (key.isConnectable() && channel.finishConnect()) {
                         key.interestOps(SelectionKey.OP_WRITE);
                     } else if (key.isWritable()) {
@@ -290,13 +291,12 @@ public final class RuntimeSocket {
                 throw new IOException(name + " sent more than " + (LARGEST_ANSWER >> 20) + " MiB for one answer");
             }
 
-            private void await(Selector selector, long end) throws IOException {
-                long left = end - System.nanoTime();
-                if (left <= 0) {
+            private void await(Selector selector, Deadline end) throws IOException {
+                if (end.hasPassed()) {
                     throw new SocketTimeoutException(name + " did not answer within " + deadline.toMillis() + " ms");
                 }
                 selector.selectedKeys().clear();
-                selector.select(Math.max(1, left / 1_000_000));
+                selector.select(Math.max(1, end.remaining().toMillis()));
                 if (Thread.currentThread().isInterrupted()) {
                     throw new InterruptedIOException("interrupted while waiting for " + name);
                 }

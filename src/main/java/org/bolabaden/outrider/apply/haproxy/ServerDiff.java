@@ -131,8 +131,10 @@ final class ServerDiff {
         }
         // A hand-written server with another port takes its own route, such as a tunnel, so its address stays.
         if (!pool.handWritten() || now.port() == server.port()) {
-server.address().filter(address -> !now.address().equals(Optional.of(address)) || now.port() != server.port()).ifPresent(address -> phases.prepare.add(new SetAddress(server.ref(), address, server.port())));
-}
+            server.address()
+                    .filter(address -> !now.address().equals(Optional.of(address)) || now.port() != server.port())
+                    .ifPresent(address -> phases.prepare.add(new SetAddress(server.ref(), address, server.port())));
+        }
         // Checks are enabled only on servers that we added; an operator's "disable health" on other servers stands.
         if (now.checkConfigured()
                 && !now.checkEnabled()
@@ -167,8 +169,8 @@ server.address().filter(address -> !now.address().equals(Optional.of(address)) |
         }
         handWritten.ready(server, now, phases.in);
         if (limits.touched().mayWeigh(now, server.weight().value())) {
-weight(server, now).ifPresent(lowers(server, now) ? phases.out::add : phases.prepare::add);
-}
+            weight(server, now).ifPresent(lowers(server, now) ? phases.out::add : phases.prepare::add);
+        }
     }
 
     private void ready(DesiredState.Server server, ServerState now, Turns phases, DesiredState.Pool pool) {

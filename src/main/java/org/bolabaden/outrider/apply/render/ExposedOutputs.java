@@ -1,8 +1,6 @@
 package org.bolabaden.outrider.apply.render;
 
 import java.nio.file.Path;
-import java.util.HashSet;
-import java.util.Set;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
 import org.bolabaden.outrider.support.observe.FaultTracker;

@@ -25,7 +25,8 @@ final class OutputBackoff {
         // If the failure lies in the future, the clock was set back: do not wait for the retry.
         return attempt != null
                 && attempt.what().equals(what)
-                && now.isBefore(attempt.at().plus(PAUSES.after(attempt.failures()))) && !attempt.at().isAfter(now);
+                && now.isBefore(attempt.at().plus(PAUSES.after(attempt.failures())))
+                && !attempt.at().isAfter(now);
     }
 
     /**
@@ -40,7 +41,7 @@ final class OutputBackoff {
     void failed(Path output, String what, Instant now) {
         Attempt before = failed.get(output);
         int failures = before != null && before.what().equals(what) ? before.failures() + 1 : 1;
-failed.put(output, new Attempt(what, failures, now));
+        failed.put(output, new Attempt(what, failures, now));
     }
 
     void passed(Path output) {

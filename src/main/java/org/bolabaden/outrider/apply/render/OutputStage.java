@@ -191,7 +191,10 @@ public final class OutputStage implements Stage, CauseSource {
                         .map(ServicePlan::service)
                         .toList(),
                 now.settings());
-        loginFaults.update(faults).begun().forEach(fault -> events.emit(Event.warn("login_unusable").reason(fault)));
+        loginFaults
+                .update(faults)
+                .begun()
+                .forEach(fault -> events.emit(Event.warn("login_unusable").reason(fault)));
     }
 
     private void render(Round round) {

@@ -52,13 +52,12 @@ public record RateLayer(
                 ? ""
                 : TraefikRules.like(new HostPattern(directHost));
         if (children.size() <= 1 && direct.isEmpty()) {
-return Optional.empty();
-}
-List<ServiceRouter> parents = own.stream()
+            return Optional.empty();
+        }
+        List<ServiceRouter> parents = own.stream()
                 .map(router -> parent(router, router.equals(first) ? direct : "", shared))
                 .toList();
-        return Optional.of(new RateLayer(parents, children, direct, rest))
-                ;
+        return Optional.of(new RateLayer(parents, children, direct, rest));
     }
 
     private static ServiceRouter parent(ServiceRouter router, String direct, List<String> shared) {

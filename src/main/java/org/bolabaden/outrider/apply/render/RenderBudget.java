@@ -4,11 +4,13 @@ import io.quarkus.qute.CompletedStage;
 import io.quarkus.qute.ResultNode;
 import io.quarkus.qute.TemplateException;
 import io.quarkus.qute.TemplateNode.Origin;
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 import org.bolabaden.outrider.support.process.ThreadTime;
+import org.bolabaden.outrider.support.time.Deadline;
 
 /**
  * Tracks how much of its {@link RenderLimits} one rendering has used.
@@ -24,25 +26,25 @@ final class RenderBudget {
 
     private final RenderLimits limits;
     private final long start = ThreadTime.nanos();
-    private long nextLook;
+    private Deadline nextLook;
     private long held;
     private int depth;
 
     RenderBudget(RenderLimits limits) {
         this.limits = limits;
-        this.nextLook = System.nanoTime() + limits.time().toNanos();
+        this.nextLook = Deadline.after(limits.time());
     }
 
     /** Counts one step of the rendering, and throws if its time is used up. */
     void step(Origin at) {
-        if (System.nanoTime() - nextLook < 0) {
+        if (!nextLook.hasPassed()) {
             return;
         }
         // Reading CPU time is costly, so read it again only when the remaining time has passed on the wall clock. The
         // thread cannot use up its CPU time sooner.
-        long left = limits.time().toNanos() - (ThreadTime.nanos() - start);
-        nextLook = System.nanoTime() + left;
-        if (left <= 0) {
+        Duration left = limits.time().minusNanos(ThreadTime.nanos() - start);
+        nextLook = Deadline.after(left);
+        if (!left.isPositive()) {
             throw new RunawayException(
                     at, "rendering takes longer than " + limits.seconds() + ", the most it may; does a loop run away?");
         }

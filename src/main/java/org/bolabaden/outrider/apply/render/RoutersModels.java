@@ -23,7 +23,8 @@ record RoutersModels(NodeSettings.Traefik settings, TraefikRouters routers, Trae
                 ? ServiceRouter.of(service, site, planned, rules, settings)
                 : List.of();
         Optional<RateLayer> rate = RateLayer.of(service, own, planned, direct ? directHost : "");
-return new RoutersModel(open,
+        return new RoutersModel(
+                open,
                 direct,
                 planned.cached(),
                 planned.priority(),
@@ -67,9 +68,9 @@ return new RoutersModel(open,
 
     private Optional<PathRefusal> refusal(Service service, TraefikRouters.OfService planned) {
         if (planned.priority() != TraefikRouters.ABOVE_LABELS) {
-return Optional.empty();
-}
-return Optional.of(rules.ofGuardedPaths(service))
+            return Optional.empty();
+        }
+        return Optional.of(rules.ofGuardedPaths(service))
                 .filter(rule -> !rule.isEmpty())
                 .map(rule -> new PathRefusal(rule, routers.entryPoints(), routers.secureEntryPoints()));
     }

@@ -16,6 +16,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.bolabaden.outrider.config.registry.NodeSettings.Template;
 import org.bolabaden.outrider.support.files.AtomicFile;
+import org.bolabaden.outrider.support.time.Deadline;
 
 /**
  * Runs the user's validate commands in parallel, at most one for each output. A round waits a moment for the commands
@@ -47,12 +48,12 @@ final class ValidateCommands {
     }
 
     ValidateRun begin(OutputAction.Due due, AtomicFile.Pending file) {
-        long from = System.nanoTime();
+        Deadline roundEnds = Deadline.after(ROUND_WAIT);
         Path output = due.rendered().output();
         CompletableFuture<ValidateResult> verdict = validation
                 .begin(ValidateRun.candidate(due, file))
                 .whenComplete((found, fault) -> {
-                    if (System.nanoTime() - from > ROUND_WAIT.toNanos()) {
+                    if (roundEnds.hasPassed()) {
                         slow.add(output);
                     } else {
                         slow.remove(output);

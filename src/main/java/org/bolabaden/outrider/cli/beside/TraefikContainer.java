@@ -61,9 +61,9 @@ record TraefikContainer(JsonNode inspected) {
     /** Returns Traefik's version according to the image's label or tag. */
     Optional<TraefikVersion> version() {
         if (!image().matches("(.*/)?traefik([:@].*)?")) {
-return Optional.empty();
-}
-return Stream.of(label("org.opencontainers.image.version"), image().replaceFirst("@.*", ""))
+            return Optional.empty();
+        }
+        return Stream.of(label("org.opencontainers.image.version"), image().replaceFirst("@.*", ""))
                 .map(text -> text.replaceFirst(".*:", "").replaceFirst("^(v?[0-9]+)$", "$1.0"))
                 .flatMap(text -> TraefikVersion.parse(text).stream())
                 .findFirst();

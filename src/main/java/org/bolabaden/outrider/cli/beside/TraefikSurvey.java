@@ -31,17 +31,16 @@ public record TraefikSurvey(DockerInspection docker) {
     /** Where {@code api.insecure} answers. The host reaches a container's own address also at ports that are not published. */
     private static Optional<URI> openApi(TraefikContainer traefik, StaticConfiguration settings) {
         if (!settings.tree().at("api", "insecure").exists()) {
-return Optional.empty();
-}
-Optional<EntryPoint> own = Optional.ofNullable(settings.entryPoints().get("traefik"));
-Optional<String> host = traefik.isInHostNetwork()
+            return Optional.empty();
+        }
+        Optional<EntryPoint> own = Optional.ofNullable(settings.entryPoints().get("traefik"));
+        Optional<String> host = traefik.isInHostNetwork()
                 ? Optional.of(own.map(EntryPoint::host)
                         .filter(bound -> bound.matches("[1-9][0-9.]+"))
                         .orElse("127.0.0.1"))
                 : traefik.ofNetworks("IPAddress").stream().findFirst();
-        return host
-                .map(found -> URI.create(
-                        "http://" + found + ":" + own.map(EntryPoint::port).orElse(USUAL_API_PORT)));
+        return host.map(found ->
+                URI.create("http://" + found + ":" + own.map(EntryPoint::port).orElse(USUAL_API_PORT)));
     }
 
     private static Optional<TraefikVersion> version(URI api) {

@@ -81,9 +81,9 @@ record VisitorPorts(Optional<EntryPoint> secure, Optional<EntryPoint> plain, int
     /** Returns the URL to set as {@code discovery.edge}; empty if the default is right. */
     Optional<String> edge(String address) {
         if (secure.isPresent() && port == HTTPS) {
-return Optional.empty();
-}
-return Optional.of((secure.isPresent() ? "https://" : "http://") + bracketed(address) + ":" + port);
+            return Optional.empty();
+        }
+        return Optional.of((secure.isPresent() ? "https://" : "http://") + bracketed(address) + ":" + port);
     }
 
     /** Returns the entry points to which other nodes pass requests on. An entry point that only redirects gets none. */

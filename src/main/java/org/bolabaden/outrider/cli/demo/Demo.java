@@ -15,6 +15,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.bolabaden.outrider.support.time.Deadline;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -86,8 +87,8 @@ public final class Demo {
     private void watch(DemoFleet fleet, List<DemoNode> nodes) throws InterruptedException {
         say("starting, which takes some seconds, and up to a minute without a native executable");
         DemoClient traffic = new DemoClient(nodes);
-        long end = System.nanoTime() + Duration.ofSeconds(seconds).toNanos();
-        while (seconds == 0 || System.nanoTime() < end) {
+        Deadline end = Deadline.after(Duration.ofSeconds(seconds));
+        while (seconds == 0 || !end.hasPassed()) {
             String news = traffic.round(fleet.hosts());
             if (!news.isEmpty()) {
                 say("who answers:\n" + news);

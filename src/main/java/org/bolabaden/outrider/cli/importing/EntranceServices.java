@@ -78,8 +78,8 @@ final class EntranceServices {
             unserved.addAll(fate.draft().notes);
         } else {
             if (!fate.isServed()) {
-wider.ifPresent(place::refuseInside);
-}
+                wider.ifPresent(place::refuseInside);
+            }
             services.put(List.of(place.host(), place.path()), place);
         }
     }

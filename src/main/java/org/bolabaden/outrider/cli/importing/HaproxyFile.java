@@ -123,14 +123,16 @@ final class HaproxyFile {
         }
         HaproxyProxy proxy = proxy(section, section.isHttp());
         if (!section.all("server").isEmpty() || !section.isFrontend()) {
-            return pools.contains(section.name()) ? Optional.empty() : Optional.of("no imported service leads to this backend");
+            return pools.contains(section.name())
+                    ? Optional.empty()
+                    : Optional.of("no imported service leads to this backend");
         }
         if (proxy.binds().isEmpty()) {
             return Optional.of("it binds no port");
         }
         if (proxy.rules().stream().allMatch(rule -> rule.action() == Action.UNKNOWN)) {
-return Optional.of("it leads to no backend");
-}
-return Optional.empty();
+            return Optional.of("it leads to no backend");
+        }
+        return Optional.empty();
     }
 }

@@ -33,14 +33,14 @@ final class HaproxyKeys {
         Optional<Line> tunnel = lines.takeLast("timeout tunnel \\S+");
         (http ? server : tunnel.or(() -> server)).ifPresent(keys::timeout);
         if (http) {
-tunnel.ifPresent(line -> keys.draft.lacks(line.toString()));
-}
+            tunnel.ifPresent(line -> keys.draft.lacks(line.toString()));
+        }
         lines.takeLast("balance .+").ifPresent(keys::balance);
         // A TCP proxy ignores a cookie, but its line is taken all the same, or it would count as unknown.
-Optional<Line> cookie = lines.takeLast("cookie .+");
-if (http) {
-cookie.ifPresent(keys::cookie);
-}
+        Optional<Line> cookie = lines.takeLast("cookie .+");
+        if (http) {
+            cookie.ifPresent(keys::cookie);
+        }
         HaproxyCheckKeys.take(section, lines, http, keys.draft);
         HaproxyServers.take(section, lines, http, keys.draft);
         return keys.draft;

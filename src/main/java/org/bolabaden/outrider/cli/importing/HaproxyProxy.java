@@ -41,9 +41,9 @@ record HaproxyProxy(
                     .collect(Collectors.joining(", ")));
         }
         boolean compresses = lines.takeLast("compression algo .+").isPresent();
-if (compresses && http) {
-common.keys.put("compress", true);
-}
+        if (compresses && http) {
+            common.keys.put("compress", true);
+        }
         List<HaproxyRule> rules = RuleReader.take(section, lines, http);
         List<Line> binds = section.isFrontend() ? lines.take("bind .+") : List.of();
         // Read backend settings in frontends too. A frontend inherits them from "defaults" without effect, and they

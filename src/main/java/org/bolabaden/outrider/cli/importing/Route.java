@@ -3,7 +3,6 @@ package org.bolabaden.outrider.cli.importing;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 import org.bolabaden.outrider.fleet.traefik.model.Protocol;
 import org.bolabaden.outrider.fleet.traefik.model.Router;
 import org.bolabaden.outrider.fleet.traefik.model.Rule;
@@ -54,8 +53,11 @@ record Route(Router router, Rule rule, List<TraefikEntrance> entrances, ServiceD
      * redirects more requests, or overwrites a request header for the same servers.
      */
     boolean asksMoreThan(Route other) {
-        Predicate<String> differs = key -> !draft.keys.at(key).isMissingNode() && !draft.keys.at(key).equals(other.draft.keys.at(key));
-return draft.isClosed() || GUARDS.stream().anyMatch(differs) || (sharesServers(other) && differs.test("/request_headers"));
+        Predicate<String> differs = key ->
+                !draft.keys.at(key).isMissingNode() && !draft.keys.at(key).equals(other.draft.keys.at(key));
+        return draft.isClosed()
+                || GUARDS.stream().anyMatch(differs)
+                || (sharesServers(other) && differs.test("/request_headers"));
     }
 
     /** Returns true if both routers lead to the same servers. */

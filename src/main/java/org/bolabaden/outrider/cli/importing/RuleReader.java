@@ -80,23 +80,25 @@ final class RuleReader {
         Optional<Line> fallback = lines.takeLast("default_backend \\S+");
         if (section.isFrontend()) {
             add("use_backend .*", Stage.ROUTE, known);
-            fallback.or(() -> section.isBackend() ? Optional.of(new Line(section.number(), List.of("listen", section.name()))) : Optional.empty())
+            fallback.or(() -> section.isBackend()
+                            ? Optional.of(new Line(section.number(), List.of("listen", section.name())))
+                            : Optional.empty())
                     .ifPresent(line -> rules.add(new HaproxyRule(line, Stage.ROUTE, Action.USE_BACKEND, Truth.TRUE)));
         }
     }
 
     private void ownPages() {
         Optional<Line> monitor = lines.takeLast("monitor-uri \\S+");
-if (section.isFrontend()) {
-monitor.ifPresent(line -> page(line, Stage.MONITOR, line.word(1)));
-}
+        if (section.isFrontend()) {
+            monitor.ifPresent(line -> page(line, Stage.MONITOR, line.word(1)));
+        }
         Optional<Line> uri = lines.takeLast("stats uri \\S+");
         uri.ifPresent(line -> page(line, Stage.STATS, line.word(2)));
         lines.take("stats enable");
         // Any stats line switches HAProxy's statistics page on, at its default address.
         if (uri.isEmpty()) {
-section.all("stats").stream().findFirst().ifPresent(line -> page(line, Stage.STATS, "/haproxy?stats"));
-}
+            section.all("stats").stream().findFirst().ifPresent(line -> page(line, Stage.STATS, "/haproxy?stats"));
+        }
     }
 
     /**

@@ -56,8 +56,10 @@ record StaticSettings(
         boolean asked = !entryPoints.isEmpty();
         for (Container traefik : traefiks) {
             if (!asked) {
-traefik.unclear().ifPresent(reason -> closedBy.add("the entry points of " + traefik.name() + ", since " + reason));
-}
+                traefik.unclear()
+                        .ifPresent(
+                                reason -> closedBy.add("the entry points of " + traefik.name() + ", since " + reason));
+            }
             if (traefik.traefik().orElseThrow().isWhole()) {
                 trees.add(tree(traefik.traefik().orElseThrow().flags()));
             } else if (files.isEmpty() && !asked) {

@@ -59,7 +59,8 @@ record TraefikEntrance(String entryPoint, boolean tls, Optional<String> limit) {
             // to order a certificate.
             return new TraefikEntrance(PLAIN, false, Optional.empty());
         }
-        return new TraefikEntrance(name, tls, router.protocol() == Protocol.HTTP ? Optional.of(name) : Optional.empty());
+        return new TraefikEntrance(
+                name, tls, router.protocol() == Protocol.HTTP ? Optional.of(name) : Optional.empty());
     }
 
     private static Optional<TraefikEntrance> known(Router router, String name, StaticSettings settings) {

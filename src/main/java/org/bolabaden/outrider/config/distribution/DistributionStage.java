@@ -22,6 +22,7 @@ import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
 import org.bolabaden.outrider.support.observe.Heartbeat;
 import org.bolabaden.outrider.support.observe.Worker;
+import org.bolabaden.outrider.support.time.Deadline;
 
 /**
  * Pulls the registry at its interval and on request, and reports each fault once and its end. {@link RegistryStage}
@@ -51,7 +52,7 @@ public final class DistributionStage implements Stage {
     private volatile Set<Path> conflicts = Set.of();
     private volatile Runnable changed = () -> {};
     // When the last fetch began. Only the stage's thread uses this field.
-    private long lastFetch;
+    private Optional<Deadline> lastFetch = Optional.empty();
 
     /** An action that reads configuration files. */
     @FunctionalInterface
@@ -197,7 +198,7 @@ public final class DistributionStage implements Stage {
     private Duration turn() {
         lookForConflicts();
         if (rounds.isAsked() || !untilDue().isPositive()) {
-            lastFetch = System.nanoTime();
+            lastFetch = Optional.of(Deadline.now());
             rounds.run(this::fetch);
         }
         Duration left = untilDue();
@@ -206,7 +207,9 @@ public final class DistributionStage implements Stage {
 
     private Duration untilDue() {
         return settings.git()
-                .map(git -> git.interval().minusNanos(System.nanoTime() - lastFetch))
+                .map(git -> lastFetch
+                        .map(last -> last.plus(git.interval()).remaining())
+                        .orElse(Duration.ZERO))
                 .orElse(SLICE);
     }
 

@@ -1,6 +1,7 @@
 package org.bolabaden.outrider.config.distribution;
 
 import java.time.Duration;
+import org.bolabaden.outrider.support.time.Deadline;
 
 /**
  * Coordinates rounds of work that one thread does and any thread may request. A request is served by the next round
@@ -24,9 +25,10 @@ final class WorkRounds {
      * @return whether it has ended
      */
     synchronized boolean await(long number, Duration longest) throws InterruptedException {
-        long end = System.nanoTime() + longest.toNanos();
-        for (long left = millisUntil(end); done < number && left > 0; left = millisUntil(end)) {
-            wait(left);
+        Deadline end = Deadline.after(longest);
+        while (done < number && !end.hasPassed()) {
+            // The wait is at least 1 ms, because wait(0) would wait forever.
+            wait(Math.max(1, end.remaining().toMillis()));
         }
         return done >= number;
     }
@@ -49,12 +51,5 @@ final class WorkRounds {
                 notifyAll();
             }
         }
-    }
-
-    // Returns at least 1 while any time is left, because wait(0) would wait forever. The callers' loops check again
-    // afterwards.
-    private static long millisUntil(long end) {
-        long left = end - System.nanoTime();
-        return left <= 0 ? 0 : Math.max(1, left / 1_000_000);
     }
 }

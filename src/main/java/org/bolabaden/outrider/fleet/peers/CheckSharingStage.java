@@ -115,7 +115,7 @@ public final class CheckSharingStage implements CheckPacing {
     public Optional<Duration> pace(BackendId backend, Verdict.Status settled) {
         CheckAssignment now = assignment;
         Optional<Duration> seldom = now.seldom(backend);
-return seldom.isPresent() && agree(now, backend, settled) ? seldom : Optional.empty();
+        return seldom.isPresent() && agree(now, backend, settled) ? seldom : Optional.empty();
     }
 
     /**

@@ -123,13 +123,13 @@ public record Peer(
 
     /** Returns the peer that relays this peer's reports, once this peer would otherwise count as down. */
     public Optional<NodeName> heardOnlyBy() {
-return failures >= FALL ? relay : Optional.empty();
-}
+        return failures >= FALL ? relay : Optional.empty();
+    }
 
-/** Returns the peer's last report; empty if no good answer has come since this process began. */
-public Optional<NodeReport> heardView() {
-return heard.isPresent() ? view : Optional.empty();
-}
+    /** Returns the peer's last report; empty if no good answer has come since this process began. */
+    public Optional<NodeReport> heardView() {
+        return heard.isPresent() ? view : Optional.empty();
+    }
 
     /** Returns true if the peer's last answer to this node's own request was good. */
     public boolean answersDirectly() {

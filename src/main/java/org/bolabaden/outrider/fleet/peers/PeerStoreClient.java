@@ -13,6 +13,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.bolabaden.outrider.config.registry.NodeName;
 import org.bolabaden.outrider.support.observe.PrintableText;
+import org.bolabaden.outrider.support.time.Deadline;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,7 +40,7 @@ public abstract class PeerStoreClient implements AutoCloseable {
     private boolean closed;
     private @Nullable Long timer;
     private @Nullable OwnStoredState own;
-    private long publishedAt;
+    private Deadline published = Deadline.now();
 
     /** Receives the results of the store's rounds on a worker thread. Calls never overlap. */
     public interface Listener {
@@ -91,7 +92,7 @@ public abstract class PeerStoreClient implements AutoCloseable {
             OwnStoredState next = OwnStoredState.of(view);
             boolean news = own == null || !own.tag().equals(next.tag());
             own = next;
-            publishedAt = System.nanoTime();
+            published = Deadline.now();
             if (news) {
                 now();
             }
@@ -100,7 +101,7 @@ public abstract class PeerStoreClient implements AutoCloseable {
 
     /** Returns this node's report for the store; null if none was published or it has expired. */
     final @Nullable OwnStoredState word() {
-        return System.nanoTime() - publishedAt > interval.toNanos() * LIVES ? null : own;
+        return published.plus(interval.multipliedBy(LIVES)).hasPassed() ? null : own;
     }
 
     /** Begins a round of requests to the store now, or right after the running one. */

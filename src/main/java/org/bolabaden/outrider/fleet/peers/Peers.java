@@ -221,12 +221,11 @@ public final class Peers implements DrainSource {
      */
     public Map<NodeName, Set<String>> vouched() {
         Map<NodeName, Set<String>> all = new LinkedHashMap<>();
-        members.forEach((node, member) ->
-                {
-if (member.up()) {
-member.view().ifPresent(view -> all.put(node, view.vouched()));
-}
-});
+        members.forEach((node, member) -> {
+            if (member.up()) {
+                member.view().ifPresent(view -> all.put(node, view.vouched()));
+            }
+        });
         return all;
     }
 

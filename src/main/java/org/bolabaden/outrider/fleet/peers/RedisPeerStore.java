@@ -24,6 +24,7 @@ import org.bolabaden.outrider.support.redis.RedisConnection;
 import org.bolabaden.outrider.support.redis.RedisConnector;
 import org.bolabaden.outrider.support.redis.RedisProtocolException;
 import org.bolabaden.outrider.support.redis.Reply;
+import org.bolabaden.outrider.support.time.Deadline;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -53,10 +54,10 @@ public final class RedisPeerStore extends PeerStoreClient {
     private int attempts;
     // In a Redis Cluster, the member that holds Outrider's keys. It is used until it fails.
     private Optional<Endpoint> member = Optional.empty();
-    private @Nullable Long looked;
+    private @Nullable Deadline looked;
 
     /** The connections for commands and for the subscription, and when they were made. */
-    private record Lines(Endpoint to, RedisConnection ask, RedisConnection hear, long at) {
+    private record Lines(Endpoint to, RedisConnection ask, RedisConnection hear, Deadline opened) {
         void close() {
             ask.close();
             hear.close();
@@ -113,7 +114,7 @@ public final class RedisPeerStore extends PeerStoreClient {
         if (attempt == attempts) {
             // Reconnect to Redis at once only if the connection lasted an interval. A server that hangs up immediately
             // would otherwise be dialled without a pause.
-            boolean steady = lines != null && System.nanoTime() - lines.at() >= interval.toNanos();
+            boolean steady = lines != null && lines.opened().plus(interval).hasPassed();
             hangUp();
             if (steady) {
                 now();
@@ -166,7 +167,7 @@ public final class RedisPeerStore extends PeerStoreClient {
                 .compose(ask -> connector
                         .dial(there, 0, deadline())
                         .compose(hear -> subscribe(hear, attempt).onFailure(refused -> hear.close()))
-                        .map(hear -> new Lines(to, ask, hear, System.nanoTime()))
+                        .map(hear -> new Lines(to, ask, hear, Deadline.now()))
                         .onFailure(failed -> ask.close()))
                 .compose(made -> {
                     if (attempt != attempts) {
@@ -228,10 +229,10 @@ public final class RedisPeerStore extends PeerStoreClient {
      */
     private Future<Void> readPeers(Lines at) {
         // Reading the hashes of all peers' reports costs more in a larger fleet, so it is done less often there.
-        long now = System.nanoTime();
-        long pause = interval.toNanos() * (1 + peers.size() / NODES_PER_LOOK) - interval.toNanos() / 2;
-        boolean due = looked == null || now - looked >= pause;
-        looked = due ? Long.valueOf(now) : looked;
+        Duration pause =
+                interval.multipliedBy(1L + peers.size() / NODES_PER_LOOK).minus(interval.dividedBy(2));
+        boolean due = looked == null || looked.plus(pause).hasPassed();
+        looked = due ? Deadline.now() : looked;
         List<NodeName> asked = due ? peers : List.copyOf(named);
         named.clear();
         if (asked.isEmpty()) {

@@ -8,6 +8,7 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.NodeSettings;
 import org.bolabaden.outrider.fleet.traefik.model.TlsEntryPoints;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
+import org.bolabaden.outrider.support.time.Deadline;
 
 /**
  * Chooses the entry points of Outrider's own router to Traefik's API. Not thread-safe.
@@ -37,7 +38,7 @@ final class ApiEntryPoints {
     private Step step = Step.FIRST_NAMES;
     private List<String> worked = List.of();
     private boolean plainToo;
-    private Optional<Long> ignoredSince = Optional.empty();
+    private Optional<Deadline> ignoredSince = Optional.empty();
 
     /** @param patience the time that Traefik gets to load the router at some entry points */
     ApiEntryPoints(Duration patience) {
@@ -80,7 +81,7 @@ final class ApiEntryPoints {
 
     /** Notes that Traefik runs and has not loaded the router. */
     void ignored() {
-        ignoredSince = ignoredSince.or(() -> Optional.of(System.nanoTime()));
+        ignoredSince = ignoredSince.or(() -> Optional.of(Deadline.now()));
         if (step == Step.FIRST_NAMES && isIgnoredFor(1)) {
             step = Step.USUAL_NAMES;
         } else if (step == Step.USUAL_NAMES && isIgnoredFor(worked.isEmpty() ? 2 : WORKED_BEFORE)) {
@@ -98,7 +99,7 @@ final class ApiEntryPoints {
             step = Step.GIVEN_UP;
         } else if (missingAtPlainPort && !plainToo) {
             plainToo = true;
-            ignoredSince = Optional.of(System.nanoTime());
+            ignoredSince = Optional.of(Deadline.now());
         } else if (!missingAtPlainPort) {
             ignoredSince = Optional.empty();
         }
@@ -138,8 +139,7 @@ final class ApiEntryPoints {
 
     private boolean isIgnoredFor(int patiences) {
         return ignoredSince
-                .filter(since -> System.nanoTime() - since
-                        >= patience.multipliedBy(patiences).toNanos())
+                .filter(since -> since.plus(patience.multipliedBy(patiences)).hasPassed())
                 .isPresent();
     }
 }

@@ -24,11 +24,10 @@ record HttpsDoor(String entryPoint, List<Router> tcpRouters) {
 
     static Optional<HttpsDoor> of(TraefikConfig config, NodeSettings.Traefik settings) {
         if (!isUnnamed(settings)) {
-return Optional.empty();
-}
-boolean marked = config.entryPoints().values().stream().anyMatch(EntryPoint::asDefault);
+            return Optional.empty();
+        }
+        boolean marked = config.entryPoints().values().stream().anyMatch(EntryPoint::asDefault);
         return EntryPoint.forVisitors(HTTPS, "websecure", config.entryPoints())
-                
                 .map(config.entryPoints()::get)
                 .filter(one -> (one.asDefault() || !marked) && !one.name().equals("traefik"))
                 .filter(one -> !one.tls() && !one.udp() && one.unknownKeys().isEmpty())

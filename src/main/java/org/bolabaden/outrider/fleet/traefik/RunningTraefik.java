@@ -3,7 +3,6 @@ package org.bolabaden.outrider.fleet.traefik;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Collection;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -25,6 +24,7 @@ import org.bolabaden.outrider.fleet.traefik.RouterPlanner.Note;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
 import org.bolabaden.outrider.support.observe.FaultTracker;
+import org.bolabaden.outrider.support.time.Deadline;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -58,13 +58,13 @@ public final class RunningTraefik implements TraefikBeside {
     private final CountDownLatch settled = new CountDownLatch(1);
     private volatile ExistingTraefik around = ExistingTraefik.UNKNOWN;
     private volatile @Nullable Planned planned;
-    private volatile Optional<Long> firstAsked = Optional.empty();
+    private volatile Optional<Deadline> firstAsked = Optional.empty();
     // Only the poller's thread uses this field.
     private Optional<Taken> taken = Optional.empty();
     // The next two fields are guarded by this object's lock.
     private TraefikMemory memory;
     private final FaultTracker<Note> reportedNotes = new FaultTracker<>();
-private final FaultTracker<String> heldServices = new FaultTracker<>();
+    private final FaultTracker<String> heldServices = new FaultTracker<>();
 
     private record Taken(TraefikSnapshot snapshot, NodeSettings.Traefik settings) {}
 
@@ -222,11 +222,15 @@ private final FaultTracker<String> heldServices = new FaultTracker<>();
     }
 
     private void reportNotes(List<Note> notes) {
-        reportedNotes.update(notes).begun()
+        reportedNotes
+                .update(notes)
+                .begun()
                 .forEach(note -> events.emit((note.held() ? Event.warn("router_held") : Event.info("router_shared"))
                         .service(note.service())
                         .reason(note.service() + " " + note.text())));
-        heldServices.update(notes.stream().filter(Note::held).map(Note::service).toList()).ended()
+        heldServices
+                .update(notes.stream().filter(Note::held).map(Note::service).toList())
+                .ended()
                 .forEach(service -> events.emit(Event.info("router_released")
                         .service(service)
                         .reason("Outrider's routers for it are in Traefik's file again")));
@@ -241,11 +245,11 @@ private final FaultTracker<String> heldServices = new FaultTracker<>();
                 .anyMatch(service ->
                         service.section() == Section.HTTP && service.route().isEmpty());
         Duration forAnswer = mayBypass ? FIRST_ANSWER : memory().oldRules().isEmpty() ? FIRST_READ : Duration.ZERO;
-        long began = firstAsked.orElseGet(System::nanoTime);
+        Deadline began = firstAsked.orElseGet(Deadline::now);
         firstAsked = Optional.of(began);
         try {
-            var _ = read.await(began + FIRST_READ.toNanos() - System.nanoTime(), TimeUnit.NANOSECONDS)
-                    && settled.await(began + forAnswer.toNanos() - System.nanoTime(), TimeUnit.NANOSECONDS);
+            var _ = read.await(began.plus(FIRST_READ).remaining().toNanos(), TimeUnit.NANOSECONDS)
+                    && settled.await(began.plus(forAnswer).remaining().toNanos(), TimeUnit.NANOSECONDS);
         } catch (InterruptedException stop) {
             Thread.currentThread().interrupt();
         }

@@ -13,11 +13,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.zip.GZIPInputStream;
+import org.bolabaden.outrider.support.time.Deadline;
 
 /** Fetches Traefik's metrics and the answers of its API, at most 32 MiB at once and within some seconds. */
 final class TraefikHttp {
     private static final int TIMEOUT_MILLIS = 2_000;
-    private static final long WHOLE_NANOS = Duration.ofSeconds(5).toNanos();
+    private static final Duration WHOLE = Duration.ofSeconds(5);
     // The largest answer holds some 150,000 lines of metrics: more than a thousand services with all their codes and
     // methods.
     private static final int MOST = 32 << 20;
@@ -45,7 +46,7 @@ final class TraefikHttp {
                 return bytes;
             }
             try (InputStream in = new GZIPInputStream(new ByteArrayInputStream(bytes))) {
-                return read(in, System.nanoTime());
+                return read(in);
             }
         }
     }
@@ -106,12 +107,13 @@ final class TraefikHttp {
             throw new StatusException(status);
         }
         return new Answer(
-                ByteBuffer.wrap(read(body.open(), System.nanoTime())),
+                ByteBuffer.wrap(read(body.open())),
                 header.apply("Content-Encoding").equals(Optional.of("gzip")),
                 header.apply("X-Next-Page"));
     }
 
-    private static byte[] read(InputStream in, long began) throws IOException {
+    private static byte[] read(InputStream in) throws IOException {
+        Deadline end = Deadline.after(WHOLE);
         ByteArrayOutputStream page = new ByteArrayOutputStream();
         byte[] chunk = new byte[CHUNK];
         for (int read = in.read(chunk); read >= 0; read = in.read(chunk)) {
@@ -119,7 +121,7 @@ final class TraefikHttp {
             if (page.size() > MOST) {
                 throw new IOException("the answer is larger than " + MOST + " bytes");
             }
-            if (System.nanoTime() - began > WHOLE_NANOS) {
+            if (end.hasPassed()) {
                 throw new IOException("the answer takes too long");
             }
         }

@@ -20,6 +20,7 @@ import org.bolabaden.outrider.config.registry.NodeSettings;
 import org.bolabaden.outrider.fleet.traefik.model.ApiAdapter;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 import org.bolabaden.outrider.support.observe.LastResult;
+import org.bolabaden.outrider.support.time.Deadline;
 
 /**
  * Reads Traefik's lists repeatedly, at a cost that grows with this node's containers and not with the fleet's. Not
@@ -54,7 +55,7 @@ public final class TraefikLists {
     private Optional<Adapted> adapted = Optional.empty();
 
     private Map<Path, Long> files = Map.of();
-    private long filesChanged = System.nanoTime() - TAKES_A_FILE.toNanos();
+    private Deadline filesLoaded = Deadline.now();
 
     /**
      * The lists of the API.
@@ -73,7 +74,7 @@ public final class TraefikLists {
 
     private record Parsed(List<TraefikHttp.Answer> pages, List<JsonNode> entries) {}
 
-    private record Whole(URI from, long at, Lists lists) {}
+    private record Whole(URI from, Deadline stale, Lists lists) {}
 
     /**
      * Returns Traefik's present configuration, without Outrider's own routers.
@@ -126,15 +127,15 @@ public final class TraefikLists {
                     List.of(entryPoints, routers, services, middlewares),
                     () -> all(entryPoints, routers, services, middlewares));
         }
-        long now = System.nanoTime();
-        boolean edited = hasEditedFiles(templates, now);
+        boolean edited = hasEditedFiles(templates);
         if (edited
                 || before.filter(last ->
-                                last.from().equals(api.base()) && now - last.at() < BETWEEN_WHOLE_READS.toNanos())
+                                last.from().equals(api.base()) && !last.stale().hasPassed())
                         .isEmpty()) {
+            Deadline stale = Deadline.after(BETWEEN_WHOLE_READS);
             Lists lists =
                     all(list(api, ENTRY_POINTS, ""), api.list(ROUTERS), api.list(SERVICES), api.list(MIDDLEWARES));
-            whole = Optional.of(new Whole(api.base(), now, lists));
+            whole = Optional.of(new Whole(api.base(), stale, lists));
             return lists;
         }
         Lists known = before.orElseThrow().lists();
@@ -162,20 +163,20 @@ public final class TraefikLists {
                     return true;
                 }
             }
-            return searches.isEmpty() || hasEditedFiles(templates, System.nanoTime());
+            return searches.isEmpty() || hasEditedFiles(templates);
         } catch (IOException gone) {
             return true;
         }
     }
 
-    private boolean hasEditedFiles(List<NodeSettings.Template> templates, long now) {
+    private boolean hasEditedFiles(List<NodeSettings.Template> templates) {
         Map<Path, Long> before = files;
         files = ProviderFiles.ofOthers(templates).stream()
                 .collect(Collectors.toMap(file -> file, file -> file.toFile().lastModified()));
         if (!files.equals(before)) {
-            filesChanged = now;
+            filesLoaded = Deadline.after(TAKES_A_FILE);
         }
-        return now - filesChanged < TAKES_A_FILE.toNanos();
+        return !filesLoaded.hasPassed();
     }
 
     private static Lists all(

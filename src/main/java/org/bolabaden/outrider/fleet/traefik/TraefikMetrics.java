@@ -22,6 +22,7 @@ import org.bolabaden.outrider.support.observe.ResponseCounts;
 import org.bolabaden.outrider.support.observe.SampledMeters;
 import org.bolabaden.outrider.support.observe.Traffic;
 import org.bolabaden.outrider.support.observe.Worker;
+import org.bolabaden.outrider.support.time.Deadline;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,7 +40,7 @@ public final class TraefikMetrics implements MetricsWriter.Source, Stage {
     private static final Duration SHORTEST_PAUSE = Duration.ofSeconds(2);
     private static final Duration WITHOUT_VISITORS = Duration.ofSeconds(4);
     private static final int SHARE = 100;
-    private static final long OLDEST = 3 * INTERVAL.toNanos();
+    private static final Duration OLDEST = INTERVAL.multipliedBy(3);
     // Only this many failures in a row are reported, which take 20 s or more, because Traefik may start after Outrider.
     static final int REPORTED_AT = 11;
     private static final Duration STOP_TIMEOUT = Duration.ofMillis(500);
@@ -58,9 +59,9 @@ public final class TraefikMetrics implements MetricsWriter.Source, Stage {
     /**
      * One reading of Traefik's counters.
      *
-     * @param at when they were read, by {@link System#nanoTime}
+     * @param stale when they become too old to be used
      */
-    private record Reading(TraefikCounters counters, long at) {}
+    private record Reading(TraefikCounters counters, Deadline stale) {}
 
     /**
      * Reads nothing before {@link #start()}.
@@ -116,7 +117,7 @@ public final class TraefikMetrics implements MetricsWriter.Source, Stage {
         }
         try {
             String page = TraefikCounters.relevant(TraefikHttp.fetch(from.get()));
-            last = new Reading(parsed.of(List.of(page), () -> TraefikCounters.read(page)), System.nanoTime());
+            last = new Reading(parsed.of(List.of(page), () -> TraefikCounters.read(page)), Deadline.after(OLDEST));
             if (failures >= REPORTED_AT) {
                 events.emit(Event.info("traefik_metrics_recovered").reason(from.get() + " answers"));
             }
@@ -147,7 +148,7 @@ public final class TraefikMetrics implements MetricsWriter.Source, Stage {
     }
 
     private Optional<Reading> recent() {
-        return Optional.ofNullable(last).filter(read -> System.nanoTime() - read.at() < OLDEST);
+        return Optional.ofNullable(last).filter(read -> !read.stale().hasPassed());
     }
 
     private void write(MetricsWriter out, TraefikCounters counters) {

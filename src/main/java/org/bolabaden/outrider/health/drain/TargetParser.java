@@ -122,12 +122,11 @@ public record TargetParser(Registry registry, Optional<DrainTarget.Kind> kind) {
     }
 
     private List<DrainTarget> nodesByFirstPart(String text) {
-if (text.isEmpty() || !Character.isLetter(text.charAt(0))) {
-return List.of();
-}
+        if (text.isEmpty() || !Character.isLetter(text.charAt(0))) {
+            return List.of();
+        }
         return names().stream()
                 .filter(name -> name.value().toLowerCase(Locale.ROOT).startsWith(text.toLowerCase(Locale.ROOT) + "."))
-                
                 .<DrainTarget>map(DrainTarget.OfNode::new)
                 .toList();
     }

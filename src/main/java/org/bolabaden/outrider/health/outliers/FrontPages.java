@@ -117,7 +117,7 @@ record FrontPages(Instant asked, Map<BackendId, String> failing, Set<BackendId> 
 
     private static Check request(Service service, Backend backend) {
         List<HostPattern> hosts = backend.url().isEmpty() ? service.hosts() : List.of();
-Optional<String> host = service.route()
+        Optional<String> host = service.route()
                 .map(DiscoveredRoute::host)
                 .or(() -> backend.wire().host())
                 .or(() -> hosts.stream()
@@ -141,7 +141,9 @@ Optional<String> host = service.route()
     private static String path(Service service) {
         return service.route()
                 .map(DiscoveredRoute::path)
-                .or(() -> service.site().changes().stripPath() ? Optional.empty() : service.site().reach().paths().stream().findFirst())
+                .or(() -> service.site().changes().stripPath()
+                        ? Optional.empty()
+                        : service.site().reach().paths().stream().findFirst())
                 .filter(path -> path.matches("/[!-~]*"))
                 .orElse("/");
     }

@@ -136,9 +136,9 @@ final class ServiceWatch {
         boolean fresh = pages.asked().plus(BETWEEN_FRONT_PAGES).isAfter(now)
                 && !pages.asked().plus(GRACE).isAfter(now);
         if (!confirmed || !fresh) {
-return Optional.empty();
-}
-return pages.against(backend, trusted)
+            return Optional.empty();
+        }
+        return pages.against(backend, trusted)
                 .map(how -> new Ejection(now, ejections + 1, true, how + ", while a twin serves that page"));
     }
 

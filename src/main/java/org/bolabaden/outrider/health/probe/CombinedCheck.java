@@ -60,7 +60,9 @@ final class CombinedCheck extends TimedTask {
         CombinedCheck combined =
                 new CombinedCheck(target, several.mode() == Check.Several.Mode.ALL ? Rule.ALL : Rule.ANY);
         for (PreparedCheck part : target.plan.parts) {
-            Optional<InetSocketAddress> here = part.address.host().equals(target.plan.address.host()) ? target.address().map(at -> new InetSocketAddress(at.getAddress(), part.address.port())) : Optional.empty();
+            Optional<InetSocketAddress> here = part.address.host().equals(target.plan.address.host())
+                    ? target.address().map(at -> new InetSocketAddress(at.getAddress(), part.address.port()))
+                    : Optional.empty();
             combined.add(ScheduledCheck.part(combined, part, here.or(() -> part.literal)));
         }
         return combined;

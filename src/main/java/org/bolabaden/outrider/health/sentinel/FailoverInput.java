@@ -116,9 +116,9 @@ record FailoverInput(
      */
     private Optional<Voted> led(Sentinel.Vote vote, int by) {
         if (!roster.members().contains(vote.leader())) {
-return Optional.empty();
-}
-return Optional.ofNullable(heard.get(vote.leader()))
+            return Optional.empty();
+        }
+        return Optional.ofNullable(heard.get(vote.leader()))
                 .flatMap(Sentinel::attempt)
                 .filter(attempt -> attempt.epoch().equals(vote.epoch()) && !attempt.given())
                 .map(attempt -> new Voted(vote.leader(), vote.epoch(), attempt.replica(), by));

@@ -19,6 +19,7 @@ import org.bolabaden.outrider.support.observe.EventSink;
 import org.bolabaden.outrider.support.redis.ConnectionError;
 import org.bolabaden.outrider.support.redis.RedisConnection;
 import org.bolabaden.outrider.support.redis.Reply;
+import org.bolabaden.outrider.support.time.Deadline;
 
 /**
  * A planned move of a primary that loses no acknowledged write. After a bare {@code SENTINEL FAILOVER} the old primary
@@ -161,10 +162,10 @@ final class PrimaryMove {
     /** Waits for the replicas, and returns the first one that is not connected and at this offset in time. */
     private Optional<Endpoint> awaitOffset(List<Endpoint> replicas, long offset, Duration within)
             throws InterruptedException {
-        long until = System.nanoTime() + within.toNanos();
+        Deadline end = Deadline.after(within);
         for (Endpoint replica : replicas) {
             while (!hasReached(replica, offset)) {
-                if (System.nanoTime() - until >= 0) {
+                if (end.hasPassed()) {
                     return Optional.of(replica);
                 }
                 rest();
@@ -190,8 +191,8 @@ final class PrimaryMove {
     }
 
     private Endpoint awaitNext() throws Failed, InterruptedException {
-        long until = System.nanoTime() + LONGEST_FAILOVER.toNanos();
-        while (System.nanoTime() - until < 0) {
+        Deadline end = Deadline.after(LONGEST_FAILOVER);
+        while (!end.hasPassed()) {
             Optional<Endpoint> next = offered.get().filter(one -> !one.equals(old));
             if (next.isPresent()) {
                 return next.get();

@@ -6,6 +6,7 @@ import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import org.bolabaden.outrider.support.redis.RedisConnection;
 import org.bolabaden.outrider.support.redis.Reply;
+import org.bolabaden.outrider.support.time.Deadline;
 
 /**
  * Asks an offered primary for its {@link PrimaryFacts} on one connection: at once, and then at intervals. A restart
@@ -19,8 +20,8 @@ final class PrimaryQuestions {
 
     private final RedisConnection link;
     private final Consumer<UnaryOperator<PrimaryFacts>> listener;
-    private long settingsDue = System.nanoTime();
-    private long infoDue = settingsDue;
+    private Deadline settingsDue = Deadline.now();
+    private Deadline infoDue = settingsDue;
 
     PrimaryQuestions(RedisConnection link, Consumer<UnaryOperator<PrimaryFacts>> listener) {
         this.link = link;
@@ -29,13 +30,12 @@ final class PrimaryQuestions {
 
     /** Asks the questions that are due. */
     void ask() {
-        long now = System.nanoTime();
-        if (now - settingsDue >= 0) {
-            settingsDue = now + SETTINGS_EVERY.toNanos();
+        if (settingsDue.hasPassed()) {
+            settingsDue = Deadline.after(SETTINGS_EVERY);
             askForSettings();
         }
-        if (now - infoDue >= 0) {
-            infoDue = now + INFO_EVERY.toNanos();
+        if (infoDue.hasPassed()) {
+            infoDue = Deadline.after(INFO_EVERY);
             link.ask(ANSWER, "INFO")
                     .onSuccess(answer -> ServerInfo.parse(answer.text())
                             .ifPresent(info -> listener.accept(facts -> facts.withInfo(info))))

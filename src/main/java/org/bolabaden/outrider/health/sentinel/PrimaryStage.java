@@ -30,6 +30,7 @@ import org.bolabaden.outrider.support.observe.Cadence;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
 import org.bolabaden.outrider.support.observe.Worker;
+import org.bolabaden.outrider.support.time.Deadline;
 
 /**
  * Keeps track of the primary of each service that has one. Signals are processed on the event loop, where they cost
@@ -49,7 +50,7 @@ public final class PrimaryStage implements Stage {
     private final PrimaryTracker tracker;
     private final Worker worker;
     private final SentinelMetrics metrics;
-    private final Map<ServiceName, Long> heardAt = new ConcurrentHashMap<>();
+    private final Map<ServiceName, Deadline> quietFrom = new ConcurrentHashMap<>();
     private final Object moving = new Object();
     // Only the stage's thread uses the warnings.
     private final PrimaryWarnings warnings = new PrimaryWarnings();
@@ -161,7 +162,7 @@ public final class PrimaryStage implements Stage {
 
     /** Processes one signal of a Sentinel or Redis server. Never blocks; any thread may call it. */
     public void heard(ServiceUpdate signal) {
-        heardAt.put(signal.service(), System.nanoTime());
+        quietFrom.put(signal.service(), Deadline.after(CALM));
         accept(signal);
     }
 
@@ -291,14 +292,14 @@ public final class PrimaryStage implements Stage {
      * a clock that was set back and restart the timeouts.
      */
     private boolean isQuiet(ServiceName service) {
-        Long last = heardAt.get(service);
-        return last == null || System.nanoTime() - last > CALM.toNanos();
+        Deadline quiet = quietFrom.get(service);
+        return quiet == null || quiet.hasPassed();
     }
 
     private Duration turn() {
         Instant now = clock.instant();
         Set<ServiceName> services = tracker.snapshot().services();
-        heardAt.keySet().retainAll(services);
+        quietFrom.keySet().retainAll(services);
         services.stream()
                 .filter(this::isQuiet)
                 .forEach(service -> accept(new ServiceUpdate(service, new SentinelUpdate.Ticked(clock.instant()))));

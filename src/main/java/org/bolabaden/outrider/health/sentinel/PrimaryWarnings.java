@@ -4,11 +4,9 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.config.registry.Endpoint;
 import org.bolabaden.outrider.config.registry.ServiceName;
@@ -28,7 +26,7 @@ public final class PrimaryWarnings {
 
     private final Map<List<Object>, Instant> since = new HashMap<>();
     private final FaultTracker<List<Object>> reported = new FaultTracker<>();
-private final FaultTracker<ServiceName> minReplicasReported = new FaultTracker<>();
+    private final FaultTracker<ServiceName> minReplicasReported = new FaultTracker<>();
 
     /** A present problem, with the event that reports it once it has lasted for {@code limit}. */
     private record Wrong(Duration limit, Event event) {}

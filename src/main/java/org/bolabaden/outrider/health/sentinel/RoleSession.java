@@ -13,6 +13,7 @@ import org.bolabaden.outrider.support.redis.RedisConnection;
 import org.bolabaden.outrider.support.redis.RedisConnector;
 import org.bolabaden.outrider.support.redis.RedisProtocolException;
 import org.bolabaden.outrider.support.redis.Reply;
+import org.bolabaden.outrider.support.time.Deadline;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,7 +44,7 @@ final class RoleSession {
     private @Nullable RedisConnection link;
     private long timer = -1;
     private int generation;
-    private long connectedAt;
+    private Deadline steadyFrom = Deadline.now();
     private boolean closed;
     private @Nullable PrimaryQuestions questions;
 
@@ -89,7 +90,7 @@ final class RoleSession {
                 }
             } else if (done.succeeded()) {
                 link = done.result();
-                connectedAt = System.nanoTime();
+                steadyFrom = Deadline.after(CALM);
                 done.result().listen(message -> {}, why -> lost(attempt, why));
                 ask();
             } else {
@@ -127,7 +128,7 @@ final class RoleSession {
         }
         // Only a connection that lasted resets the backoff; else a server that answers and hangs up is redialled
         // without a pause.
-        if (System.nanoTime() - connectedAt >= CALM.toNanos()) {
+        if (steadyFrom.hasPassed()) {
             failedAttempts = 0;
         }
         role.ifPresent(said -> listener.answered(this, said, asked));

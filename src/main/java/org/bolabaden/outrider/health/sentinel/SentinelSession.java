@@ -19,6 +19,7 @@ import org.bolabaden.outrider.support.redis.RedisConnector;
 import org.bolabaden.outrider.support.redis.RedisProtocolException;
 import org.bolabaden.outrider.support.redis.RedisRefusedException;
 import org.bolabaden.outrider.support.redis.Reply;
+import org.bolabaden.outrider.support.time.Deadline;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -61,14 +62,14 @@ final class SentinelSession {
     // Numbers the present connections, so that late results of earlier connections are dropped.
     private int generation;
     private boolean useful;
-    private long connectedAt;
+    private Deadline steadyFrom = Deadline.now();
     private boolean asking;
     private boolean askAgain;
     private boolean tilt;
     private boolean subscriptionRefused;
     private long ticker;
-    private long askedAt;
-    private long pingedAt;
+    private Deadline nextQuestion = Deadline.now();
+    private Deadline nextPing = Deadline.now();
     private boolean closed;
 
     SentinelSession(ConnectionTarget place, RedisConnector dialer, SentinelSet listener) {
@@ -126,7 +127,7 @@ final class SentinelSession {
     private void connected(int own, RedisConnection subscribed, RedisConnection asked) {
         events = subscribed;
         questions = asked;
-        connectedAt = System.nanoTime();
+        steadyFrom = Deadline.after(STEADY);
         subscribed.listen(message -> heard(own, message), why -> lost(own, why));
         asked.listen(message -> {}, why -> lost(own, why));
         asked.ask(ANSWER, "SENTINEL", "MYID")
@@ -143,7 +144,7 @@ final class SentinelSession {
             return;
         }
         id = new SentinelId(name);
-        pingedAt = System.nanoTime();
+        nextPing = Deadline.after(THOROUGHLY.minus(URGENT));
         subscribed
                 .ask(ANSWER, "PSUBSCRIBE", "*")
                 .onSuccess(answer -> subscribed(own))
@@ -198,13 +199,12 @@ final class SentinelSession {
         if (subscribed == null || id == null) {
             return;
         }
-        long now = System.nanoTime();
-        boolean thorough = now - pingedAt >= THOROUGHLY.minus(URGENT).toNanos();
+        boolean thorough = nextPing.hasPassed();
         if (thorough) {
-            pingedAt = now;
+            nextPing = Deadline.after(THOROUGHLY.minus(URGENT));
             ping(generation, subscribed);
         }
-        if (now - askedAt >= URGENT.toNanos()) {
+        if (nextQuestion.hasPassed()) {
             ask(thorough
                     || urgent
                     || tilt
@@ -250,7 +250,7 @@ final class SentinelSession {
         }
         asking = true;
         askAgain = false;
-        askedAt = System.nanoTime();
+        nextQuestion = Deadline.after(URGENT);
         int own = generation;
         List<Future<?>> answers = new ArrayList<>();
         if (thorough) {
@@ -364,7 +364,7 @@ final class SentinelSession {
             return;
         }
         hangUp();
-        boolean steady = useful && System.nanoTime() - connectedAt >= STEADY.toNanos();
+        boolean steady = useful && steadyFrom.hasPassed();
         failedAttempts = steady ? 0 : failedAttempts + 1;
         useful = false;
         listener.down(this, ConnectionError.why(why));

@@ -2,7 +2,6 @@ package org.bolabaden.outrider.health.verdicts;
 
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import org.bolabaden.outrider.config.registry.BackendId;
 import org.bolabaden.outrider.health.verdicts.Verdict.Status;
 import org.bolabaden.outrider.support.observe.Event;
@@ -33,7 +32,9 @@ public final class HealthEvents {
         return switch (to) {
             case UP -> Optional.of(event(Event.info("backend_up"), change, from));
             case HELD ->
-                reportedHeld.begins(id) ? Optional.of(event(Event.warn("backend_held"), change, from)) : Optional.empty();
+                reportedHeld.begins(id)
+                        ? Optional.of(event(Event.warn("backend_held"), change, from))
+                        : Optional.empty();
             case DOWN ->
                 from == Status.HELD ? Optional.empty() : Optional.of(event(Event.warn("backend_down"), change, from));
             // A container is usually stopped on purpose, so its absence is only logged as information.

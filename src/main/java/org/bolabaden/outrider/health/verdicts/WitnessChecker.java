@@ -18,6 +18,7 @@ import org.bolabaden.outrider.health.probe.ProbeResult;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
 import org.bolabaden.outrider.support.observe.Worker;
+import org.bolabaden.outrider.support.time.Deadline;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,7 +38,7 @@ public final class WitnessChecker implements ReachabilityCheck, Stage {
     private final Supplier<Configuration> running;
     private final AtomicBoolean wanted = new AtomicBoolean();
     private final Worker worker;
-    private long looked = System.nanoTime();
+    private Deadline nextLook = Deadline.after(LOOK);
     private volatile LocalNetwork network = LocalNetwork.UNKNOWN.readAgain();
     private volatile @Nullable Asked asked;
 
@@ -61,8 +62,8 @@ public final class WitnessChecker implements ReachabilityCheck, Stage {
     }
 
     private Duration turn() throws InterruptedException {
-        if (System.nanoTime() - looked >= LOOK.toNanos()) {
-            looked = System.nanoTime();
+        if (nextLook.hasPassed()) {
+            nextLook = Deadline.after(LOOK);
             network = network.readAgain();
         }
         if (wanted.getAndSet(false)) {

@@ -56,7 +56,9 @@ final class BearerToken {
                     Base64.getDecoder().decode(header.substring(LOGIN.length()).strip());
             String login = new String(decoded, StandardCharsets.UTF_8);
             int colon = login.indexOf(':');
-return colon < 0 ? Optional.empty() : Optional.of(login.substring(colon + 1).strip());
+            return colon < 0
+                    ? Optional.empty()
+                    : Optional.of(login.substring(colon + 1).strip());
         } catch (IllegalArgumentException noLogin) {
             return Optional.empty();
         }

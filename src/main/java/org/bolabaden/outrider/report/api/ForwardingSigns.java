@@ -101,14 +101,15 @@ final class ForwardingSigns {
     }
 
     static Optional<String> in(Set<String> headers, List<String> hosts, boolean old, Set<String> typed) {
-        Optional<String> header = headers.stream().filter(ForwardingSigns::isForwarders).sorted().findFirst();
-if (header.isPresent()) {
-return Optional.of("it has the header " + header.get());
-}
-if (hosts.stream().anyMatch(host -> !typed.contains(host.toLowerCase(Locale.ROOT)))) {
-return Optional.of("it was sent to another name or port than this sidecar's own on 127.0.0.1");
-}
-return old ? Optional.of("it is HTTP/1.0") : Optional.empty();
+        Optional<String> header =
+                headers.stream().filter(ForwardingSigns::isForwarders).sorted().findFirst();
+        if (header.isPresent()) {
+            return Optional.of("it has the header " + header.get());
+        }
+        if (hosts.stream().anyMatch(host -> !typed.contains(host.toLowerCase(Locale.ROOT)))) {
+            return Optional.of("it was sent to another name or port than this sidecar's own on 127.0.0.1");
+        }
+        return old ? Optional.of("it is HTTP/1.0") : Optional.empty();
     }
 
     private static boolean isForwarders(String header) {

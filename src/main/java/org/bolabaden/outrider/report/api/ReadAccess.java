@@ -9,6 +9,7 @@ import io.vertx.ext.web.RoutingContext;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -18,6 +19,7 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.NodeSettings;
 import org.bolabaden.outrider.fleet.peers.proof.Seal;
 import org.bolabaden.outrider.report.stages.Stages;
+import org.bolabaden.outrider.support.time.Deadline;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  */
 @ApplicationScoped
 class ReadAccess {
-    private static final long FRESH_NANOS = 1_000_000_000;
+    private static final Duration FRESH = Duration.ofSeconds(1);
     private static final Set<HttpMethod> CHANGES =
             Set.of(HttpMethod.PUT, HttpMethod.POST, HttpMethod.DELETE, HttpMethod.PATCH);
 
@@ -38,7 +40,7 @@ class ReadAccess {
     private final Stages stages;
     private final TokenCheck tokens;
     private final ConnectionLimit connections;
-    private Known known = new Known(List.of(), List.of(), Optional.empty(), 0);
+    private Known known = new Known(List.of(), List.of(), Optional.empty(), Deadline.now());
     private @Nullable Future<Known> reading;
 
     /**
@@ -46,13 +48,13 @@ class ReadAccess {
      *
      * @param unreadable why one of the files could not be read
      */
-    private record Known(List<Path> files, List<BearerToken> tokens, Optional<IOException> unreadable, long atNanos) {
+    private record Known(List<Path> files, List<BearerToken> tokens, Optional<IOException> unreadable, Deadline stale) {
         boolean accepts(String authorization) {
             return tokens.stream().anyMatch(token -> token.isInLogin(authorization));
         }
 
         boolean isFresh(List<Path> now) {
-            return files.equals(now) && !files.isEmpty() && System.nanoTime() - atNanos < FRESH_NANOS;
+            return files.equals(now) && !files.isEmpty() && !stale.hasPassed();
         }
     }
 
@@ -172,6 +174,6 @@ class ReadAccess {
                 unreadable = Optional.of(failed);
             }
         }
-        return new Known(files, List.copyOf(read), unreadable, System.nanoTime());
+        return new Known(files, List.copyOf(read), unreadable, Deadline.after(FRESH));
     }
 }

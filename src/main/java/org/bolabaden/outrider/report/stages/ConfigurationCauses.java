@@ -68,13 +68,18 @@ final class ConfigurationCauses {
                 "the public DNS records are not right",
                 "'outrider dns plan' shows what differs.");
         if (stages.traefik().silence().isEmpty()) {
-stages.discovery().status().fault().ifPresent(fault -> found.causes.add(OutputCauses.ofDiscovery(fault, now)));
-}
-if (stages.settings().discovery().isPresent()) {
-found.add("listen", ListenAdvice.of(stages.settings(), stages.services()),
-                "the other nodes cannot reach this node's Outrider",
-                "Set api.listen in watcher.yaml, and restart Outrider.");
-}
+            stages.discovery()
+                    .status()
+                    .fault()
+                    .ifPresent(fault -> found.causes.add(OutputCauses.ofDiscovery(fault, now)));
+        }
+        if (stages.settings().discovery().isPresent()) {
+            found.add(
+                    "listen",
+                    ListenAdvice.of(stages.settings(), stages.services()),
+                    "the other nodes cannot reach this node's Outrider",
+                    "Set api.listen in watcher.yaml, and restart Outrider.");
+        }
         found.add(stages.discovery().status());
         found.add(
                 "stuck",
@@ -125,9 +130,9 @@ found.add("listen", ListenAdvice.of(stages.settings(), stages.services()),
      */
     private void addOwnPort(Service service) {
         if (service.primary().isEmpty()) {
-return;
-}
-OwnPortWarning.of(service)
+            return;
+        }
+        OwnPortWarning.of(service)
                 .ifPresent(why -> causes.add(Cause.ofService(
                         "own_port",
                         service.name().value(),

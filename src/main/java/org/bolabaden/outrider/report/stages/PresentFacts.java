@@ -194,19 +194,17 @@ final class PresentFacts {
         Verdict verdict = Objects.requireNonNullElseGet(health.get(backend.id()), () -> BackendHealth.unverified(now))
                 .verdict();
         Optional<Proxies.Out> out = verdict.alive() ? served.out(server) : Optional.empty();
-Optional<FailureReason> failure = out.isEmpty() ? verdict.evidence().lastFailure() : Optional.empty();
+        Optional<FailureReason> failure = out.isEmpty() ? verdict.evidence().lastFailure() : Optional.empty();
         return new Facts.OfBackend(
                 backend.id().endpoint().toString(),
                 backend.node().value(),
                 out.isPresent() ? Verdict.Status.DOWN : verdict.status(),
                 served.serving(server),
-                failure.filter(why -> NO_HOST.contains(why.kind()))
-                                .isPresent(),
+                failure.filter(why -> NO_HOST.contains(why.kind())).isPresent(),
                 planned.reason(backend).isPresent(),
                 out.isPresent() ? now : stages.history().since(backend.id(), verdict),
                 out.map(Proxies.Out::reason).orElse(verdict.up() ? server.reason() : verdict.reason()),
-                failure
-                        .flatMap(why ->
-                                CheckFaults.of(why, stages.services().nodes().containsKey(backend.node()))));
+                failure.flatMap(
+                        why -> CheckFaults.of(why, stages.services().nodes().containsKey(backend.node()))));
     }
 }

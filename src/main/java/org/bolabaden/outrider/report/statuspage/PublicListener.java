@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
@@ -29,6 +30,7 @@ import org.bolabaden.outrider.config.registry.StatusPageSettings;
 import org.bolabaden.outrider.report.history.HistoryStage;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
+import org.bolabaden.outrider.support.time.Deadline;
 
 /** Serves the public status page. Each response is generated at most once a second, however many clients ask. */
 public final class PublicListener implements Stage {
@@ -36,7 +38,7 @@ public final class PublicListener implements Stage {
     // is closed to make room.
     private static final int MOST_CONNECTIONS = 128;
     private static final int IDLE_SECONDS = 10;
-    private static final long FRESH_NANOS = 1_000_000_000;
+    private static final Duration FRESH = Duration.ofSeconds(1);
     private static final Pattern BADGE = Pattern.compile("/(badge|uptime)/([^/]+)\\.svg");
     private static final Answer NOT_FOUND = new Answer(404, "text/plain", "There is no such page.\n");
 
@@ -47,7 +49,7 @@ public final class PublicListener implements Stage {
     private final Map<String, Answer> answers = new HashMap<>();
     private Optional<StatusPageSettings> settings = Optional.empty();
     private Optional<HttpServer> server = Optional.empty();
-    private long madeAt;
+    private Deadline stale = Deadline.now();
 
     private record Answer(int status, String type, String body) {}
 
@@ -118,8 +120,8 @@ public final class PublicListener implements Stage {
     }
 
     private synchronized Answer fresh(String path) {
-        if (System.nanoTime() - madeAt > FRESH_NANOS) {
-            madeAt = System.nanoTime();
+        if (stale.hasPassed()) {
+            stale = Deadline.after(FRESH);
             answers.clear();
         }
         return Objects.requireNonNullElse(

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import org.bolabaden.outrider.support.time.Deadline;
 
 /**
  * A thread that repeats a task, with pauses, until it is closed. One run of the task is a turn. Its heartbeat shows if
@@ -96,9 +97,9 @@ public final class Worker implements AutoCloseable {
     }
 
     private void pause(Duration wanted) throws InterruptedException {
-        long end = System.nanoTime() + wanted.toNanos();
-        for (long left = wanted.toNanos(); left > 0 && !closed; left = end - System.nanoTime()) {
-            if (news.tryAcquire(Math.min(left, beatNanos), TimeUnit.NANOSECONDS)) {
+        Deadline end = Deadline.after(wanted);
+        while (!end.hasPassed() && !closed) {
+            if (news.tryAcquire(Math.min(end.remaining().toNanos(), beatNanos), TimeUnit.NANOSECONDS)) {
                 break;
             }
             heartbeat.beat();

@@ -9,6 +9,7 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.support.observe.Worker;
 import org.bolabaden.outrider.support.process.Commands;
+import org.bolabaden.outrider.support.time.Deadline;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,7 +39,7 @@ public final class SystemdNotify implements AutoCloseable {
     private final Consumer<String> failed;
     private final Commands commands = new Commands();
     private final Worker worker;
-    private final long began = System.nanoTime();
+    private final Deadline latestStart = Deadline.after(LONGEST_START);
     private boolean ready;
     private String status = "";
     private boolean silent;
@@ -82,7 +83,7 @@ public final class SystemdNotify implements AutoCloseable {
     private Duration turn() {
         if (ready) {
             sendStatus();
-        } else if (service.begun() || System.nanoTime() - began >= LONGEST_START.toNanos()) {
+        } else if (service.begun() || latestStart.hasPassed()) {
             // READY is also sent after a minute without a start, so that systemd does not wait forever. The status line
             // shows the real state.
             send(LIMIT, "READY=1", "STATUS=" + service.status());

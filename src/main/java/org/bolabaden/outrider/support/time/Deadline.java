@@ -14,7 +14,7 @@ public final class Deadline {
         this.nanoTime = nanoTime;
     }
 
-    /** Returns a deadline that has just passed, for work that is due at once. */
+    /** Returns a deadline that has just passed: for work that is due at once, or to count later deadlines from with {@link #plus}. */
     public static Deadline now() {
         return new Deadline(System.nanoTime());
     }

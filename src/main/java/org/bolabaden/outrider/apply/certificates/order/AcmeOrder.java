@@ -13,6 +13,7 @@ import org.bolabaden.outrider.apply.certificates.NameSet;
 import org.bolabaden.outrider.apply.certificates.UnusableCertificateException;
 import org.bolabaden.outrider.apply.certificates.order.OrderException.Kind;
 import org.bolabaden.outrider.config.registry.NodeName;
+import org.bolabaden.outrider.support.time.Deadline;
 import org.shredzone.acme4j.AccountBuilder;
 import org.shredzone.acme4j.Authorization;
 import org.shredzone.acme4j.Login;
@@ -142,14 +143,14 @@ final class AcmeOrder {
     // they differ.
     private void await(PollableResource resource, Status wanted, Supplier<Optional<Problem>> problem)
             throws AcmeException, OrderException, InterruptedException {
-        long end = System.nanoTime() + LONGEST_STEP.toNanos();
+        Deadline end = Deadline.after(LONGEST_STEP);
         Duration pause = FIRST_PAUSE;
         while (resource.getStatus() != wanted) {
             if (resource.getStatus() == Status.INVALID) {
                 throw problem.get()
                         .map(found -> AcmeFailures.refused(found, Kind.REFUSED, Duration.ZERO))
                         .orElseGet(() -> refusal("the authority refused and gave no reason"));
-            } else if (System.nanoTime() - end > 0) {
+            } else if (end.hasPassed()) {
                 String reason = "the authority did not decide within " + LONGEST_STEP.toSeconds() + " s";
                 throw new OrderException(reached, reason, AcmeFailures.TRIED_AGAIN, Duration.ZERO);
             }

@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.apply.certificates.KeyedCertificate;
+import org.bolabaden.outrider.support.time.Deadline;
 
 /**
  * Asks the ACME authority for its time, and for when each certificate should be renewed. One thread asks, and any
@@ -26,10 +27,10 @@ final class AuthorityWatch {
     private final AcmeAuthority authority;
     private final AuthorityClock clock;
     private final Map<String, RenewalWindow> windows = new ConcurrentHashMap<>();
-    // When each certificate is next asked about, by System.nanoTime(), which a wrong clock does not affect.
-    private final Map<String, Long> nextQuestion = new HashMap<>();
-    private long nextTime = System.nanoTime();
-    private long askedAt = nextTime;
+    // When each certificate is next asked about. A wrong clock does not move a deadline.
+    private final Map<String, Deadline> nextQuestion = new HashMap<>();
+    private Deadline nextTime = Deadline.now();
+    private long askedAt = System.nanoTime();
     private Instant askedWhen = Instant.EPOCH;
 
     AuthorityWatch(AcmeAuthority authority, AuthorityClock clock) {
@@ -51,15 +52,15 @@ final class AuthorityWatch {
      * has jumped.
      */
     boolean isTimeOld() {
-        long nanos = System.nanoTime();
-        return nanos - nextTime >= 0 || AuthorityClock.differ(askedWhen.plusNanos(nanos - askedAt), clock.instant());
+        return nextTime.hasPassed()
+                || AuthorityClock.differ(askedWhen.plusNanos(System.nanoTime() - askedAt), clock.instant());
     }
 
     void askTime() throws OrderException {
-        nextTime = in(AFTER_FAILURE);
+        nextTime = Deadline.after(AFTER_FAILURE);
         try {
             clock.set(authority.time());
-            nextTime = in(USUAL_PAUSE);
+            nextTime = Deadline.after(USUAL_PAUSE);
         } finally {
             askedAt = System.nanoTime();
             askedWhen = clock.instant();
@@ -76,11 +77,12 @@ final class AuthorityWatch {
                 held.stream().map(one -> one.facts().fingerprint()).collect(Collectors.toSet());
         windows.keySet().retainAll(present);
         nextQuestion.keySet().retainAll(present);
-        long now = System.nanoTime();
         Optional<KeyedCertificate> due = held.stream()
-                .filter(one -> now - nextQuestion.getOrDefault(one.facts().fingerprint(), now) >= 0)
+                .filter(one -> nextQuestion
+                        .getOrDefault(one.facts().fingerprint(), Deadline.now())
+                        .hasPassed())
                 .findFirst();
-        due.ifPresent(one -> nextQuestion.put(one.facts().fingerprint(), in(ask(one))));
+        due.ifPresent(one -> nextQuestion.put(one.facts().fingerprint(), Deadline.after(ask(one))));
         return due.isPresent();
     }
 
@@ -100,9 +102,5 @@ final class AuthorityWatch {
         } catch (OrderException unanswered) {
             return Times.greatest(AFTER_FAILURE, Times.least(unanswered.retryAfter(), LONGEST_PAUSE));
         }
-    }
-
-    private static long in(Duration pause) {
-        return System.nanoTime() + pause.toNanos();
     }
 }

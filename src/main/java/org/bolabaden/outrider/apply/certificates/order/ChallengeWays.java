@@ -29,9 +29,9 @@ record ChallengeWays(
 
     ChallengeAnswers of(WantedSet set, NodeSettings settings, String thumbprint, boolean insisting) {
         if (set.byDns() && settings.dns().isPresent()) {
-return new DnsAnswers(ZoneTexts.of(settings.dns().get(), environment, web), propagation);
-}
-return new HttpAnswers(set.names().names().getFirst(), thumbprint, fetcher, insisting);
+            return new DnsAnswers(ZoneTexts.of(settings.dns().get(), environment, web), propagation);
+        }
+        return new HttpAnswers(set.names().names().getFirst(), thumbprint, fetcher, insisting);
     }
 
     @Override

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
 import org.bolabaden.outrider.fleet.traefik.ChallengeRouters;
 import org.bolabaden.outrider.support.names.HostResolver;
+import org.bolabaden.outrider.support.time.Deadline;
 
 /**
  * Tests an ACME HTTP-01 challenge as the authority will, by fetching a token from each address that the name has in
@@ -44,9 +45,9 @@ final class HttpAnswers implements ChallengeAnswers {
     @Override
     public void rehearse() throws OrderException, InterruptedException {
         List<InetAddress> addresses = addresses();
-        long end = System.nanoTime() + fetcher.patience().toNanos();
+        Deadline end = Deadline.after(fetcher.patience());
         List<TokenFetcher.Miss> misses = misses(addresses);
-        while (!misses.isEmpty() && System.nanoTime() - end < 0) {
+        while (!misses.isEmpty() && !end.hasPassed()) {
             Thread.sleep(PAUSE);
             misses = misses(misses.stream().map(TokenFetcher.Miss::address).toList());
         }

@@ -7,7 +7,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 import org.bolabaden.outrider.apply.certificates.CertificateFacts;
 import org.bolabaden.outrider.apply.certificates.NameSet;
 
@@ -53,20 +52,21 @@ final class OrderLimits {
         SetHistory history = own.historyOf(names);
         boolean strict = isLetsEncrypt(own.authority());
         List<OrderTurn> limits = new ArrayList<>();
-history.refusal().map(failure -> backoff(failure, held, forced)).ifPresent(limits::add);
-if (!forced) {
-held.flatMap(one -> spacing(history, one)).ifPresent(limits::add);
-}
-if (strict) {
-limits.add(perSet(history, held, forced));
-}
-if (strict && held.isEmpty()) {
-newNames(own, set -> domain(set).equals(domain(names)), PER_DOMAIN, "this domain").ifPresent(limits::add);
-}
-if (!forced && held.isEmpty()) {
-newNames(own, set -> true, PER_FLEET, "the fleet").ifPresent(limits::add);
-}
-return limits.stream().reduce(FREE, OrderTurn::orLater);
+        history.refusal().map(failure -> backoff(failure, held, forced)).ifPresent(limits::add);
+        if (!forced) {
+            held.flatMap(one -> spacing(history, one)).ifPresent(limits::add);
+        }
+        if (strict) {
+            limits.add(perSet(history, held, forced));
+        }
+        if (strict && held.isEmpty()) {
+            newNames(own, set -> domain(set).equals(domain(names)), PER_DOMAIN, "this domain")
+                    .ifPresent(limits::add);
+        }
+        if (!forced && held.isEmpty()) {
+            newNames(own, set -> true, PER_FLEET, "the fleet").ifPresent(limits::add);
+        }
+        return limits.stream().reduce(FREE, OrderTurn::orLater);
     }
 
     private static OrderTurn backoff(FailedOrder failure, Optional<CertificateFacts> held, boolean forced) {

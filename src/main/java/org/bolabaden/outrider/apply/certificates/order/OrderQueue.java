@@ -120,8 +120,7 @@ final class OrderQueue {
         return Optional.ofNullable(own.stuck().get(names)).map(failure -> {
             Duration wait = RETRIES.after(failure.count());
             return new OrderTurn(
-                    Times.greatest(failure.at().plus(wait), failure.retryAfter()),
-                    "this node waits after a failure");
+                    Times.greatest(failure.at().plus(wait), failure.retryAfter()), "this node waits after a failure");
         });
     }
 }

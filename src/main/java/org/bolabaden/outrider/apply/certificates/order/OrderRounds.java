@@ -11,6 +11,7 @@ import org.bolabaden.outrider.apply.certificates.KeyedCertificate;
 import org.bolabaden.outrider.apply.certificates.NameSet;
 import org.bolabaden.outrider.config.registry.NodeName;
 import org.bolabaden.outrider.config.registry.NodeSettings;
+import org.bolabaden.outrider.support.time.Deadline;
 
 /**
  * Does the slow work of ordering certificates: queries the ACME authority, announces to the peers which certificates
@@ -33,7 +34,7 @@ final class OrderRounds {
     private final ChallengeWays ways;
     private final OrderEvents events;
     private final Runnable claimsChanged;
-    private final long started = System.nanoTime();
+    private final Deadline started = Deadline.now();
 
     OrderRounds(FleetCertificates fleet, ChallengeWays ways, OrderEvents events, Runnable claimsChanged) {
         this.fleet = fleet;
@@ -57,10 +58,12 @@ final class OrderRounds {
     }
 
     private boolean awaitsPeers(Duration interval) {
-        long intervals = Duration.ofNanos(System.nanoTime() - started).dividedBy(interval);
         return fleet.peers().stream().anyMatch(peer -> switch (peer.contact()) {
-            case UNKNOWN -> intervals < INTERVALS_FOR_UNKNOWN_PEERS;
-            case DOWN -> intervals < INTERVALS_FOR_LATE_PEERS;
+            case UNKNOWN ->
+                !started.plus(interval.multipliedBy(INTERVALS_FOR_UNKNOWN_PEERS))
+                        .hasPassed();
+            case DOWN ->
+                !started.plus(interval.multipliedBy(INTERVALS_FOR_LATE_PEERS)).hasPassed();
             case UP -> false;
         });
     }

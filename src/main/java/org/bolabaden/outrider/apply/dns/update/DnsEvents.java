@@ -1,10 +1,8 @@
 package org.bolabaden.outrider.apply.dns.update;
 
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.bolabaden.outrider.apply.dns.Change;
@@ -58,7 +56,8 @@ final class DnsEvents {
         List<Event> now = new ArrayList<>();
         for (DnsStatus.OfSet set : sets) {
             SetPlan plan = set.plan();
-            eventName(plan.standing()).ifPresent(name -> now.add(Event.warn(name).reason(plan.key() + ": " + plan.reason())));
+            eventName(plan.standing())
+                    .ifPresent(name -> now.add(Event.warn(name).reason(plan.key() + ": " + plan.reason())));
         }
         warnings.update(now).begun().forEach(events::emit);
     }

@@ -22,6 +22,7 @@ import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
 import org.bolabaden.outrider.support.observe.Heartbeat;
 import org.bolabaden.outrider.support.observe.Worker;
+import org.bolabaden.outrider.support.time.Deadline;
 
 /**
  * The thread that maintains the DNS records for one set of settings. It reads the zone at every interval, and at once
@@ -50,11 +51,11 @@ final class RecordUpdater implements ZoneUpdate.Witness, AutoCloseable {
     private final Worker worker;
     private volatile DnsStatus status;
     private Map<RecordType, DesiredRecord> addresses = Map.of();
-    private long addressesUntil = System.nanoTime();
+    private Deadline addressesUntil = Deadline.now();
     private int failures;
     // When the DNS zone is updated next, and the facts behind the last update, such as whether this node was drained.
     // If they change, the update runs early, unless "known" was cleared because the provider asked for a pause.
-    private long nextPass = System.nanoTime();
+    private Deadline nextPass = Deadline.now();
     private Optional<RecordInput> known = Optional.empty();
 
     /** The collaborators of a {@link RecordUpdater}. */
@@ -111,13 +112,12 @@ final class RecordUpdater implements ZoneUpdate.Witness, AutoCloseable {
             return UNTIL_CERTIFICATES_ARE_KNOWN;
         }
         RecordInput now = currentInput();
-        if (nextPass - System.nanoTime() <= 0
-                || known.filter(before -> !before.equals(now)).isPresent()) {
+        if (nextPass.hasPassed() || known.filter(before -> !before.equals(now)).isPresent()) {
             known = Optional.of(now);
             Duration rest = Collections.max(List.of(updateZone(), leastPause()));
-            nextPass = System.nanoTime() + rest.toNanos();
+            nextPass = Deadline.after(rest);
         }
-        return Collections.min(List.of(TICK, Duration.ofNanos(nextPass - System.nanoTime())));
+        return Collections.min(List.of(TICK, nextPass.remaining()));
     }
 
     /**
@@ -164,12 +164,9 @@ final class RecordUpdater implements ZoneUpdate.Witness, AutoCloseable {
         boolean complete =
                 settings.types().stream().allMatch(type -> addresses.get(type) instanceof DesiredRecord.Present);
         boolean local = !(settings.address() instanceof DnsSettings.AddressSource.Echo);
-        if (local || !complete || System.nanoTime() - addressesUntil >= 0) {
+        if (local || !complete || addressesUntil.hasPassed()) {
             addresses = tools.finder().find(settings.address(), settings.types());
-            addressesUntil = System.nanoTime()
-                    + settings.interval()
-                            .multipliedBy(INTERVALS_AN_ADDRESS_HOLDS)
-                            .toNanos();
+            addressesUntil = Deadline.after(settings.interval().multipliedBy(INTERVALS_AN_ADDRESS_HOLDS));
         }
     }
 

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import org.bolabaden.outrider.config.registry.Endpoint;
 import org.bolabaden.outrider.config.registry.HostName;
+import org.bolabaden.outrider.support.time.Deadline;
 
 /**
  * Waits until the public name servers of a zone have new TXT records. They are queried directly, so that no resolver
@@ -23,7 +24,7 @@ public record TextPropagation(int port, Duration longest, Duration blind) {
 
     /** Returns when every server that answers has all the records. */
     public void await(ZoneTexts zone, List<ZoneTexts.Text> texts) throws ZoneException, InterruptedException {
-        long end = System.nanoTime() + longest.toNanos();
+        Deadline end = Deadline.after(longest);
         boolean seen = false;
         for (String host : zone.nameServers(texts.getFirst().name()).stream()
                 .filter(HostName::isValid)
@@ -37,13 +38,13 @@ public record TextPropagation(int port, Duration longest, Duration blind) {
     }
 
     /** Waits until one name server has the TXT records. Returns false if it cannot be queried. */
-    private boolean await(String host, List<ZoneTexts.Text> texts, long end)
+    private boolean await(String host, List<ZoneTexts.Text> texts, Deadline end)
             throws ZoneException, InterruptedException {
         NameServer server = new NameServer(new Endpoint(host, port));
         try {
             for (ZoneTexts.Text text : texts) {
                 while (!has(server, text)) {
-                    if (System.nanoTime() - end > 0) {
+                    if (end.hasPassed()) {
                         throw ZoneException.because("the name server " + host + " does not have " + text.name()
                                 + " after " + longest.toSeconds() + " s");
                     }

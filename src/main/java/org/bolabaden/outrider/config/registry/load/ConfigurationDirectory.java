@@ -278,7 +278,9 @@ public final class ConfigurationDirectory {
 
     private RegistrySource source(NodeSettings settings, Optional<DistributionSettings> distribution) {
         return new RegistrySource(
-                directory, settings, distributed ? distribution.orElse(DistributionSettings.NONE) : DistributionSettings.NONE);
+                directory,
+                settings,
+                distributed ? distribution.orElse(DistributionSettings.NONE) : DistributionSettings.NONE);
     }
 
     private RegistryLoader loader(Origin origin, Path source, NodeSettings settings, Problems problems) {

@@ -155,21 +155,21 @@ final class DnsSchema {
         refuseOfOthers(fields);
         List<String> names = names(fields);
         // The provider is read first, so that its mistakes are reported even if the names are missing.
-Optional<DnsSettings.Provider> chosen = provider(fields);
-if (names.isEmpty()) {
-return Optional.empty();
-}
-return chosen.flatMap(provider -> fields.get(ADDRESS)
-                        .map(address -> new DnsSettings(
-                                provider,
-                                names,
-                                types(fields, address),
-                                fields.value(TTL),
-                                fields.value(PROXIED),
-                                address,
-                                fields.value(ADOPT),
-                                fields.value(INTERVAL),
-                                withdrawal(fields))));
+        Optional<DnsSettings.Provider> chosen = provider(fields);
+        if (names.isEmpty()) {
+            return Optional.empty();
+        }
+        return chosen.flatMap(provider -> fields.get(ADDRESS)
+                .map(address -> new DnsSettings(
+                        provider,
+                        names,
+                        types(fields, address),
+                        fields.value(TTL),
+                        fields.value(PROXIED),
+                        address,
+                        fields.value(ADOPT),
+                        fields.value(INTERVAL),
+                        withdrawal(fields))));
     }
 
     private static Withdrawal withdrawal(Fields fields) {

@@ -39,8 +39,10 @@ final class RedisCheckSchema implements CheckKind {
     @Override
     public void verify(Values own, Problems problems) {
         if (own.get(PASSWORD_FILE).isEmpty()) {
-own.located(USER).ifPresent(user -> problems.add(user, "a user without a password, expected password_file beside it"));
-}
+            own.located(USER)
+                    .ifPresent(
+                            user -> problems.add(user, "a user without a password, expected password_file beside it"));
+        }
     }
 
     @Override

@@ -16,6 +16,7 @@ import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
 import org.bolabaden.outrider.support.observe.Heartbeat;
 import org.bolabaden.outrider.support.observe.Worker;
+import org.bolabaden.outrider.support.time.Deadline;
 
 /**
  * Notices changes of the configuration, however they are made: written in place, renamed over, a link that points
@@ -129,22 +130,20 @@ public final class RegistryWatcher implements Stage {
         Patience wait = patience.get();
         Map<Path, FileStamp> last = first;
         Set<Path> there = new HashSet<>(known.isEmpty() ? atStart : present(known));
-        long begin = System.nanoTime();
-        long lastChange = begin;
+        Deadline latest = Deadline.after(wait.longest());
+        Deadline grace = Deadline.after(wait.grace());
+        Deadline quiet = Deadline.after(wait.quiet());
         while (true) {
             there.addAll(present(last));
-            long now = System.nanoTime();
-            boolean still = now - lastChange >= wait.quiet().toNanos()
-                    || now - begin >= wait.longest().toNanos();
-            boolean complete =
-                    now - begin >= wait.grace().toNanos() || present(last).containsAll(there);
+            boolean still = quiet.hasPassed() || latest.hasPassed();
+            boolean complete = grace.hasPassed() || present(last).containsAll(there);
             if (still && complete) {
                 return last;
             }
             Thread.sleep(SETTLING);
             Map<Path, FileStamp> next = poll();
             if (differ(last, next)) {
-                lastChange = System.nanoTime();
+                quiet = Deadline.after(wait.quiet());
             }
             last = next;
         }

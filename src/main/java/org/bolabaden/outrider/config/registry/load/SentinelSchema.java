@@ -85,8 +85,9 @@ final class SentinelSchema {
                 refuseUser(SENTINEL_USER, "sentinel-password-file or password-file", fields);
             }
         }
-        boolean complete = fields.get(MASTER).isPresent() && !fields.list(SENTINELS).isEmpty();
-return complete ? Optional.of(fields) : Optional.empty();
+        boolean complete =
+                fields.get(MASTER).isPresent() && !fields.list(SENTINELS).isEmpty();
+        return complete ? Optional.of(fields) : Optional.empty();
     }
 
     private static void refuseUser(Key<String> user, String missing, Fields fields) {

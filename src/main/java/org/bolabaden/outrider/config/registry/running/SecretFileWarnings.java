@@ -23,7 +23,7 @@ public final class SecretFileWarnings implements Stage {
     private final Path stateDirectory;
     private final EventSink events;
     private final FaultTracker<Path> exposed = new FaultTracker<>();
-private final FaultTracker<String> guessable = new FaultTracker<>();
+    private final FaultTracker<String> guessable = new FaultTracker<>();
 
     public SecretFileWarnings(Path stateDirectory, EventSink events) {
         this.stateDirectory = stateDirectory;
@@ -49,7 +49,7 @@ private final FaultTracker<String> guessable = new FaultTracker<>();
         paths.forEach((setting, file) -> {
             if (SecretFile.isExposed(file)) {
                 found.add(file);
-if (!exposed.isPresent(file)) {
+                if (!exposed.isPresent(file)) {
                     events.emit(Event.warn("secret_exposed")
                             .reason(setting + ": " + file
                                     + " can be read by everybody on this machine; it is used all the"

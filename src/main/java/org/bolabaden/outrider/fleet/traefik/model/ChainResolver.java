@@ -5,7 +5,6 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.fleet.traefik.model.Passage.Source;
 import org.bolabaden.outrider.fleet.traefik.model.Passage.Step;
@@ -43,7 +42,9 @@ public final class ChainResolver {
      */
     public List<Passage> passages(Router root, String entryPoint) {
         EntryPoint known = config.entryPoints().get(entryPoint);
-List<String> defaults = known != null && root.protocol() == Protocol.HTTP ? known.middlewares().stream().map(root::qualify).toList() : List.of();
+        List<String> defaults = known != null && root.protocol() == Protocol.HTTP
+                ? known.middlewares().stream().map(root::qualify).toList()
+                : List.of();
         List<String> listed = root.middlewares();
         // The API has put the entry point's middlewares in front of the router's own.
         boolean included = Collections.indexOfSubList(listed, defaults) == 0;

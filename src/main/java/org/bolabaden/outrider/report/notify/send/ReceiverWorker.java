@@ -147,12 +147,12 @@ final class ReceiverWorker implements AutoCloseable {
     }
 
     /** Returns the pause before a failed delivery is retried, or the receiver's own wish if that is longer. */
-private Duration pauseAfter(Outcome.Failed last) {
-Duration own = RETRIES.after(failures);
-return last.retryAfter().filter(asked -> asked.compareTo(own) > 0).orElse(own);
-}
+    private Duration pauseAfter(Outcome.Failed last) {
+        Duration own = RETRIES.after(failures);
+        return last.retryAfter().filter(asked -> asked.compareTo(own) > 0).orElse(own);
+    }
 
-private void send(Instant now) throws InterruptedException {
+    private void send(Instant now) throws InterruptedException {
         Message message = tracker.message(now);
         if (message.items().isEmpty() && message.missed() == 0) {
             return;
