@@ -1,103 +1,100 @@
 package org.bolabaden.outrider.fleet.discovery;
 
-import java.io.IOException;
-import java.net.ConnectException;
-import java.net.InetSocketAddress;
-import java.net.Socket;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.Collections;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
+import org.bolabaden.outrider.config.registry.Endpoint;
 import org.bolabaden.outrider.config.registry.NodeName;
+import org.bolabaden.outrider.fleet.discovery.ways.EdgeFollower;
+import org.bolabaden.outrider.fleet.discovery.ways.EdgeState;
+import org.bolabaden.outrider.fleet.discovery.ways.EdgeWatcher;
 
 /**
  * Finds out whether a silent node is dead, or only its Outrider has stopped. In the second case its proxies serve on,
  * so it stays the owner of its host names. A silent node is dead when two connections in a row to its Traefik have
  * failed. Thread-safe, and never blocks.
  */
-final class DeadNodes {
-    private static final int FALL = 2;
-    private static final int CONNECT_MILLIS = 1_000;
-    private static final Duration WHILE_DOUBTING = Duration.ofSeconds(1);
-    private static final Duration WHILE_CERTAIN = Duration.ofSeconds(5);
-
-    private final Map<NodeName, Instant> dead;
-    private final Map<NodeName, Silent> watched = new HashMap<>();
+final class DeadNodes implements EdgeFollower {
+    private final EdgeWatcher edges;
     private final InstantSource clock;
     private final Runnable changed;
+    private final Map<NodeName, Silent> silent = new HashMap<>();
+    private volatile Map<NodeName, Instant> dead;
 
-    private static final class Silent {
-        private Instant alive;
-        private int failures;
-        private boolean asking;
-        private long due = System.nanoTime();
-
-        Silent(Instant alive) {
-            this.alive = alive;
-        }
-    }
+    private record Silent(LivenessTarget target, NodeLiveness liveness) {}
 
     /**
      * Starts with the dead nodes that an earlier process knew.
      *
-     * @param changed is run when a connection has changed the set of dead nodes
+     * @param changed is run when the set of dead nodes has changed
      */
-    DeadNodes(Map<NodeName, Instant> known, InstantSource clock, Runnable changed) {
-        this.dead = new HashMap<>(known);
+    DeadNodes(Map<NodeName, Instant> known, EdgeWatcher edges, InstantSource clock, Runnable changed) {
+        this.dead = Map.copyOf(known);
+        this.edges = edges;
         this.clock = clock;
         this.changed = changed;
     }
 
-    /** Returns the dead nodes, each with the time of its last sign of life. */
-    synchronized Map<NodeName, Instant> all() {
-        return Map.copyOf(dead);
+    /** Returns the dead nodes, each with the time at which it was last known to be alive. */
+    Map<NodeName, Instant> all() {
+        return dead;
     }
 
     /**
-     * Marks the peers that answer as alive, and starts a test connection to each silent peer whose next test is due.
+     * Marks the peers that answer as alive, and has the silent ones watched.
      *
-     * @param signs the address to try for every other node of the fleet
+     * @param targets the address to try for every other node of the fleet
      */
-    synchronized void look(NodeContact contact, Map<NodeName, LivenessTarget> signs) {
-        dead.keySet().retainAll(signs.keySet());
-        dead.keySet().removeAll(contact.heard());
-        watched.keySet().retainAll(contact.silent().keySet());
-        signs.forEach((node, sign) -> {
-            Instant heard = contact.silent().get(node);
-            Silent silent = heard == null ? null : watched.computeIfAbsent(node, first -> new Silent(heard));
-            if (silent != null && !silent.asking && silent.due - System.nanoTime() <= 0) {
-                silent.asking = true;
-                Thread.startVirtualThread(() -> found(node, silent, answers(sign)));
+    synchronized void follow(NodeContact contact, Map<NodeName, LivenessTarget> targets) {
+        silent.keySet().removeIf(node -> !contact.silent().containsKey(node) || !targets.containsKey(node));
+        contact.silent().forEach((node, heard) -> {
+            LivenessTarget target = targets.get(node);
+            Silent known = silent.get(node);
+            if (target != null) {
+                silent.put(node, new Silent(target, known == null ? new NodeLiveness(heard, 0) : known.liveness()));
             }
         });
+        Map<NodeName, Instant> next = new HashMap<>(dead);
+        next.keySet().retainAll(targets.keySet());
+        next.keySet().removeAll(contact.heard());
+        publish(next);
+        edges.connectTo(
+                this,
+                silent.values().stream().map(one -> one.target().address()).collect(Collectors.toSet()));
     }
 
-    private synchronized void found(NodeName node, Silent silent, boolean answers) {
-        silent.asking = false;
-        silent.failures = answers ? 0 : Math.min(silent.failures + 1, FALL);
-        silent.due = System.nanoTime() + (silent.failures == 1 ? WHILE_DOUBTING : WHILE_CERTAIN).toNanos();
-        boolean was = dead.containsKey(node);
-        if (answers) {
-            silent.alive = clock.instant();
-            dead.remove(node);
-        } else if (silent.failures == FALL && silent.equals(watched.get(node))) {
-            dead.putIfAbsent(node, silent.alive);
+    @Override
+    public synchronized Duration checked(Endpoint edge, EdgeState state) {
+        Map<NodeName, Instant> next = new HashMap<>(dead);
+        Duration pause = NodeLiveness.WHILE_CERTAIN;
+        for (Map.Entry<NodeName, Silent> node : silent.entrySet()) {
+            LivenessTarget target = node.getValue().target();
+            if (!target.address().equals(edge)) {
+                continue;
+            }
+            NodeLiveness now =
+                    node.getValue().liveness().after(state.connection().orElseThrow(), target, clock.instant());
+            node.setValue(new Silent(target, now));
+            if (now.isDead()) {
+                next.putIfAbsent(node.getKey(), now.lastAlive());
+            } else if (now.failures() == 0) {
+                next.remove(node.getKey());
+            }
+            pause = Collections.min(List.of(pause, now.pause()));
         }
-        if (was != dead.containsKey(node)) {
+        publish(next);
+        return pause;
+    }
+
+    private void publish(Map<NodeName, Instant> next) {
+        if (!next.equals(dead)) {
+            dead = Map.copyOf(next);
             changed.run();
-        }
-    }
-
-    private static boolean answers(LivenessTarget sign) {
-        try (Socket socket = new Socket()) {
-            socket.connect(
-                    new InetSocketAddress(sign.address().host(), sign.address().port()), CONNECT_MILLIS);
-            return true;
-        } catch (ConnectException refused) {
-            return sign.hostOnly();
-        } catch (IOException unreachable) {
-            return false;
         }
     }
 }

@@ -27,6 +27,7 @@ import org.bolabaden.outrider.fleet.ownership.HeardClaims;
 import org.bolabaden.outrider.fleet.traefik.TraefikPoller;
 import org.bolabaden.outrider.report.overview.Cause;
 import org.bolabaden.outrider.report.overview.CauseSource;
+import org.bolabaden.outrider.support.observe.Cadence;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
 import org.bolabaden.outrider.support.observe.Heartbeat;
@@ -110,7 +111,8 @@ public final class DiscoveryStage implements Stage, CauseSource {
 
         PassedOffers restoredNames = restored.map(NodeOffers::passed).orElse(PassedOffers.NONE);
         this.passed = new PassedNames(
-                new PassThrough(stateDirectory, restoredNames, worker::wake, events, clock), this::onOwnOffersChanged);
+                new PassThrough(stateDirectory, restoredNames, links.edges(), worker::wake, events, clock),
+                this::onOwnOffersChanged);
         traefik.discoverWith(
                 (config, version, edge, running, tlsChallenge) -> {
                     // Read the TCP routers before the HTTP routers, so that this node never publishes offers without
@@ -310,7 +312,7 @@ public final class DiscoveryStage implements Stage, CauseSource {
         } else {
             passed.through().withdraw(now.settings().templates());
         }
-        return links.pause();
+        return Cadence.pause(PACE);
     }
 
     private void gather(Configuration now) {

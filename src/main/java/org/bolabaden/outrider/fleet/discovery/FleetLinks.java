@@ -1,7 +1,6 @@
 package org.bolabaden.outrider.fleet.discovery;
 
 import java.nio.file.Path;
-import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
@@ -10,6 +9,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.NodeName;
+import org.bolabaden.outrider.fleet.discovery.ways.EdgeWatcher;
 import org.bolabaden.outrider.fleet.discovery.ways.KnownHops;
 import org.bolabaden.outrider.fleet.discovery.ways.LinkWatch;
 import org.bolabaden.outrider.fleet.discovery.ways.Links;
@@ -22,12 +22,12 @@ import org.bolabaden.outrider.support.observe.Worker;
  * dead nodes. No method blocks. Any thread may read the results, and one thread calls {@link #follow}.
  */
 public final class FleetLinks implements AutoCloseable {
+    private final EdgeWatcher edges = new EdgeWatcher();
     private final HopProver hops;
     private final LinkWatch watch;
     private final DeadNodes dead;
-    private final Runnable changed;
+
     private final LastResult<Map<NodeName, LinkWatch.Other>> peers = new LastResult<>();
-    private volatile Links links;
 
     /** The missing links and the dead nodes that an earlier process knew. */
     record Restored(Links links, Map<NodeName, Instant> dead) {}
@@ -46,11 +46,14 @@ public final class FleetLinks implements AutoCloseable {
             Runnable changed,
             EventSink events,
             InstantSource clock) {
-        this.hops = new HopProver(files, offers, stateDirectory, changed, events);
-        this.watch = new LinkWatch(restored.links());
-        this.dead = new DeadNodes(restored.dead(), clock, changed);
-        this.links = restored.links();
-        this.changed = changed;
+        this.hops = new HopProver(files, offers, stateDirectory, edges, changed, events);
+        this.watch = new LinkWatch(restored.links(), edges, changed);
+        this.dead = new DeadNodes(restored.dead(), edges, clock, changed);
+    }
+
+    /** Returns the watcher whose results feed the links and the dead nodes. */
+    public EdgeWatcher edges() {
+        return edges;
     }
 
     KnownHops hops() {
@@ -58,7 +61,7 @@ public final class FleetLinks implements AutoCloseable {
     }
 
     Links links() {
-        return links;
+        return watch.links();
     }
 
     /** Returns the dead nodes, each with the time at which it was last known to be alive. */
@@ -67,25 +70,16 @@ public final class FleetLinks implements AutoCloseable {
     }
 
     /**
-     * Takes the present state of the fleet. Call it in each round, and again within {@link #pause}.
+     * Takes the present state of the fleet. Call it in each round.
      *
      * @param targets the address at which each other node shows that it is alive
      */
     void follow(HopChoices fleet, NodeContact contact, Map<NodeName, LivenessTarget> targets) {
-        dead.look(contact, targets);
-        Links next = watch.look(peers.of(List.of(fleet), () -> {
+        dead.follow(contact, targets);
+        watch.follow(peers.of(List.of(fleet), () -> {
             hops.worker().wake();
             return fleet.linked();
         }));
-        if (!next.equals(links)) {
-            links = next;
-            changed.run();
-        }
-    }
-
-    /** Returns the time until the next call of {@link #follow} is due. */
-    Duration pause() {
-        return watch.pause();
     }
 
     /** Returns why the file of the routers for the other nodes' hop tests cannot be updated. */
@@ -100,7 +94,7 @@ public final class FleetLinks implements AutoCloseable {
 
     @Override
     public void close() {
-        watch.close();
+
         hops.close();
     }
 }

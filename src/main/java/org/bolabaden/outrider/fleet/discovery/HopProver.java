@@ -17,6 +17,7 @@ import org.bolabaden.outrider.config.registry.DiscoverySettings;
 import org.bolabaden.outrider.config.registry.Endpoint;
 import org.bolabaden.outrider.config.registry.NodeName;
 import org.bolabaden.outrider.config.registry.NodeSettings;
+import org.bolabaden.outrider.fleet.discovery.ways.EdgeWatcher;
 import org.bolabaden.outrider.fleet.discovery.ways.HopProof;
 import org.bolabaden.outrider.fleet.discovery.ways.HopsFile;
 import org.bolabaden.outrider.fleet.discovery.ways.KnownHops;
@@ -73,6 +74,7 @@ final class HopProver implements AutoCloseable {
             Supplier<Configuration> files,
             Supplier<Map<NodeName, NodeOffers>> offers,
             Path stateDirectory,
+            EdgeWatcher edges,
             Runnable changed,
             EventSink events) {
         this.files = files;
@@ -84,7 +86,7 @@ final class HopProver implements AutoCloseable {
         this.known = disk.read();
         this.key = known.key().isEmpty() ? newKey() : known.key();
         this.names = new NodeNames(known.resolved());
-        this.owners = new OwnerProofs(known.proofs());
+        this.owners = new OwnerProofs(known.proofs(), edges);
         this.listener = new ListenerProofs(known.through());
         this.worker = new Worker(
                 "discovery-hops",

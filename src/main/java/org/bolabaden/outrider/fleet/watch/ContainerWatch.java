@@ -8,10 +8,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.BackendId;
 import org.bolabaden.outrider.config.registry.Configuration;
@@ -20,6 +18,10 @@ import org.bolabaden.outrider.config.registry.NodeName;
 import org.bolabaden.outrider.config.registry.Stage;
 import org.bolabaden.outrider.fleet.discovery.DiscoveryStage;
 import org.bolabaden.outrider.fleet.discovery.WatchedBackend;
+import org.bolabaden.outrider.fleet.discovery.ways.CheckStreak;
+import org.bolabaden.outrider.fleet.discovery.ways.EdgeFollower;
+import org.bolabaden.outrider.fleet.discovery.ways.EdgeState;
+import org.bolabaden.outrider.fleet.discovery.ways.EdgeWatcher;
 import org.bolabaden.outrider.health.probe.FailureReason;
 import org.bolabaden.outrider.health.probe.ProbeEngine;
 import org.bolabaden.outrider.health.probe.ProbeListener;
@@ -43,11 +45,12 @@ public final class ContainerWatch implements ProbeListener, Stage {
     private final HealthTracker health;
     private final ProbeListener judge;
     private final ProbeMetrics counts;
-    private final Ways ways = new Ways();
+    private final EdgeWatcher edges;
+    private final EdgeFollower follower = this::onGreeting;
+    private final BackendsByEdge byEdge = new BackendsByEdge();
     private final OwnContainers own = new OwnContainers();
     private final CertificateRounds certificates;
     private final Set<String> vouched = new HashSet<>();
-    private final Beat beat = new Beat(ThreadLocalRandom.current().nextInt(1 << 20));
 
     private @Nullable ProbeEngine engine;
     private @Nullable Looks looks;
@@ -65,6 +68,7 @@ public final class ContainerWatch implements ProbeListener, Stage {
      */
     public ContainerWatch(DiscoveryStage discovery, HealthTracker health, ProbeListener judge, ProbeMetrics counts) {
         this.discovery = discovery;
+        this.edges = discovery.links().edges();
         this.health = health;
         this.judge = judge;
         this.counts = counts;
@@ -80,6 +84,7 @@ public final class ContainerWatch implements ProbeListener, Stage {
     public synchronized void connect(
             ProbeEngine checks, Supplier<Map<NodeName, Set<String>>> vouchedByPeers, Runnable onVouchedChange) {
         engine = checks;
+        edges.start(checks);
         peers = vouchedByPeers;
         publisher = onVouchedChange;
         discovery.onWatched(this::follow);
@@ -112,9 +117,10 @@ public final class ContainerWatch implements ProbeListener, Stage {
         }
         Map<BackendId, WatchedBackend> before = names;
         names = now.stream().collect(Collectors.toMap(name -> name.backend().id(), name -> name, (one, other) -> one));
-        List<Backend> signs = Stream.concat(ways.follow(now), own.follow(now)).toList();
-        looks.engine().beside(signs);
-        looks.engine().within(signs.stream().map(Backend::id).toList(), Duration.ZERO);
+        edges.greet(follower, byEdge.follow(now));
+        List<Backend> ports = own.follow(now).toList();
+        looks.engine().beside(OwnContainers.SERVICE, ports);
+        looks.engine().within(ports.stream().map(Backend::id).toList(), Duration.ZERO);
         looks.soon(now.stream()
                 .filter(name -> !name.equals(before.get(name.backend().id())))
                 .toList());
@@ -149,7 +155,11 @@ public final class ContainerWatch implements ProbeListener, Stage {
     }
 
     private Advice advice(WatchedBackend name) {
-        return ways.advice(name.backend().address(), name.backend().local() ? own.advice(name) : ownersAdvice(name));
+        return BackendsByEdge.advice(greetings(name), name.backend().local() ? own.advice(name) : ownersAdvice(name));
+    }
+
+    private CheckStreak greetings(WatchedBackend name) {
+        return edges.state(name.backend().address()).greetings();
     }
 
     private Advice ownersAdvice(WatchedBackend name) {
@@ -160,27 +170,33 @@ public final class ContainerWatch implements ProbeListener, Stage {
     }
 
     @Override
-    public synchronized Optional<Duration> skip(Backend backend, boolean doubted) {
+    public Optional<Duration> skip(Backend backend, boolean doubted) {
+        return EdgeWatcher.owns(backend) ? edges.skip(backend) : skipRequest(backend, doubted);
+    }
+
+    private synchronized Optional<Duration> skipRequest(Backend backend, boolean doubted) {
         WatchedBackend name = names.get(backend.id());
         Optional<BackendHealth> before = health.of(backend.id());
         if (name == null || before.isEmpty()) {
             return Optional.empty();
         }
         Advice advice = advice(name);
-        Optional<ProbeResult> known =
-                KnownResults.of(advice, before.get(), ways.sign(backend.address()), doubted, Instant.now());
+        Optional<ProbeResult> known = KnownResults.of(advice, before.get(), greetings(name), doubted, Instant.now());
         if (known.isEmpty()) {
             own.asking(name);
             return Optional.empty();
         }
         Duration delay = judged(name, KnownResults.byRoundTrip(known.get(), false));
         Duration resting = backend.check().schedule().interval().multipliedBy(RESTING_INTERVALS);
-        return Optional.of(advice instanceof Advice.Dead ? delay : beat.next(resting, Instant.now()));
+        return Optional.of(advice instanceof Advice.Dead ? delay : edges.onBeat(resting, Instant.now()));
     }
 
     @Override
     public Duration onResult(Backend backend, ProbeResult result) {
         counts.onResult(backend, result);
+        if (EdgeWatcher.owns(backend)) {
+            return edges.onResult(backend, result);
+        }
         if (backend.id().service().equals(OwnContainers.SERVICE)) {
             return onPort(backend, result);
         }
@@ -190,9 +206,7 @@ public final class ContainerWatch implements ProbeListener, Stage {
     }
 
     private synchronized Duration onPatient(Backend backend, ProbeResult result) {
-        if (backend.id().service().equals(Ways.SERVICE)) {
-            return onWay(backend, result);
-        }
+
         WatchedBackend name = names.get(backend.id());
         if (name == null) {
             return judge.onResult(backend, result);
@@ -235,24 +249,22 @@ public final class ContainerWatch implements ProbeListener, Stage {
         } else {
             looks().suspect(changed);
         }
-        return delay(own.sign(port.address()), port, result);
+        return own.sign(port.address())
+                .unusualDelay(looks().settings().fastInterval())
+                .orElseGet(() -> edges.onBeat(port.check().schedule().interval(), result.at()));
     }
 
-    private Duration onWay(Backend way, ProbeResult result) {
-        Endpoint edge = way.address();
-        List<WatchedBackend> changed = ways.seen(edge, result);
-        if (result.passed()) {
+    private synchronized Duration onGreeting(Endpoint edge, EdgeState state) {
+        CheckStreak greetings = state.greetings();
+        List<WatchedBackend> changed = byEdge.seen(edge, greetings);
+        if (greetings.passes()) {
             looks().soon(changed);
-            certificates.passed(edge, ways.names(edge), looks().engine());
+            certificates.passed(edge, byEdge.names(edge), looks().engine());
         } else {
             looks().suspect(changed);
         }
-        return delay(ways.sign(edge), way, result);
-    }
-
-    private Duration delay(Sign sign, Backend check, ProbeResult result) {
-        return sign.unusualDelay(looks().settings().fastInterval())
-                .orElseGet(() -> beat.next(check.check().schedule().interval(), result.at()));
+        Duration fast = looks().settings().fastInterval();
+        return greetings.unusualDelay(fast).or(() -> byEdge.interval(edge)).orElse(fast);
     }
 
     private Looks looks() {
@@ -266,6 +278,6 @@ public final class ContainerWatch implements ProbeListener, Stage {
 
     @Override
     public Optional<Duration> oneMore(Backend backend, ProbeResult failed) {
-        return judge.oneMore(backend, failed);
+        return EdgeWatcher.owns(backend) ? Optional.empty() : judge.oneMore(backend, failed);
     }
 }

@@ -2,6 +2,7 @@ package org.bolabaden.outrider.fleet.watch;
 
 import java.time.Instant;
 import java.util.Optional;
+import org.bolabaden.outrider.fleet.discovery.ways.CheckStreak;
 import org.bolabaden.outrider.health.probe.FailureReason;
 import org.bolabaden.outrider.health.probe.PeerDetails;
 import org.bolabaden.outrider.health.probe.ProbeResult;
@@ -20,7 +21,8 @@ final class KnownResults {
      *
      * @param doubted whether the check was requested outside the schedule, as after a visitor's error
      */
-    static Optional<ProbeResult> of(Advice advice, BackendHealth health, Sign way, boolean doubted, Instant now) {
+    static Optional<ProbeResult> of(
+            Advice advice, BackendHealth health, CheckStreak way, boolean doubted, Instant now) {
         return switch (advice) {
             case Advice.Dead(FailureReason why) -> Optional.of(failed(why, health, now));
             case Advice.Well _ when !doubted && isWell(health) -> repeated(health, way, now);
@@ -49,7 +51,7 @@ final class KnownResults {
      * Repeats the container's last result without a request. It gets the time of the last check of its node's Traefik,
      * since nothing newer is known about the network.
      */
-    private static Optional<ProbeResult> repeated(BackendHealth health, Sign way, Instant now) {
+    private static Optional<ProbeResult> repeated(BackendHealth health, CheckStreak way, Instant now) {
         if (health.certificateExpiry().filter(now::isAfter).isPresent()) {
             return Optional.empty();
         }

@@ -16,13 +16,15 @@ import org.bolabaden.outrider.config.registry.Endpoint;
 import org.bolabaden.outrider.config.registry.ServiceName;
 import org.bolabaden.outrider.fleet.discovery.OwnContainer;
 import org.bolabaden.outrider.fleet.discovery.WatchedBackend;
+import org.bolabaden.outrider.fleet.discovery.ways.CheckStreak;
+import org.bolabaden.outrider.fleet.discovery.ways.UnlistedBackend;
 import org.bolabaden.outrider.health.probe.ProbeResult;
 
 /** What connections to the ports of this node's own containers have shown. Not thread-safe. */
 final class OwnContainers {
     static final ServiceName SERVICE = new ServiceName("port.outrider.invalid");
 
-    private final Map<Endpoint, Sign> signs = new HashMap<>();
+    private final Map<Endpoint, CheckStreak> signs = new HashMap<>();
     private final Map<BackendId, Sleep> sleeps = new HashMap<>();
     private Map<Endpoint, List<WatchedBackend>> names = Map.of();
 
@@ -52,11 +54,11 @@ final class OwnContainers {
         boolean closely = behind.stream().anyMatch(WatchedBackend::twin)
                 && usual.interval().compareTo(Duration.ofSeconds(1)) >= 0;
         Duration interval = closely ? usual.interval().dividedBy(2) : usual.interval();
-        return Ways.unlisted(SERVICE, port, first, new Check.Tcp(new Check.Schedule(interval, usual.timeout())));
+        return UnlistedBackend.of(SERVICE, port, new Check.Tcp(new Check.Schedule(interval, usual.timeout())));
     }
 
-    Sign sign(Endpoint port) {
-        return signs.getOrDefault(port, Sign.NONE);
+    CheckStreak sign(Endpoint port) {
+        return signs.getOrDefault(port, CheckStreak.NONE);
     }
 
     /** Records the result of a port's check, and returns the names whose advice has changed. */

@@ -3,6 +3,7 @@ package org.bolabaden.outrider.fleet.watch;
 import java.util.List;
 import org.bolabaden.outrider.config.registry.HostName;
 import org.bolabaden.outrider.fleet.discovery.OwnContainer;
+import org.bolabaden.outrider.fleet.discovery.ways.CheckStreak;
 import org.bolabaden.outrider.health.probe.FailureReason;
 import org.bolabaden.outrider.health.probe.FailureReason.Kind;
 import org.bolabaden.outrider.health.probe.ProbeResult;
@@ -12,7 +13,7 @@ import org.bolabaden.outrider.health.probe.ProbeResult;
  *
  * @param ports the recent results of the TCP checks of the container's ports
  */
-record OwnerRules(OwnContainer container, List<Sign> ports, Sleep sleep) {
+record OwnerRules(OwnContainer container, List<CheckStreak> ports, Sleep sleep) {
     // What Traefik answers for a service without a healthy server.
     private static final FailureReason NO_SERVER = new FailureReason(Kind.STATUS, "503");
 
@@ -36,13 +37,13 @@ record OwnerRules(OwnContainer container, List<Sign> ports, Sleep sleep) {
             boolean silent = !ports.isEmpty()
                     && ports.stream()
                             .allMatch(port ->
-                                    port.proven() && port.failures() > 1 && port.failedBy(Kind.CONNECT_TIMEOUT));
+                                    port.everPassed() && port.failures() > 1 && port.failedBy(Kind.CONNECT_TIMEOUT));
             return silent ? dead() : Advice.ASK;
         }
         // Trust a failed port check only if the port has worked before, or an IP address refused the connection. A host
         // name may lead to another machine here than in Traefik's network.
         boolean byAddress = container.ports().stream().allMatch(port -> HostName.isAddress(port.host()));
-        if (!ports.stream().allMatch(port -> port.proven() || (byAddress && port.failedBy(Kind.REFUSED)))) {
+        if (!ports.stream().allMatch(port -> port.everPassed() || (byAddress && port.failedBy(Kind.REFUSED)))) {
             return blind();
         }
         return switch (container.mayWake() ? sleep.step() : Sleep.Step.DEAD) {

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -15,6 +16,7 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.BackendId;
 import org.bolabaden.outrider.config.registry.Configuration;
+import org.bolabaden.outrider.config.registry.ServiceName;
 import org.bolabaden.outrider.config.registry.Stage;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
@@ -39,7 +41,7 @@ public final class ProbeEngine implements Stage {
     private final ProbeLoop loop;
     private final Thread thread;
     private List<PreparedCheck> listed = List.of();
-    private List<PreparedCheck> unlisted = List.of();
+    private final Map<ServiceName, List<PreparedCheck>> unlisted = new LinkedHashMap<>();
 
     private ProbeEngine(ProbeSettings settings, ProbeListener listener, EventSink events, Workers workers)
             throws IOException {
@@ -92,9 +94,11 @@ public final class ProbeEngine implements Stage {
         schedule();
     }
 
-    /** Replaces the scheduled checks that belong to no backend of the registry. {@link #replace} leaves them alone. */
-    public synchronized void beside(List<Backend> others) {
-        unlisted = prepared(others);
+    /**
+     * Replaces the scheduled checks of one service that the registry does not have. {@link #replace} leaves them alone.
+     */
+    public synchronized void beside(ServiceName service, List<Backend> others) {
+        unlisted.put(service, prepared(others));
         schedule();
     }
 
@@ -105,8 +109,9 @@ public final class ProbeEngine implements Stage {
     }
 
     private void schedule() {
-        List<PreparedCheck> plans =
-                Stream.concat(listed.stream(), unlisted.stream()).toList();
+        List<PreparedCheck> plans = Stream.concat(
+                        listed.stream(), unlisted.values().stream().flatMap(List::stream))
+                .toList();
         loop.post(() -> loop.schedule(plans));
     }
 

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.bolabaden.outrider.config.registry.Endpoint;
+import org.bolabaden.outrider.fleet.discovery.ways.EdgeWatcher;
 import org.bolabaden.outrider.fleet.discovery.ways.PortProofs;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
@@ -34,8 +35,8 @@ final class PassChecks {
 
     private record Work(Map<PortProofs.Way, PortProofs.Question> questions, Set<Endpoint> containers) {}
 
-    PassChecks(Set<PortProofs.Way> proven, Runnable changed, EventSink events) {
-        this.proofs = new PortProofs(proven);
+    PassChecks(Set<PortProofs.Way> proven, EdgeWatcher edges, Runnable changed, EventSink events) {
+        this.proofs = new PortProofs(proven, edges, () -> worker().wake());
         this.ways = new PortProofs.Known(proven, Set.of());
         this.changed = changed;
         this.worker = new Worker(

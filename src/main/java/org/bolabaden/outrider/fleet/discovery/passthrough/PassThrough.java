@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Endpoint;
 import org.bolabaden.outrider.config.registry.NodeSettings;
+import org.bolabaden.outrider.fleet.discovery.ways.EdgeWatcher;
 import org.bolabaden.outrider.fleet.traefik.PassedRouters;
 import org.bolabaden.outrider.fleet.traefik.TraefikApi;
 import org.bolabaden.outrider.support.observe.EventSink;
@@ -41,13 +42,18 @@ public final class PassThrough implements AutoCloseable {
      * @param changed is run when {@link #follow} has something to do
      */
     public PassThrough(
-            Path stateDirectory, PassedOffers known, Runnable changed, EventSink events, InstantSource clock) {
+            Path stateDirectory,
+            PassedOffers known,
+            EdgeWatcher edges,
+            Runnable changed,
+            EventSink events,
+            InstantSource clock) {
         this.clock = clock;
         this.changed = changed;
         this.claims = known.claims();
         this.ages = new ClaimAges(claims);
         this.keeper = new LeaseKeeper(stateDirectory, events);
-        this.checks = new PassChecks(keeper.stored().proven(), changed, events);
+        this.checks = new PassChecks(keeper.stored().proven(), edges, changed, events);
     }
 
     /** Takes the names that this node's Traefik claims. Runs on the poller's thread. */

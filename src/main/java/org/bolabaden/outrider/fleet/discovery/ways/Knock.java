@@ -7,6 +7,7 @@ import java.net.Socket;
 import java.net.SocketException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.HexFormat;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -20,8 +21,9 @@ import org.bolabaden.outrider.fleet.traefik.HopRouters;
  * at most.
  */
 public final class Knock {
-    private static final int CONNECT_MILLIS = 1_000;
-    private static final int ANSWER_MILLIS = 3_000;
+    static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(1);
+    static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(3);
+
     private static final int STATUS_LINE = "HTTP/1.1 204".length();
     private static final Pattern STATUS = Pattern.compile("HTTP/1[.][01] [0-9]{3}");
     private static final int TLS_ALERT = 21;
@@ -93,8 +95,8 @@ public final class Knock {
      */
     private static Optional<byte[]> exchange(Endpoint address, byte[] question) {
         try (Socket socket = new Socket(java.net.Proxy.NO_PROXY)) {
-            socket.connect(new InetSocketAddress(address.host(), address.port()), CONNECT_MILLIS);
-            socket.setSoTimeout(ANSWER_MILLIS);
+            socket.connect(new InetSocketAddress(address.host(), address.port()), (int) CONNECT_TIMEOUT.toMillis());
+            socket.setSoTimeout((int) ANSWER_TIMEOUT.toMillis());
             return Optional.of(answer(socket, question));
         } catch (IOException unanswered) {
             return Optional.empty();

@@ -1,33 +1,26 @@
 package org.bolabaden.outrider.fleet.discovery.ways;
 
-import java.io.IOException;
 import java.time.Duration;
-import java.util.ArrayDeque;
+import java.util.Collections;
 import java.util.Comparator;
-import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.bolabaden.outrider.config.registry.Endpoint;
 import org.bolabaden.outrider.config.registry.NodeName;
-import org.bolabaden.outrider.support.observe.Cadence;
 
-/** Connects to the other nodes' edges again and again, and finds the links that are missing. It never blocks. */
-public final class LinkWatch implements AutoCloseable {
-    private static final Duration USUALLY = Duration.ofSeconds(1);
-    private static final Duration QUICKLY = Duration.ofMillis(500);
-    // A test connection may start this much before it is due. Otherwise a slightly early call would put it off until
-    // the next call.
-    private static final Duration LEEWAY = Duration.ofMillis(50);
-    // The usual limit of test connections a second. In a larger fleet each node is tested less often.
-    private static final int NODES_A_SECOND = 10;
-
-    private final Map<NodeName, Watched> watched = new TreeMap<>();
-    private Links links;
+/** Finds the missing links and their detours from the connections to the other nodes' edges. Never blocks. */
+public final class LinkWatch implements EdgeFollower {
+    private final EdgeWatcher edges;
+    private final Runnable changed;
+    private final Map<NodeName, LinkState> states = new HashMap<>();
+    private Map<NodeName, Other> others = Map.of();
+    private volatile Links links;
 
     /**
      * Another node whose link is watched.
@@ -39,102 +32,85 @@ public final class LinkWatch implements AutoCloseable {
      */
     public record Other(Endpoint edge, Optional<Links> links, boolean carries) {}
 
-    private static final class Watched {
-        final Deque<LinkKnock> open = new ArrayDeque<>();
-        LinkState state;
-        long knocked = System.nanoTime();
-
-        Watched(LinkState state) {
-            this.state = state;
-        }
-    }
-
-    /** Restores which nodes an earlier process could not reach directly, and through which nodes it reached them. */
-    public LinkWatch(Links known) {
-        this.links = known;
-    }
-
     /**
-     * Collects the results of pending test connections, starts those that are due, and returns which nodes are
-     * unreachable or reached through a third node.
+     * Restores which nodes an earlier process could not reach directly, and through which nodes it reached them.
+     *
+     * @param changed is run when {@link #links} has changed
      */
-    public synchronized Links look(Map<NodeName, Other> others) {
-        // With only one other node there is no third one for a detour, so no link is watched.
-        Map<NodeName, Other> wanted = others.size() > 1 ? others : Map.of();
-        Set.copyOf(watched.keySet()).stream()
-                .filter(node -> !wanted.containsKey(node))
-                .forEach(this::forget);
-        wanted.forEach((node, other) -> {
-            Watched one = watched.computeIfAbsent(node, first -> new Watched(LinkState.of(node, links)));
-            collect(node, one, wanted);
-            knock(one, other.edge(), Math.ceilDiv(wanted.size(), NODES_A_SECOND));
-        });
-        links = summary();
+    public LinkWatch(Links known, EdgeWatcher edges, Runnable changed) {
+        this.links = known;
+        this.edges = edges;
+        this.changed = changed;
+    }
+
+    /** Returns which nodes are unreachable, or reached through a third node. */
+    public Links links() {
         return links;
     }
 
-    /** Returns the time until the next call of {@link #look} is due. */
-    public synchronized Duration pause() {
-        return watched.values().stream().anyMatch(one -> one.state.isUnsettled()) ? QUICKLY : Cadence.pause(USUALLY);
+    /** Watches the links to these nodes from now on. */
+    public synchronized void follow(Map<NodeName, Other> peers) {
+        // With only one other node there is no third one for a detour, so no link is watched.
+        others = peers.size() > 1 ? peers : Map.of();
+        states.keySet().retainAll(others.keySet());
+        others.keySet().forEach(node -> states.putIfAbsent(node, LinkState.of(node, links)));
+        publish();
+        edges.connectTo(this, others.values().stream().map(Other::edge).collect(Collectors.toSet()));
     }
 
-    private void collect(NodeName node, Watched one, Map<NodeName, Other> others) {
-        while (!one.open.isEmpty()) {
-            Optional<Boolean> connected = one.open.getFirst().outcome();
-            if (connected.isEmpty()) {
-                return;
+    @Override
+    public synchronized Duration checked(Endpoint edge, EdgeState seen) {
+        LinkPace pace = new LinkPace(others.size());
+        Duration pause = pace.usual();
+        for (Map.Entry<NodeName, Other> other : others.entrySet()) {
+            if (other.getValue().edge().equals(edge)) {
+                LinkState state = advance(other.getKey(), seen.connection().orElseThrow(), pace);
+                pause = Collections.min(List.of(pause, state.pause(pace)));
             }
-            one.open.removeFirst().close();
-            boolean needsWays = !connected.get() || one.state.detour().isPresent();
-            one.state = one.state.after(connected.get(), needsWays ? ways(node, others) : List.of());
         }
+        return pause;
     }
 
-    private List<NodeName> ways(NodeName to, Map<NodeName, Other> others) {
+    private LinkState advance(NodeName node, ConnectOutcome outcome, LinkPace pace) {
+        LinkState before = Objects.requireNonNull(states.get(node));
+        boolean needsRelays =
+                outcome != ConnectOutcome.ACCEPTED || before.detour().isPresent();
+        LinkState after = before.after(outcome, needsRelays ? relays(node) : List.of(), pace);
+        if (!after.equals(before)) {
+            states.put(node, after);
+            publish();
+        }
+        return after;
+    }
+
+    /** Returns the nodes that this node reaches directly and that reach the given one directly, the best first. */
+    private List<NodeName> relays(NodeName to) {
         return others.entrySet().stream()
-                .filter(way -> !way.getKey().equals(to) && links.reachesDirectly(way.getKey()))
-                .filter(way -> way.getValue()
+                .filter(relay -> !relay.getKey().equals(to) && links.reachesDirectly(relay.getKey()))
+                .filter(relay -> relay.getValue()
                         .links()
                         .filter(said -> said.reachesDirectly(to))
                         .isPresent())
-                .sorted(Comparator.comparing((Map.Entry<NodeName, Other> way) ->
-                                !way.getValue().carries())
+                .sorted(Comparator.comparing((Map.Entry<NodeName, Other> relay) ->
+                                !relay.getValue().carries())
                         .thenComparing(Map.Entry::getKey))
                 .map(Map.Entry::getKey)
                 .toList();
     }
 
-    private static void knock(Watched one, Endpoint edge, int slower) {
-        Duration pause = (one.state.isUnsettled() ? QUICKLY : USUALLY).multipliedBy(slower);
-        if (System.nanoTime() - one.knocked >= pause.minus(LEEWAY).toNanos()) {
-            one.knocked = System.nanoTime();
-            try {
-                one.open.add(new LinkKnock(edge));
-            } catch (IOException noSocket) {
-                // Without a socket the link keeps its last state. The health checks report the lack of file
-                // descriptors.
-            }
-        }
-    }
-
-    private Links summary() {
+    private void publish() {
         Set<NodeName> unreached = new HashSet<>();
         Map<NodeName, NodeName> detours = new HashMap<>();
-        watched.forEach((node, one) -> {
-            if (one.state.isUnreached()) {
+        states.forEach((node, state) -> {
+            if (state.isUnreached()) {
                 unreached.add(node);
             }
-            one.state.detour().ifPresent(way -> detours.put(node, way));
+            state.detour().ifPresent(relay -> detours.put(node, relay));
         });
-        return new Links(unreached, detours);
-    }
-
-    private void forget(NodeName node) {
-        Optional.ofNullable(watched.remove(node)).ifPresent(one -> one.open.forEach(LinkKnock::close));
-    }
-
-    @Override
-    public synchronized void close() {
-        Set.copyOf(watched.keySet()).forEach(this::forget);
+        Links next = new Links(unreached, detours);
+        if (!next.equals(links)) {
+            links = next;
+            changed.run();
+        }
     }
 }

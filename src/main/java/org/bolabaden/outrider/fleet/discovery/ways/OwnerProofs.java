@@ -1,19 +1,19 @@
 package org.bolabaden.outrider.fleet.discovery.ways;
 
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.bolabaden.outrider.config.registry.Endpoint;
-import org.bolabaden.outrider.fleet.traefik.HopRouters;
+import org.bolabaden.outrider.support.time.Deadline;
 
 /**
- * Makes test connections to the other nodes' entry points, each when its {@link ProofSchedule} says so. It blocks, and
- * is not thread-safe.
+ * Tests the hops to the other nodes' entry points, each when its {@link ProofSchedule} says so. An edge that the {@link
+ * EdgeWatcher} finds down is not tested, and is tested at once when it is back. It blocks, and is not thread-safe.
  */
 public final class OwnerProofs {
-    private static final String OTHER_SOURCE = "192.0.2.78";
-
+    private final EdgeWatcher edges;
     private final Map<NodeDoor, Watched> watched = new TreeMap<>();
 
     /**
@@ -27,12 +27,13 @@ public final class OwnerProofs {
      */
     public record Question(Endpoint address, Optional<String> settings, boolean wantsProxy, boolean quiet) {}
 
-    private record Watched(Optional<Question> question, ProofSchedule schedule, long due) {}
+    private record Watched(Optional<Question> question, ProofSchedule schedule, boolean wasDown, Deadline due) {}
 
     /** Starts with the connection test results that an earlier process saved. */
-    public OwnerProofs(Map<NodeDoor, HopProof> known) {
-        known.forEach((door, proof) ->
-                watched.put(door, new Watched(Optional.empty(), ProofSchedule.of(Optional.of(proof)), 0)));
+    public OwnerProofs(Map<NodeDoor, HopProof> known, EdgeWatcher edges) {
+        this.edges = edges;
+        known.forEach((door, proof) -> watched.put(
+                door, new Watched(Optional.empty(), ProofSchedule.of(Optional.of(proof)), false, Deadline.now())));
     }
 
     /**
@@ -50,50 +51,38 @@ public final class OwnerProofs {
 
     /** Returns the time until the next connection test is due. */
     public Duration pause() {
-        return Duration.ofNanos(watched.values().stream()
-                .mapToLong(one -> one.due() - System.nanoTime())
-                .min()
-                .orElse(Long.MAX_VALUE));
+        return watched.values().stream()
+                .map(one -> one.due().remaining())
+                .min(Comparator.naturalOrder())
+                .orElse(Duration.ofNanos(Long.MAX_VALUE));
     }
 
-    private static Watched next(Optional<Watched> before, Question question) {
-        Optional<Watched> same = before.filter(last -> last.question().equals(Optional.of(question)));
-        if (same.filter(last -> last.due() - System.nanoTime() > 0).isPresent()) {
-            return same.get();
+    private Watched next(Optional<Watched> before, Question question) {
+        boolean down = edges.state(question.address()).isDown();
+        Watched same = before.filter(last -> last.question().equals(Optional.of(question)))
+                .orElse(null);
+        ProofSchedule schedule;
+        if (same == null) {
+            // New settings were read from a running Traefik, so they are newer than what the watcher knows.
+            Optional<HopProof> kept = before.flatMap(last -> last.schedule().proof())
+                    .filter(proof -> proof.address().equals(question.address()));
+            schedule = tested(ProofSchedule.of(kept), question, false);
+        } else if (same.due().hasPassed() || (same.wasDown() && !down)) {
+            schedule = tested(same.schedule(), question, down);
+        } else {
+            // The last test may have failed before the watcher found the edge down.
+            return new Watched(
+                    same.question(), same.schedule(), down && same.schedule().misses() > 0, same.due());
         }
-        ProofSchedule known = same.map(Watched::schedule)
-                .orElseGet(() ->
-                        ProofSchedule.of(before.flatMap(last -> last.schedule().proof())
-                                .filter(proof -> proof.address().equals(question.address()))));
-        ProofSchedule schedule = question.settings().isEmpty()
-                ? ProofSchedule.of(Optional.of(HopProof.assumed(question.address())))
-                : known.after(attempt(question.address(), question.wantsProxy()), question.wantsProxy());
-        return new Watched(
-                Optional.of(question),
-                schedule,
-                System.nanoTime() + schedule.pause(question.quiet()).toNanos());
+        return new Watched(Optional.of(question), schedule, down, Deadline.after(schedule.pause(question.quiet())));
     }
 
-    /**
-     * Tests the entry point at that address. Its {@link HopRouters} confirm a property by closing the connection. That
-     * counts only if Traefik answers before and after, since a port that Docker publishes closes every connection while
-     * its container is stopped.
-     */
-    static Optional<HopProof> attempt(Endpoint address, boolean wantsProxy) {
-        if (!answers(address)) {
-            return Optional.empty();
+    private static ProofSchedule tested(ProofSchedule known, Question question, boolean down) {
+        if (question.settings().isEmpty()) {
+            return ProofSchedule.of(Optional.of(HopProof.assumed(question.address())));
         }
-        boolean door = Knock.greet(address, HopRouters.DOOR) == Knock.Reply.CLOSED;
-        boolean asNode = door && Knock.greet(address, HopRouters.NODE) == Knock.Reply.CLOSED;
-        boolean carries = door
-                && wantsProxy
-                && Knock.greetAs(HopRouters.MADE_UP, address, HopRouters.SOURCE) == Knock.Reply.CLOSED
-                && Knock.greetAs(OTHER_SOURCE, address, HopRouters.SOURCE) == Knock.Reply.TLS;
-        return Optional.of(new HopProof(address, door, asNode, carries)).filter(any -> !door || answers(address));
-    }
-
-    private static boolean answers(Endpoint address) {
-        Knock.Reply reply = Knock.greet(address, HopRouters.SOURCE);
-        return reply == Knock.Reply.TLS || reply == Knock.Reply.HTTP;
+        return known.after(
+                down ? Optional.empty() : HopTest.ofEntryPoint(question.address(), question.wantsProxy()),
+                question.wantsProxy());
     }
 }

@@ -1,26 +1,37 @@
 package org.bolabaden.outrider.fleet.discovery.ways;
 
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.config.registry.Endpoint;
-import org.bolabaden.outrider.fleet.traefik.HopRouters;
 import org.bolabaden.outrider.fleet.traefik.PassedRouters;
+import org.bolabaden.outrider.support.time.Deadline;
 
 /**
  * Tests whether other nodes' entry points accept the visitor's address in a PROXY header, as passing TLS through
- * requires. The test routers of {@link PassedRouters} answer there. A node is tested more often if a twin could take
- * over from it. Blocks, and is not thread-safe.
+ * requires. The test routers of {@link PassedRouters} answer there. Blocks, and only one thread may call {@link #prove}.
+ *
+ * <p>If a twin could take over from a node, the {@link EdgeWatcher} greets that node every second. A greeting that
+ * disagrees with the last test has the entry point tried at once, since the greeting may have had a shorter timeout.
  */
 public final class PortProofs {
-    private static final String OTHER_SOURCE = "192.0.2.78";
-    private static final Duration WHILE_WATCHED = Duration.ofSeconds(1);
 
+    private static final Duration WHILE_WATCHED = Duration.ofSeconds(1);
+    private static final EdgeGreeting GREETING =
+            new EdgeGreeting(Optional.empty(), Knock.CONNECT_TIMEOUT, Knock.ANSWER_TIMEOUT);
+
+    private final EdgeWatcher edges;
+    private final Runnable wake;
+    private final EdgeFollower follower = this::greeted;
     private final Map<Way, Tried> tried = new HashMap<>();
+    private final Set<Endpoint> disputed = ConcurrentHashMap.newKeySet();
+    private volatile Set<Way> silent = Set.of();
 
     /**
      * An entry point of another node that is tested.
@@ -46,15 +57,21 @@ public final class PortProofs {
      */
     public record Known(Set<Way> proven, Set<Way> silent) {}
 
-    private record Tried(String settings, ProofSchedule schedule, boolean silent, long proofDue, long due) {}
+    private record Tried(String settings, ProofSchedule schedule, boolean silent, Deadline due) {}
 
-    /** Starts with the peers' entry points that passed the connection test in an earlier process. */
-    public PortProofs(Set<Way> proven) {
+    /**
+     * Starts with the peers' entry points that passed the connection test in an earlier process.
+     *
+     * @param wake is run when {@link #prove} has something to do before its pause is over
+     */
+    public PortProofs(Set<Way> proven, EdgeWatcher edges, Runnable wake) {
+        this.edges = edges;
+        this.wake = wake;
         proven.forEach(way -> tried.put(way, first(Optional.of(new HopProof(way.address(), true, true, true)))));
     }
 
     private static Tried first(Optional<HopProof> proof) {
-        return new Tried("", ProofSchedule.of(proof), false, System.nanoTime(), System.nanoTime());
+        return new Tried("", ProofSchedule.of(proof), false, Deadline.now());
     }
 
     /**
@@ -62,11 +79,30 @@ public final class PortProofs {
      * points.
      */
     public Known prove(Map<Way, Question> questions) {
+        Set<Endpoint> toRetry = Set.copyOf(disputed);
+        disputed.removeAll(toRetry);
         tried.keySet().retainAll(questions.keySet());
-        questions.forEach((way, question) ->
-                tried.put(way, next(way, tried.getOrDefault(way, first(Optional.empty())), question)));
+        Map<Endpoint, EdgeGreeting> watched = new HashMap<>();
+        questions.forEach((way, question) -> {
+            Tried last = tried.getOrDefault(way, first(Optional.empty()));
+            tried.put(way, next(way, last, question, toRetry.contains(way.address())));
+            if (question.watched()) {
+                watched.put(way.address(), GREETING);
+            }
+        });
+        silent = those(Tried::silent);
+        edges.greet(follower, watched);
         return new Known(
-                those(one -> one.schedule().proof().filter(HopProof::carries).isPresent()), those(Tried::silent));
+                those(one -> one.schedule().proof().filter(HopProof::carries).isPresent()), silent);
+    }
+
+    private Duration greeted(Endpoint edge, EdgeState state) {
+        boolean thoughtSilent = silent.stream().anyMatch(way -> way.address().equals(edge));
+        if (state.greetings().passes() == thoughtSilent) {
+            disputed.add(edge);
+            wake.run();
+        }
+        return WHILE_WATCHED;
     }
 
     private Set<Way> those(Predicate<Tried> which) {
@@ -78,44 +114,28 @@ public final class PortProofs {
 
     /** Returns the time until the next connection test is due. */
     public Duration pause() {
-        return Duration.ofNanos(tried.values().stream()
-                .mapToLong(one -> one.due() - System.nanoTime())
-                .min()
-                .orElse(Long.MAX_VALUE));
+        return tried.values().stream()
+                .map(one -> one.due().remaining())
+                .min(Comparator.naturalOrder())
+                .orElse(Duration.ofNanos(Long.MAX_VALUE));
     }
 
-    private static Tried next(Way way, Tried last, Question question) {
-        boolean proves =
-                last.proofDue() - System.nanoTime() <= 0 || !last.settings().equals(question.settings());
-        if (!proves && !question.watched()) {
-            return new Tried(last.settings(), last.schedule(), last.silent(), last.proofDue(), last.proofDue());
+    private Tried next(Way way, Tried last, Question question, boolean retry) {
+        boolean newSettings = !last.settings().equals(question.settings());
+        boolean due = newSettings || last.due().hasPassed();
+        if (!due && !retry) {
+            return last;
         }
-        boolean answers = answers(way) || (!last.silent() && answers(way));
-        // A Traefik that answers again after a silence may have other settings, so the full test is repeated.
-        boolean again = proves || (answers && last.silent());
-        ProofSchedule schedule =
-                again ? last.schedule().after(answers ? attempt(way) : Optional.empty(), true) : last.schedule();
-        long now = System.nanoTime();
-        long proofDue = again ? now + schedule.pause(question.quiet()).toNanos() : last.proofDue();
-        long wait = question.watched() ? Math.min(proofDue - now, WHILE_WATCHED.toNanos()) : proofDue - now;
-        return new Tried(question.settings(), schedule, !answers, proofDue, now + wait);
-    }
-
-    /**
-     * Tests an entry point, whose test router confirms by closing the connection. That counts only if Traefik answers
-     * before and after, since a port that Docker publishes closes every connection while Traefik is stopped.
-     */
-    private static Optional<HopProof> attempt(Way way) {
         Endpoint address = way.address();
-        boolean door = Knock.greet(address, PassedRouters.door(way.port())) == Knock.Reply.CLOSED;
-        boolean carries = door
-                && Knock.greetAs(HopRouters.MADE_UP, address, HopRouters.SOURCE) == Knock.Reply.CLOSED
-                && Knock.greetAs(OTHER_SOURCE, address, HopRouters.SOURCE) == Knock.Reply.TLS;
-        return Optional.of(new HopProof(address, door, door, carries)).filter(any -> !door || answers(way));
-    }
-
-    private static boolean answers(Way way) {
-        Knock.Reply reply = Knock.greet(way.address(), HopRouters.SOURCE);
-        return reply == Knock.Reply.TLS || reply == Knock.Reply.HTTP;
+        boolean down = !newSettings && edges.state(address).isDown();
+        // An entry point falls silent by two failures in a row, of which the watcher's greeting may be the first.
+        boolean answers = !down && (HopTest.answers(address) || (!last.silent() && !retry && HopTest.answers(address)));
+        // A Traefik that answers again after a silence may have other settings, so the full test is repeated.
+        if (!due && !(answers && last.silent())) {
+            return new Tried(last.settings(), last.schedule(), !answers, last.due());
+        }
+        ProofSchedule schedule =
+                last.schedule().after(answers ? HopTest.ofPassedPort(address, way.port()) : Optional.empty(), true);
+        return new Tried(question.settings(), schedule, !answers, Deadline.after(schedule.pause(question.quiet())));
     }
 }

@@ -35,7 +35,7 @@ class OwnerProofsTest {
             HopRouters.write(List.of(template), List.of(routersAt), List.of(nodeAddress), Optional.empty());
             traefik.write("later.yaml", "http: {routers: {later: {rule: 'Path(`/`)', service: noop@internal}}}");
             traefik.awaitRouter("later");
-            return OwnerProofs.attempt(new Endpoint("127.0.0.1", traefik.port("web")), true);
+            return HopTest.ofEntryPoint(new Endpoint("127.0.0.1", traefik.port("web")), true);
         }
     }
 
@@ -71,7 +71,7 @@ class OwnerProofsTest {
                 }
             });
 
-            assertThat(OwnerProofs.attempt(new Endpoint("127.0.0.1", port.getLocalPort()), true))
+            assertThat(HopTest.ofEntryPoint(new Endpoint("127.0.0.1", port.getLocalPort()), true))
                     .isEmpty();
         }
     }

@@ -1,4 +1,4 @@
-package org.bolabaden.outrider.fleet.watch;
+package org.bolabaden.outrider.fleet.discovery.ways;
 
 import java.time.Duration;
 import java.time.Instant;
@@ -12,6 +12,11 @@ record Beat(int phase) {
     // The probe engine may start a check up to 17 ms before it is due. Without this margin, the next check would be
     // scheduled for that same due time instead of one period later.
     private static final long EARLY_MILLIS = 20;
+
+    /** Returns the beat whose instants come this much later. */
+    Beat later(Duration by) {
+        return new Beat(phase - (int) by.toMillis());
+    }
 
     /** Returns the time from the start of a check to the next instant at which all checks with that period are due. */
     Duration next(Duration period, Instant from) {

@@ -1,0 +1,55 @@
+package org.bolabaden.outrider.fleet.discovery.ways;
+
+import java.util.Optional;
+import org.bolabaden.outrider.config.registry.Endpoint;
+import org.bolabaden.outrider.fleet.traefik.HopRouters;
+import org.bolabaden.outrider.fleet.traefik.PassedRouters;
+
+/**
+ * Tests whether another node's entry point carries the visitor's address. It blocks.
+ *
+ * <p>The test routers there confirm a property by closing the connection. That counts only if Traefik answers before
+ * and after, since a port that Docker publishes closes every connection while its container is stopped.
+ */
+final class HopTest {
+    private static final String OTHER_SOURCE = "192.0.2.78";
+
+    private HopTest() {}
+
+    /** Tests an entry point for visitors, which has the {@link HopRouters}. Empty if Traefik does not answer. */
+    static Optional<HopProof> ofEntryPoint(Endpoint address, boolean wantsProxy) {
+        if (!answers(address)) {
+            return Optional.empty();
+        }
+        boolean door = confirms(address, HopRouters.DOOR);
+        boolean asNode = door && confirms(address, HopRouters.NODE);
+        return ifStillAnswering(new HopProof(address, door, asNode, door && wantsProxy && trustsHeader(address)));
+    }
+
+    /**
+     * Tests an entry point that has the {@link PassedRouters}, after it has {@linkplain #answers answered}. Empty if it
+     * then stops answering.
+     */
+    static Optional<HopProof> ofPassedPort(Endpoint address, int port) {
+        boolean door = confirms(address, PassedRouters.door(port));
+        return ifStillAnswering(new HopProof(address, door, door, door && trustsHeader(address)));
+    }
+
+    static boolean answers(Endpoint address) {
+        Knock.Reply reply = Knock.greet(address, HopRouters.SOURCE);
+        return reply == Knock.Reply.TLS || reply == Knock.Reply.HTTP;
+    }
+
+    private static boolean confirms(Endpoint address, String serverName) {
+        return Knock.greet(address, serverName) == Knock.Reply.CLOSED;
+    }
+
+    private static boolean trustsHeader(Endpoint address) {
+        return Knock.greetAs(HopRouters.MADE_UP, address, HopRouters.SOURCE) == Knock.Reply.CLOSED
+                && Knock.greetAs(OTHER_SOURCE, address, HopRouters.SOURCE) == Knock.Reply.TLS;
+    }
+
+    private static Optional<HopProof> ifStillAnswering(HopProof found) {
+        return !found.door() || answers(found.address()) ? Optional.of(found) : Optional.empty();
+    }
+}
