@@ -1,7 +1,6 @@
 package org.bolabaden.outrider.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.HttpStatusClass;
@@ -22,6 +21,7 @@ import org.bolabaden.outrider.report.api.StatusJson;
 import org.bolabaden.outrider.support.http.ByteConnection;
 import org.bolabaden.outrider.support.http.HttpExchange;
 import org.bolabaden.outrider.support.http.UnixConnection;
+import org.bolabaden.outrider.support.json.JsonTrees;
 import org.bolabaden.outrider.support.observe.PrintableText;
 import org.bolabaden.outrider.support.secret.SecretFile;
 
@@ -39,7 +39,6 @@ final class SidecarClient {
     private static final int CHANGE_TIMEOUT_MS = 60_000;
 
     private final NodeSettings settings;
-    private final ObjectMapper mapper = new ObjectMapper();
 
     SidecarClient(NodeSettings settings) {
         this.settings = settings;
@@ -125,7 +124,7 @@ final class SidecarClient {
                 BufferedReader in = new BufferedReader(new InputStreamReader(answer, StandardCharsets.UTF_8))) {
             for (String read = in.readLine(); read != null; read = in.readLine()) {
                 if (read.startsWith("data:")) {
-                    listener.accept(mapper.readTree(read.substring("data:".length())));
+                    listener.accept(JsonTrees.parse(read.substring("data:".length())));
                 }
             }
         }
@@ -133,7 +132,7 @@ final class SidecarClient {
 
     private JsonNode ask(Request request) throws IOException {
         try (HttpExchange answer = answer(request)) {
-            return mapper.readTree(answer);
+            return JsonTrees.parse(answer);
         }
     }
 
@@ -169,7 +168,7 @@ final class SidecarClient {
     }
 
     private RefusedException refused(int status, HttpExchange body, boolean unix) throws IOException {
-        JsonNode problem = mapper.readTree(body);
+        JsonNode problem = JsonTrees.parse(body);
         boolean forRights =
                 status == HttpResponseStatus.UNAUTHORIZED.code() || status == HttpResponseStatus.FORBIDDEN.code();
         return new RefusedException(

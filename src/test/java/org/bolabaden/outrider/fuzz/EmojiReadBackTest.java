@@ -2,7 +2,6 @@ package org.bolabaden.outrider.fuzz;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
@@ -21,6 +20,7 @@ import org.bolabaden.outrider.config.registry.yaml.Yaml;
 import org.bolabaden.outrider.config.registry.yaml.YamlReader;
 import org.bolabaden.outrider.fleet.traefik.model.FileAdapter;
 import org.bolabaden.outrider.support.files.JsonFile;
+import org.bolabaden.outrider.support.json.JsonRecord;
 import org.bolabaden.outrider.support.secret.EnvironmentFile;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -79,13 +79,16 @@ class EmojiReadBackTest {
         }
     }
 
+    record Saved(String a) implements JsonRecord {}
+
     @Test
     void stateInJson() throws IOException {
-        Path file = Files.write(directory.resolve("a.json"), new ObjectMapper().writeValueAsBytes(Map.of("a", text)));
+        JsonFile<Saved> kind = JsonFile.of(Saved.class, "a text");
+        Path file = directory.resolve("a.json");
+        kind.write(file, new Saved(text));
 
-        assertIsTheText(JsonFile.read(file).path("a").asText());
-        assertIsTheText(
-                JsonFile.read(file("b.json", "{\"a\": \"TEXT\"}")).path("a").asText());
+        assertIsTheText(kind.read(file, Saved::a).orElseThrow());
+        assertIsTheText(kind.read(file("b.json", "{\"a\": \"TEXT\"}"), Saved::a).orElseThrow());
     }
 
     @Test

@@ -1,22 +1,56 @@
 package org.bolabaden.outrider.apply.render;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.annotation.JsonInclude;
+import io.quarkus.runtime.annotations.RegisterForReflection;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.time.DateTimeException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.support.files.AtomicFile;
 import org.bolabaden.outrider.support.files.JsonFile;
+import org.bolabaden.outrider.support.json.JsonRecord;
 
 /** Writes and reads an {@link OutputRecord} as JSON. */
 final class RecordFile {
+    private static final JsonFile<Stored> FILE =
+            JsonFile.of(Stored.class, "a record of an output").indented();
+
+    @RegisterForReflection
+    private record Stored(
+            String path,
+            Optional<String> written,
+            Optional<String> writing,
+            Optional<String> structure,
+            Optional<String> live,
+            Instant at,
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Copy> history)
+            implements JsonRecord {
+        OutputRecord toRecord() {
+            return new OutputRecord(
+                    written,
+                    writing,
+                    structure,
+                    live,
+                    at,
+                    history.stream().map(Copy::toEntry).toList());
+        }
+    }
+
+    @RegisterForReflection
+    private record Copy(String file, String sha256, Optional<String> structure, Instant at) {
+        static Copy of(HistoryEntry entry) {
+            return new Copy(entry.file(), entry.fingerprint(), entry.structure(), entry.at());
+        }
+
+        HistoryEntry toEntry() {
+            return new HistoryEntry(file, sha256, structure, at);
+        }
+    }
+
     private RecordFile() {}
 
     /**
@@ -25,26 +59,7 @@ final class RecordFile {
      * @throws IOException when the file is missing or holds no record
      */
     static OutputRecord read(Path file) throws IOException {
-        JsonNode root = JsonFile.read(file);
-        List<HistoryEntry> history = new ArrayList<>();
-        try {
-            for (JsonNode entry : root.path("history")) {
-                history.add(new HistoryEntry(
-                        entry.path("file").asText(),
-                        entry.path("sha256").asText(),
-                        text(entry, "structure"),
-                        Instant.parse(entry.path("at").asText())));
-            }
-            return new OutputRecord(
-                    text(root, "written"),
-                    text(root, "writing"),
-                    text(root, "structure"),
-                    text(root, "live"),
-                    Instant.parse(root.path("at").asText()),
-                    history);
-        } catch (DateTimeException foreign) {
-            throw new IOException("not a record of an output", foreign);
-        }
+        return FILE.read(file, Stored::toRecord).orElseThrow(() -> new NoSuchFileException(file.toString()));
     }
 
     /** Rebuilds the history of a lost record from the files in its directory. Their authors are no longer known. */
@@ -66,24 +81,16 @@ final class RecordFile {
         return entries;
     }
 
-    private static Optional<String> text(JsonNode node, String key) {
-        return Optional.ofNullable(node.path(key).textValue());
-    }
-
     static void write(Path file, Path output, OutputRecord record) throws IOException {
-        ObjectMapper mapper = new ObjectMapper();
-        ObjectNode root = mapper.createObjectNode().put("path", output.toString());
-        record.written().ifPresent(value -> root.put("written", value));
-        record.writing().ifPresent(value -> root.put("writing", value));
-        record.structure().ifPresent(value -> root.put("structure", value));
-        record.live().ifPresent(value -> root.put("live", value));
-        root.put("at", record.at().toString());
-        for (HistoryEntry entry : record.history()) {
-            ObjectNode line = root.withArray("history").addObject();
-            line.put("file", entry.file()).put("sha256", entry.fingerprint());
-            entry.structure().ifPresent(value -> line.put("structure", value));
-            line.put("at", entry.at().toString());
-        }
-        AtomicFile.replace(file, mapper.writerWithDefaultPrettyPrinter().writeValueAsBytes(root));
+        FILE.write(
+                file,
+                new Stored(
+                        output.toString(),
+                        record.written(),
+                        record.writing(),
+                        record.structure(),
+                        record.live(),
+                        record.at(),
+                        record.history().stream().map(Copy::of).toList()));
     }
 }

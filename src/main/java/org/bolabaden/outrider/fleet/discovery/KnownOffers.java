@@ -1,19 +1,17 @@
 package org.bolabaden.outrider.fleet.discovery;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.quarkus.runtime.annotations.RegisterForReflection;
 import java.io.IOException;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.TreeMap;
 import org.bolabaden.outrider.config.registry.HostName;
 import org.bolabaden.outrider.config.registry.NodeName;
-import org.bolabaden.outrider.support.files.AtomicFile;
-import org.bolabaden.outrider.support.files.DurableDirectory;
 import org.bolabaden.outrider.support.files.JsonFile;
+import org.bolabaden.outrider.support.json.JsonRecord;
+import org.bolabaden.outrider.support.json.JsonTrees;
 
 /**
  * The file {@code discovered.json} in the state directory, which holds each node's last offers. They never expire,
@@ -21,7 +19,22 @@ import org.bolabaden.outrider.support.files.JsonFile;
  */
 record KnownOffers(Path path) {
     private static final String NAME = "discovered.json";
-    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final JsonFile<Stored> FILE = JsonFile.of(Stored.class, "the nodes' offers");
+
+    /** Each entry of {@code nodes} is what {@link OffersJson} writes, with the key {@code node} before it. */
+    @RegisterForReflection
+    private record Stored(JsonNode nodes) implements JsonRecord {
+        Map<NodeName, NodeOffers> toOffers() {
+            Map<NodeName, NodeOffers> known = new TreeMap<>();
+            for (JsonNode one : nodes) {
+                String node = one.path("node").asText();
+                if (HostName.isValid(node)) {
+                    OffersJson.read(one).ifPresent(offers -> known.put(new NodeName(node), offers));
+                }
+            }
+            return known;
+        }
+    }
 
     static KnownOffers in(Path stateDirectory) {
         return new KnownOffers(stateDirectory.resolve(NAME));
@@ -34,18 +47,7 @@ record KnownOffers(Path path) {
      * @throws IOException when the file cannot be read
      */
     Map<NodeName, NodeOffers> read() throws IOException {
-        Map<NodeName, NodeOffers> known = new TreeMap<>();
-        try {
-            for (JsonNode one : JsonFile.read(path).path("nodes")) {
-                String node = one.path("node").asText();
-                if (HostName.isValid(node)) {
-                    OffersJson.read(one).ifPresent(offers -> known.put(new NodeName(node), offers));
-                }
-            }
-            return known;
-        } catch (NoSuchFileException none) {
-            return Map.of();
-        }
+        return FILE.read(path, Stored::toOffers).orElse(Map.of());
     }
 
     /**
@@ -54,14 +56,9 @@ record KnownOffers(Path path) {
      * @throws IOException when the write fails; the file is then unchanged
      */
     void write(Map<NodeName, NodeOffers> known) throws IOException {
-        ObjectNode root = JSON.createObjectNode();
-        ArrayNode nodes = root.putArray("nodes");
+        ArrayNode nodes = JsonTrees.array();
         known.forEach(
                 (node, offers) -> OffersJson.write(offers, nodes.addObject().put("node", node.value())));
-        Path directory = path.toAbsolutePath().getParent();
-        if (directory != null) {
-            DurableDirectory.make(directory);
-        }
-        AtomicFile.replace(path, JSON.writeValueAsBytes(root));
+        FILE.write(path, new Stored(nodes));
     }
 }

@@ -2,7 +2,6 @@ package org.bolabaden.outrider.fleet.docker;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -13,6 +12,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.bolabaden.outrider.support.json.JsonTrees;
 import org.bolabaden.outrider.support.process.Commands;
 
 /**
@@ -70,7 +70,7 @@ public record ComposeProgram(List<List<String>> commands) {
     private static Optional<JsonNode> json(String output) {
         try {
             int start = Math.max(0, ("\n" + output).indexOf("\n{"));
-            return Optional.of(new ObjectMapper().readTree(output.substring(start)))
+            return Optional.of(JsonTrees.parse(output.substring(start)))
                     .filter(project -> project.path("services").isObject());
         } catch (JsonProcessingException other) {
             return Optional.empty();

@@ -2,7 +2,7 @@ package org.bolabaden.outrider.fleet.docker;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import io.netty.handler.codec.http.HttpMethod;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import org.bolabaden.outrider.support.http.HttpExchange;
 import org.bolabaden.outrider.support.http.UnixConnection;
+import org.bolabaden.outrider.support.json.JsonTrees;
 import org.bolabaden.outrider.support.observe.PrintableText;
 
 /**
@@ -23,7 +24,6 @@ import org.bolabaden.outrider.support.observe.PrintableText;
  * request changes anything, or shows a container's environment.
  */
 public record DockerApi(Path socket) {
-    private static final ObjectMapper JSON = new ObjectMapper();
     private static final int TIMEOUT_MILLIS = 5_000;
     private static final Duration WHOLE = Duration.ofSeconds(10);
     // The largest answer has room for some 10,000 containers.
@@ -68,7 +68,7 @@ public record DockerApi(Path socket) {
 
     JsonNode list(String version) throws IOException {
         try (HttpExchange answer = ask(version + "/containers/json", TIMEOUT_MILLIS)) {
-            JsonNode list = JSON.readTree(whole(answer));
+            JsonNode list = JsonTrees.parse(whole(answer));
             return answer.header("Libpod-Api-Version").isPresent()
                     ? PodmanList.completed(list, () -> namespaces(version))
                     : list;
@@ -80,9 +80,9 @@ public record DockerApi(Path socket) {
     /** Podman's own list, which names each container's namespaces; missing if it is refused, as by a proxy before the socket. */
     private JsonNode namespaces(String version) {
         try (HttpExchange answer = ask(version + "/libpod/containers/json?namespace=true", TIMEOUT_MILLIS)) {
-            return JSON.readTree(whole(answer));
+            return JsonTrees.parse(whole(answer));
         } catch (IOException refused) {
-            return JSON.missingNode();
+            return MissingNode.getInstance();
         }
     }
 
@@ -114,7 +114,7 @@ public record DockerApi(Path socket) {
                 if (octet != '\n') {
                     line.write(octet);
                 } else if (line.size() > 0) {
-                    event.heard(JSON.readTree(line.toByteArray()));
+                    event.heard(JsonTrees.parse(line.toByteArray()));
                     line.reset();
                 }
                 if (line.size() > LONGEST_EVENT) {

@@ -1,7 +1,6 @@
 package org.bolabaden.outrider.fleet.docker;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.netty.handler.codec.http.HttpMethod;
 import java.io.IOException;
 import java.net.URLEncoder;
@@ -15,10 +14,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.bolabaden.outrider.support.http.HttpExchange;
+import org.bolabaden.outrider.support.json.JsonTrees;
 
 /** What {@code docker inspect} and {@code docker cp} show. That includes secrets, so only a command asks for it, never the sidecar. */
 public record DockerInspection(DockerApi docker) {
-    private static final ObjectMapper JSON = new ObjectMapper();
     private static final int TIMEOUT_MILLIS = 10_000;
     private static final int OK = 200;
     private static final int NOT_FOUND = 404;
@@ -39,7 +38,7 @@ public record DockerInspection(DockerApi docker) {
             Optional<Answer> answer =
                     get(version + "/containers/" + encoded(listed.path("Id").asText()) + "/json");
             if (answer.isPresent()) {
-                all.add(JSON.readTree(answer.get().body().array()));
+                all.add(JsonTrees.parse(answer.get().body().array()));
             }
         }
         return all;
@@ -76,7 +75,7 @@ public record DockerInspection(DockerApi docker) {
     }
 
     private static JsonNode stat(Answer answer) throws IOException {
-        return JSON.readTree(Base64.getDecoder().decode(answer.stat()));
+        return JsonTrees.parse(Base64.getDecoder().decode(answer.stat()));
     }
 
     private Optional<Answer> archive(String container, String path) throws IOException {

@@ -1,26 +1,24 @@
 package org.bolabaden.outrider.fleet.docker;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.quarkus.runtime.annotations.RegisterForReflection;
 import java.io.IOException;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import org.bolabaden.outrider.config.registry.HostName;
 import org.bolabaden.outrider.config.registry.NodeName;
 import org.bolabaden.outrider.config.registry.NodeSettings;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.fleet.ownership.HeardClaims;
-import org.bolabaden.outrider.support.files.AtomicFile;
-import org.bolabaden.outrider.support.files.DurableDirectory;
 import org.bolabaden.outrider.support.files.JsonFile;
+import org.bolabaden.outrider.support.json.JsonRecord;
+import org.bolabaden.outrider.support.json.JsonTrees;
+import org.bolabaden.outrider.support.json.SkippableRecord;
 
 /**
  * The content of {@code containers.json} in the state directory: each node's last published containers, and the ports
@@ -34,9 +32,27 @@ public record KnownContainers(Map<NodeName, List<PublishedService>> services, Se
     static final KnownContainers NONE = new KnownContainers(Map.of(), Set.of());
 
     private static final String NAME = "containers.json";
-    private static final String NODE = "node";
-    private static final String SERVICES = "services";
-    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final JsonFile<Stored> FILE = JsonFile.of(Stored.class, "containers");
+
+    @RegisterForReflection
+    private record Stored(List<OfNode> nodes, List<Integer> ports) implements JsonRecord {
+        KnownContainers toKnown() {
+            Map<NodeName, List<PublishedService>> services = new TreeMap<>();
+            nodes.stream()
+                    .filter(one -> HostName.isValid(one.node()))
+                    .forEach(one -> services.put(new NodeName(one.node()), PublishedServicesJson.read(one.services())));
+            return new KnownContainers(services, new HashSet<>(ports));
+        }
+    }
+
+    @RegisterForReflection
+    private record OfNode(String node, JsonNode services) implements SkippableRecord {
+        static OfNode of(NodeName node, List<PublishedService> published) {
+            ArrayNode services = JsonTrees.array();
+            PublishedServicesJson.write(published, services);
+            return new OfNode(node.value(), services);
+        }
+    }
 
     /**
      * Returns the registry with the containers' services as the sidecar last saved them, for commands that render files
@@ -55,32 +71,16 @@ public record KnownContainers(Map<NodeName, List<PublishedService>> services, Se
     }
 
     static KnownContainers read(Path stateDirectory) throws IOException {
-        Map<NodeName, List<PublishedService>> services = new TreeMap<>();
-        Set<Integer> ports = new HashSet<>();
-        try {
-            JsonNode root = JsonFile.read(stateDirectory.resolve(NAME));
-            for (JsonNode one : root.path("nodes")) {
-                String node = one.path(NODE).asText();
-                if (HostName.isValid(node)) {
-                    services.put(new NodeName(node), PublishedServicesJson.read(one.path(SERVICES)));
-                }
-            }
-            root.path("ports").forEach(port -> ports.add(port.asInt()));
-        } catch (NoSuchFileException none) {
-            return NONE;
-        }
-        return new KnownContainers(services, ports);
+        return FILE.read(stateDirectory.resolve(NAME), Stored::toKnown).orElse(NONE);
     }
 
     /** Writes the file atomically. It is on the disk when this method returns. */
     void write(Path stateDirectory) throws IOException {
-        ObjectNode root = JSON.createObjectNode();
-        ArrayNode nodes = root.putArray("nodes");
-        services.forEach((node, published) -> PublishedServicesJson.write(
-                published, nodes.addObject().put(NODE, node.value()).putArray(SERVICES)));
-        ArrayNode bound = root.putArray("ports");
-        new TreeSet<>(ports).forEach(bound::add);
-        DurableDirectory.make(stateDirectory);
-        AtomicFile.replace(stateDirectory.resolve(NAME), JSON.writeValueAsBytes(root));
+        List<OfNode> nodes = services.entrySet().stream()
+                .map(one -> OfNode.of(one.getKey(), one.getValue()))
+                .toList();
+        FILE.write(
+                stateDirectory.resolve(NAME),
+                new Stored(nodes, ports.stream().sorted().toList()));
     }
 }

@@ -2,7 +2,6 @@ package org.bolabaden.outrider.fleet.peers;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
@@ -24,6 +23,7 @@ import java.util.Optional;
 import org.bolabaden.outrider.config.registry.Login;
 import org.bolabaden.outrider.config.registry.PeerStore;
 import org.bolabaden.outrider.support.http.HttpCaller;
+import org.bolabaden.outrider.support.json.JsonTrees;
 import org.bolabaden.outrider.support.names.HostResolver;
 import org.bolabaden.outrider.support.observe.PrintableText;
 import org.bolabaden.outrider.support.secret.SecretFile;
@@ -36,7 +36,6 @@ import org.jspecify.annotations.Nullable;
  * <p>The gateway has all six calls that are needed, so there is no gRPC client.
  */
 final class Etcd {
-    private static final ObjectMapper JSON = new ObjectMapper();
     private static final int LARGEST_LINE = 8 * 1024 * 1024;
     private static final int LARGEST_ANSWER = 4 * LARGEST_LINE;
     private static final int LONGEST_REASON = 300;
@@ -83,7 +82,7 @@ final class Etcd {
                 .compose(password -> call(
                         at,
                         "/v3/auth/authenticate",
-                        JSON.createObjectNode()
+                        JsonTrees.object()
                                 .put("name", login.user().orElse("root"))
                                 .put("password", password)))
                 .map(answer -> {
@@ -94,13 +93,13 @@ final class Etcd {
 
     /** Creates a lease and returns its ID. */
     Future<String> grant(URI at, long seconds) {
-        return call(at, "/v3/lease/grant", JSON.createObjectNode().put("TTL", Long.toString(seconds)))
+        return call(at, "/v3/lease/grant", JsonTrees.object().put("TTL", Long.toString(seconds)))
                 .map(answer -> answer.path("ID").asText());
     }
 
     /** Renews the lease, and returns false if it has already expired. */
     Future<Boolean> keepAlive(URI at, String lease) {
-        return call(at, "/v3/lease/keepalive", JSON.createObjectNode().put("ID", lease))
+        return call(at, "/v3/lease/keepalive", JsonTrees.object().put("ID", lease))
                 .map(answer -> answer.path("result").path("TTL").asLong() > 0);
     }
 
@@ -108,7 +107,7 @@ final class Etcd {
         return call(
                         at,
                         "/v3/kv/put",
-                        JSON.createObjectNode()
+                        JsonTrees.object()
                                 .put("key", base64(key))
                                 .put("value", base64(value))
                                 .put("lease", lease))
@@ -116,7 +115,7 @@ final class Etcd {
     }
 
     Future<JsonNode> get(URI at, String key) {
-        return call(at, "/v3/kv/range", JSON.createObjectNode().put("key", base64(key)));
+        return call(at, "/v3/kv/range", JsonTrees.object().put("key", base64(key)));
     }
 
     /** Reads all keys that begin with the prefix. */
@@ -126,7 +125,7 @@ final class Etcd {
 
     private static ObjectNode range(String prefix) {
         String next = prefix.substring(0, prefix.length() - 1) + (char) (prefix.charAt(prefix.length() - 1) + 1);
-        return JSON.createObjectNode().put("key", base64(prefix)).put("range_end", base64(next));
+        return JsonTrees.object().put("key", base64(prefix)).put("range_end", base64(next));
     }
 
     /**
@@ -138,7 +137,7 @@ final class Etcd {
      * @return a future that completes when etcd has begun to watch
      */
     Future<Void> watch(URI at, String prefix, long from, Handler<JsonNode> event, Handler<Void> end) {
-        ObjectNode body = JSON.createObjectNode();
+        ObjectNode body = JsonTrees.object();
         body.set("create_request", range(prefix).put("start_revision", Long.toString(from)));
         return send(at, "/v3/watch", body).compose(response -> {
             RecordParser lines = RecordParser.newDelimited("\n").maxRecordSize(LARGEST_LINE);
@@ -164,7 +163,7 @@ final class Etcd {
 
     private static Optional<JsonNode> read(Buffer line) {
         try {
-            return Optional.ofNullable(JSON.readTree(line.toString(StandardCharsets.UTF_8)));
+            return Optional.ofNullable(JsonTrees.parse(line.toString(StandardCharsets.UTF_8)));
         } catch (JsonProcessingException foreign) {
             return Optional.empty();
         }

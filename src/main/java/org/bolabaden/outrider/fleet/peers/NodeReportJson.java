@@ -1,7 +1,6 @@
 package org.bolabaden.outrider.fleet.peers;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
@@ -33,6 +32,7 @@ import org.bolabaden.outrider.health.drain.Drains;
 import org.bolabaden.outrider.health.drain.LocalDrains;
 import org.bolabaden.outrider.health.drain.RemainingSessions;
 import org.bolabaden.outrider.health.verdicts.Verdict;
+import org.bolabaden.outrider.support.json.JsonTrees;
 import org.bolabaden.outrider.support.observe.PrintableText;
 import org.bolabaden.outrider.support.observe.Worded;
 
@@ -48,13 +48,12 @@ public final class NodeReportJson {
     private static final String VOUCHED = "vouched";
     private static final String EDITION = "edition";
     private static final String CERTIFICATES = "certificates";
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     private NodeReportJson() {}
 
     /** Writes a report as JSON. Equal reports give equal bytes. */
     public static byte[] write(NodeReport view) {
-        ObjectNode root = JSON.createObjectNode();
+        ObjectNode root = JsonTrees.object();
         root.put("node", view.node().value()).put("version", view.software());
         root.putObject("registry")
                 .put("version", view.registry())
@@ -101,7 +100,7 @@ public final class NodeReportJson {
      */
     public static NodeReport read(byte[] bytes) {
         try {
-            return view(JSON.readTree(bytes));
+            return view(JsonTrees.parse(bytes));
         } catch (IOException | DateTimeException foreign) {
             throw new IllegalArgumentException("no answer of a sidecar: " + firstLine(foreign), foreign);
         }
@@ -210,7 +209,7 @@ public final class NodeReportJson {
     /** Returns the detail of a problem document (RFC 9457) on one line; empty if the bytes are no such document. */
     static Optional<String> problem(byte[] bytes) {
         try {
-            String detail = JSON.readTree(bytes).path("detail").asText().replaceAll("\\p{Cntrl}+", " ");
+            String detail = JsonTrees.parse(bytes).path("detail").asText().replaceAll("\\p{Cntrl}+", " ");
             return Optional.of(PrintableText.beginning(detail, LONGEST_PROBLEM)).filter(text -> !text.isBlank());
         } catch (IOException foreign) {
             return Optional.empty();

@@ -1,18 +1,18 @@
 package org.bolabaden.outrider.fleet.peers;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.quarkus.runtime.annotations.RegisterForReflection;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import org.bolabaden.outrider.config.registry.NodeName;
-import org.bolabaden.outrider.support.files.AtomicFile;
 import org.bolabaden.outrider.support.files.JsonFile;
+import org.bolabaden.outrider.support.json.JsonRecord;
+import org.bolabaden.outrider.support.json.JsonTrees;
 
 /**
  * The file {@code peers.json} in the state directory, which holds the peers' last reports. With it, a drain that was
@@ -20,7 +20,18 @@ import org.bolabaden.outrider.support.files.JsonFile;
  */
 public record PeerFile(Path path) {
     private static final String NAME = "peers.json";
-    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final JsonFile<Stored> FILE = JsonFile.of(Stored.class, "what peers said");
+
+    @RegisterForReflection
+    private record Stored(List<JsonNode> peers) implements JsonRecord {
+        Map<NodeName, NodeReport> toReports() {
+            Map<NodeName, NodeReport> reports = new HashMap<>();
+            peers.stream()
+                    .map(one -> NodeReportJson.read(one.toString().getBytes(StandardCharsets.UTF_8)))
+                    .forEach(report -> reports.put(report.node(), report));
+            return reports;
+        }
+    }
 
     /** Returns the peers' file in that state directory. */
     public static PeerFile in(Path stateDirectory) {
@@ -34,18 +45,7 @@ public record PeerFile(Path path) {
      * @throws IOException when the file cannot be read, or holds something else
      */
     public Map<NodeName, NodeReport> read() throws IOException {
-        Map<NodeName, NodeReport> views = new HashMap<>();
-        try {
-            for (JsonNode one : JsonFile.read(path).path("peers")) {
-                NodeReport view = NodeReportJson.read(one.toString().getBytes(StandardCharsets.UTF_8));
-                views.put(view.node(), view);
-            }
-            return views;
-        } catch (NoSuchFileException none) {
-            return Map.of();
-        } catch (IllegalArgumentException foreign) {
-            throw new IOException(path + " does not hold what peers said: " + foreign.getMessage(), foreign);
-        }
+        return FILE.read(path, Stored::toReports).orElse(Map.of());
     }
 
     /**
@@ -54,13 +54,12 @@ public record PeerFile(Path path) {
      * @throws IOException when the write fails; the file is then unchanged
      */
     public void write(Peers fleet) throws IOException {
-        ObjectNode root = JSON.createObjectNode();
-        ArrayNode peers = root.putArray("peers");
+        List<JsonNode> reports = new ArrayList<>();
         for (Peer member : fleet.members()) {
             if (member.view().isPresent()) {
-                peers.add(JSON.readTree(NodeReportJson.write(member.view().get())));
+                reports.add(JsonTrees.parse(NodeReportJson.write(member.view().get())));
             }
         }
-        AtomicFile.keep(path, JSON.writeValueAsBytes(root));
+        FILE.write(path, new Stored(reports));
     }
 }

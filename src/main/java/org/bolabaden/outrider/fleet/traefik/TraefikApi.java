@@ -2,7 +2,6 @@ package org.bolabaden.outrider.fleet.traefik;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -22,11 +21,11 @@ import org.bolabaden.outrider.config.registry.NodeSettings;
 import org.bolabaden.outrider.config.registry.TraefikVersion;
 import org.bolabaden.outrider.fleet.traefik.model.KeyTree;
 import org.bolabaden.outrider.fleet.traefik.model.Router;
+import org.bolabaden.outrider.support.json.JsonTrees;
 import org.jspecify.annotations.Nullable;
 
 /** Reads a running Traefik's configuration, at an address of its API or through Outrider's own router. */
 public final class TraefikApi {
-    private static final ObjectMapper JSON = new ObjectMapper();
     static final String INTERNAL = "internal";
     static final String FILE = "file";
     // The most pages to read of one API list. No real Traefik has that many, so this only stops a server that never
@@ -214,7 +213,7 @@ public final class TraefikApi {
 
     private JsonNode json(String path, TraefikHttp.Answer answer) throws IOException {
         try {
-            return JSON.readTree(answer.text());
+            return JsonTrees.parse(answer.text());
         } catch (JsonProcessingException other) {
             throw new IOException(base + "/api/" + path + " answers no JSON, so that it is not Traefik's API", other);
         }

@@ -1,17 +1,14 @@
 package org.bolabaden.outrider.fleet.traefik;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.quarkus.runtime.annotations.RegisterForReflection;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.bolabaden.outrider.config.registry.TraefikVersion;
-import org.bolabaden.outrider.support.files.AtomicFile;
 import org.bolabaden.outrider.support.files.JsonFile;
+import org.bolabaden.outrider.support.json.JsonRecord;
+import org.bolabaden.outrider.support.json.SkippableRecord;
 
 /**
  * The facts about Traefik that are kept on disk for the times when it does not answer.
@@ -30,7 +27,36 @@ record TraefikMemory(
             new TraefikMemory(Optional.empty(), Optional.empty(), List.of(), Optional.empty());
 
     private static final String NAME = "traefik.json";
-    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final JsonFile<Stored> FILE = JsonFile.of(Stored.class, "facts about Traefik");
+
+    @RegisterForReflection
+    private record Stored(
+            Optional<String> version,
+            Optional<Boolean> oldRules,
+            Optional<String> tlsOptions,
+            List<GuardingRouter> guards)
+            implements JsonRecord {
+        TraefikMemory toMemory() {
+            return new TraefikMemory(
+                    version.flatMap(TraefikVersion::parse),
+                    oldRules,
+                    guards.stream().map(GuardingRouter::toRouter).toList(),
+                    tlsOptions);
+        }
+    }
+
+    @RegisterForReflection
+    private record GuardingRouter(String name, String rule, boolean ownTls, int priority, List<String> middlewares)
+            implements SkippableRecord {
+        static GuardingRouter of(ForeignRouter router) {
+            return new GuardingRouter(
+                    router.name(), router.text(), router.ownTls(), router.priority(), router.middlewares());
+        }
+
+        ForeignRouter toRouter() {
+            return ForeignRouter.of(name, rule, middlewares, ownTls, priority).away();
+        }
+    }
 
     TraefikMemory {
         guards = List.copyOf(guards);
@@ -41,46 +67,16 @@ record TraefikMemory(
      * read.
      */
     static TraefikMemory read(Path stateDirectory) {
-        try {
-            JsonNode kept = JsonFile.read(stateDirectory.resolve(NAME));
-            List<ForeignRouter> guards = new ArrayList<>();
-            for (JsonNode router : kept.path("guards")) {
-                List<String> middlewares = new ArrayList<>();
-                router.path("middlewares").forEach(name -> middlewares.add(name.asText()));
-                guards.add(ForeignRouter.of(
-                                router.path("name").asText(),
-                                router.path("rule").asText(),
-                                middlewares,
-                                router.path("own_tls").asBoolean(),
-                                router.path("priority").asInt())
-                        .away());
-            }
-            return new TraefikMemory(
-                    TraefikVersion.parse(kept.path("version").asText()),
-                    Optional.of(kept.path("old_rules"))
-                            .filter(JsonNode::isBoolean)
-                            .map(JsonNode::asBoolean),
-                    guards,
-                    Optional.ofNullable(kept.path("tls_options").textValue()));
-        } catch (IOException none) {
-            return NOTHING;
-        }
+        return FILE.readIfIntact(stateDirectory.resolve(NAME), Stored::toMemory).orElse(NOTHING);
     }
 
     void write(Path stateDirectory) throws IOException {
-        ObjectNode kept = JSON.createObjectNode();
-        version.ifPresent(release -> kept.put("version", release.toString()));
-        oldRules.ifPresent(old -> kept.put("old_rules", old));
-        tlsOptions.ifPresent(name -> kept.put("tls_options", name));
-        ArrayNode list = kept.putArray("guards");
-        guards.forEach(router -> {
-            ObjectNode node = list.addObject()
-                    .put("name", router.name())
-                    .put("rule", router.text())
-                    .put("own_tls", router.ownTls())
-                    .put("priority", router.priority());
-            router.middlewares().forEach(node.putArray("middlewares")::add);
-        });
-        AtomicFile.replace(stateDirectory.resolve(NAME), JSON.writeValueAsBytes(kept));
+        FILE.write(
+                stateDirectory.resolve(NAME),
+                new Stored(
+                        version.map(TraefikVersion::toString),
+                        oldRules,
+                        tlsOptions,
+                        guards.stream().map(GuardingRouter::of).toList()));
     }
 }

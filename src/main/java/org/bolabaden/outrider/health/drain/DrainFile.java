@@ -1,28 +1,34 @@
 package org.bolabaden.outrider.health.drain;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
+import io.quarkus.runtime.annotations.RegisterForReflection;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.time.DateTimeException;
-import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
+import java.util.stream.Collectors;
 import org.bolabaden.outrider.config.registry.NodeName;
-import org.bolabaden.outrider.support.files.AtomicFile;
 import org.bolabaden.outrider.support.files.JsonFile;
-import org.bolabaden.outrider.support.observe.PrintableText;
+import org.bolabaden.outrider.support.json.JsonRecord;
 
 /** The file {@code drains.json} in the state directory, which holds the drains and undrains made on this node. */
 public record DrainFile(Path path) {
     private static final String NAME = "drains.json";
-    private static final int LONGEST_FAULT = 300;
     private static final String ASIDE = ".unreadable";
+    private static final JsonFile<Stored> FILE =
+            JsonFile.of(Stored.class, "drains").indented();
+
+    @RegisterForReflection
+    private record Stored(@JsonSetter(nulls = Nulls.FAIL) List<DrainJson> drains, List<DrainJson.Id> undrained)
+            implements JsonRecord {
+        LocalDrains madeBy(NodeName node) {
+            return new LocalDrains(
+                    new Drains(drains.stream().map(drain -> drain.toDrain(node)).toList()),
+                    undrained.stream().map(DrainJson.Id::toId).collect(Collectors.toSet()));
+        }
+    }
 
     /** Returns the drain file of that state directory. */
     public static DrainFile in(Path stateDirectory) {
@@ -37,24 +43,7 @@ public record DrainFile(Path path) {
      * @throws IOException if the file cannot be read, or does not hold drains
      */
     public LocalDrains read(NodeName by) throws IOException {
-        try {
-            JsonNode root = JsonFile.read(path);
-            if (root == null || !root.path("drains").isArray()) {
-                throw new IOException(path + " does not hold drains");
-            }
-            List<Drain> drains = new ArrayList<>();
-            root.path("drains").forEach(one -> drains.add(DrainJson.read(one, by)));
-            Set<DrainId> revoked = new HashSet<>();
-            root.path("undrained").forEach(one -> revoked.add(DrainJson.readId(one)));
-            return new LocalDrains(new Drains(drains), revoked);
-        } catch (NoSuchFileException none) {
-            return LocalDrains.NONE;
-        } catch (IllegalArgumentException | DateTimeException foreign) {
-            throw new IOException(
-                    path + " does not hold drains: "
-                            + PrintableText.line(String.valueOf(foreign.getMessage()), LONGEST_FAULT),
-                    foreign);
-        }
+        return FILE.read(path, saved -> saved.madeBy(by)).orElse(LocalDrains.NONE);
     }
 
     /**
@@ -63,10 +52,7 @@ public record DrainFile(Path path) {
      * @throws IOException if writing fails; the old file then stays
      */
     public void write(LocalDrains own) throws IOException {
-        ObjectMapper mapper = new ObjectMapper();
-        ObjectNode root = mapper.createObjectNode();
-        DrainJson.write(own, root);
-        AtomicFile.keep(path, mapper.writerWithDefaultPrettyPrinter().writeValueAsBytes(root));
+        FILE.write(path, new Stored(DrainJson.made(own), DrainJson.undrained(own)));
     }
 
     /**

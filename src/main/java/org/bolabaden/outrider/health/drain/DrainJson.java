@@ -1,49 +1,86 @@
 package org.bolabaden.outrider.health.drain;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.quarkus.runtime.annotations.RegisterForReflection;
 import java.time.Instant;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 import org.bolabaden.outrider.config.registry.NodeName;
+import org.bolabaden.outrider.support.json.JsonRecord;
+import org.bolabaden.outrider.support.json.JsonRecords;
 
-/** Reads and writes drains as JSON, for the state file and, with further fields, for the HTTP interface. */
-public final class DrainJson {
-    private DrainJson() {}
+/**
+ * One drain as JSON, in the state file and in a node's report to its peers.
+ *
+ * @param by never written, since each node stores and reports only its own drains
+ */
+@RegisterForReflection
+public record DrainJson(
+        String target,
+        String kind,
+        Optional<String> reason,
+        Instant since,
+        Optional<Instant> until,
+        boolean forced,
+        Optional<String> by)
+        implements JsonRecord {
+    /** Returns a node's own drains. */
+    public static List<DrainJson> made(LocalDrains own) {
+        return own.drains().all().stream()
+                .map(drain -> new DrainJson(
+                        drain.target().toString(),
+                        drain.target().kind().word(),
+                        drain.reason(),
+                        drain.since(),
+                        drain.until(),
+                        drain.forced(),
+                        Optional.empty()))
+                .toList();
+    }
+
+    /** Returns the other nodes' drains that were undrained on a node, in a fixed order. */
+    public static List<Id> undrained(LocalDrains own) {
+        return own.revoked().stream()
+                .sorted(Comparator.comparing(DrainId::toString))
+                .map(Id::of)
+                .toList();
+    }
+
+    /**
+     * Returns the drain.
+     *
+     * @param author the node that made it, if the JSON does not say
+     * @throws IllegalArgumentException if its target or node is invalid
+     */
+    public Drain toDrain(NodeName author) {
+        return new Drain(
+                DrainTarget.of(kind, target),
+                reason,
+                since,
+                until,
+                forced,
+                by.map(NodeName::new).orElse(author));
+    }
 
     /**
      * Reads one drain, ignoring other fields.
      *
      * @param by the node that made it, if the JSON does not say
      * @throws IllegalArgumentException if the JSON is not a drain
-     * @throws java.time.DateTimeException if one of its times is invalid
      */
     public static Drain read(JsonNode node, NodeName by) {
-        return new Drain(
-                DrainTarget.of(node.path("kind").asText(), node.path("target").asText()),
-                text(node, "reason"),
-                Instant.parse(node.path("since").asText()),
-                text(node, "until").map(Instant::parse),
-                node.path("forced").asBoolean(),
-                text(node, "by").map(NodeName::new).orElse(by));
-    }
-
-    private static Optional<String> text(JsonNode node, String field) {
-        return node.hasNonNull(field) ? Optional.of(node.path(field).asText()) : Optional.empty();
+        return JsonRecords.read(node, DrainJson.class).toDrain(by);
     }
 
     /**
      * Reads a drain's id.
      *
      * @throws IllegalArgumentException if the JSON is not one
-     * @throws java.time.DateTimeException if its time is invalid
      */
     public static DrainId readId(JsonNode node) {
-        return new DrainId(
-                DrainTarget.of(node.path("kind").asText(), node.path("target").asText()),
-                new NodeName(node.path("by").asText()),
-                Instant.parse(node.path("since").asText()));
+        return JsonRecords.read(node, Id.class).toId();
     }
 
     /**
@@ -52,35 +89,39 @@ public final class DrainJson {
      * @throws java.time.DateTimeException if the time is invalid
      */
     public static DrainClock readClock(JsonNode node) {
-        return text(node, "clock").map(Instant::parse).map(DrainClock::showing).orElse(DrainClock.OURS);
+        return node.hasNonNull("clock")
+                ? DrainClock.showing(Instant.parse(node.path("clock").asText()))
+                : DrainClock.OURS;
     }
 
     /** Writes a node's own {@code drains}, and the other nodes' drains that were {@code undrained} there. */
     public static void write(LocalDrains own, ObjectNode node) {
-        ArrayNode drains = node.putArray("drains");
-        own.drains().all().forEach(drain -> write(drain, drains.addObject()));
+        made(own).stream().map(JsonRecords::tree).forEach(node.putArray("drains")::add);
         own.clock().shown().ifPresent(time -> node.put("clock", time.toString()));
-        ArrayNode undrained = node.putArray("undrained");
-        own.revoked().stream()
-                .sorted(Comparator.comparing(DrainId::toString))
-                .forEach(one -> write(one, undrained.addObject()));
+        undrained(own).stream().map(JsonRecords::tree).forEach(node.putArray("undrained")::add);
     }
 
     /** Writes a drain's id. */
     public static ObjectNode write(DrainId id, ObjectNode node) {
-        return node.put("target", id.target().toString())
-                .put("kind", id.target().kind().word())
-                .put("by", id.by().value())
-                .put("since", id.since().toString());
+        return node.setAll(JsonRecords.tree(Id.of(id)));
     }
 
-    /** Writes a drain without its node, since each node stores only its own drains. */
-    static void write(Drain drain, ObjectNode node) {
-        node.put("target", drain.target().toString())
-                .put("kind", drain.target().kind().word());
-        drain.reason().ifPresent(reason -> node.put("reason", reason));
-        node.put("since", drain.since().toString());
-        drain.until().ifPresent(until -> node.put("until", until.toString()));
-        node.put("forced", drain.forced());
+    /** A drain's id as JSON. */
+    @RegisterForReflection
+    public record Id(String target, String kind, String by, Instant since) implements JsonRecord {
+        /** Converts a drain's id. */
+        public static Id of(DrainId id) {
+            return new Id(
+                    id.target().toString(), id.target().kind().word(), id.by().value(), id.since());
+        }
+
+        /**
+         * Returns the drain's id.
+         *
+         * @throws IllegalArgumentException if its target or node is invalid
+         */
+        public DrainId toId() {
+            return new DrainId(DrainTarget.of(kind, target), new NodeName(by), since);
+        }
     }
 }

@@ -2,12 +2,12 @@ package org.bolabaden.outrider.report.api;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
 import org.bolabaden.outrider.config.registry.yaml.DurationText;
 import org.bolabaden.outrider.health.drain.DrainRequest;
+import org.bolabaden.outrider.support.json.JsonTrees;
 import org.bolabaden.outrider.support.observe.PrintableText;
 
 /** Parses the options of a drain from a request's body. */
@@ -40,7 +40,7 @@ final class DrainRequests {
 
     private static JsonNode parse(String body) {
         try {
-            JsonNode root = new ObjectMapper().readTree(body.isBlank() ? "{}" : body);
+            JsonNode root = JsonTrees.parse(body.isBlank() ? "{}" : body);
             require(root.isObject(), "the body is no JSON object, " + EXPECTED);
             return root;
         } catch (JsonProcessingException notJson) {

@@ -26,6 +26,7 @@ import org.bolabaden.outrider.report.overview.Overview;
 import org.bolabaden.outrider.support.files.AtomicFile;
 import org.bolabaden.outrider.support.files.DurableDirectory;
 import org.bolabaden.outrider.support.files.StateFile;
+import org.bolabaden.outrider.support.json.JsonRecords;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventJson;
 import org.bolabaden.outrider.support.observe.EventLog;
@@ -202,8 +203,7 @@ public final class HistoryStage implements Stage {
 
     private void write(Instant now, boolean all) throws IOException {
         DurableDirectory.makePrivate(directory);
-        journal.append(
-                unwritten.stream().map(incident -> incident.json().toString()).toList());
+        journal.append(unwritten.stream().map(JsonRecords::text).toList());
         StillOpen still;
         synchronized (this) {
             unwritten.clear();
@@ -245,7 +245,7 @@ public final class HistoryStage implements Stage {
         Predicate<Incident> wanted = one ->
                 about.isEmpty() || one.node().equals(about) || one.services().contains(about.get());
         List<Incident> kept = journal.newestFirst(about.orElse(""))
-                .flatMap(line -> Incident.read(line).stream())
+                .flatMap(line -> JsonRecords.readIfValid(line, Incident.class).stream())
                 .filter(wanted)
                 .limit(limit)
                 .toList();

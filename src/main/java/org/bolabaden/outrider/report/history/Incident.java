@@ -1,9 +1,5 @@
 package org.bolabaden.outrider.report.history;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -12,8 +8,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.report.overview.Cause;
 import org.bolabaden.outrider.report.overview.Condition;
+import org.bolabaden.outrider.support.json.SkippableRecord;
 import org.bolabaden.outrider.support.observe.PrintableText;
-import org.bolabaden.outrider.support.observe.Worded;
 
 /**
  * A fault that lasted, described as it was at its worst.
@@ -31,7 +27,8 @@ public record Incident(
         Instant began,
         Optional<Instant> ended,
         Optional<String> node,
-        List<String> services) {
+        List<String> services)
+        implements SkippableRecord {
     private static final int LONGEST_TEXT = 500;
     private static final int MOST_SERVICES = 200;
 
@@ -78,42 +75,5 @@ public record Incident(
     /** Returns how long the incident lasted, or has lasted until {@code now}. */
     public Duration lasted(Instant now) {
         return Duration.between(began, ended.orElse(now));
-    }
-
-    ObjectNode json() {
-        ObjectNode json = JsonNodeFactory.instance
-                .objectNode()
-                .put("kind", kind)
-                .put("subject", subject)
-                .put("condition", condition.word())
-                .put("text", text)
-                .put("why", why)
-                .put("began", began.toString());
-        ended.ifPresent(at -> json.put("ended", at.toString()));
-        node.ifPresent(name -> json.put("node", name));
-        services.forEach(json.putArray("services")::add);
-        return json;
-    }
-
-    /** Reads an incident that {@link #json} wrote; empty if it is damaged. */
-    static Optional<Incident> read(JsonNode json) {
-        try {
-            return Worded.of(Condition.values(), json.path("condition").asText())
-                    .map(condition -> new Incident(
-                            json.path("kind").asText(),
-                            json.path("subject").asText(),
-                            condition,
-                            json.path("text").asText(),
-                            json.path("why").asText(),
-                            Instant.parse(json.path("began").asText()),
-                            Optional.ofNullable(json.path("ended").textValue()).map(Instant::parse),
-                            Optional.ofNullable(json.path("node").textValue()),
-                            json.path("services")
-                                    .valueStream()
-                                    .map(JsonNode::asText)
-                                    .toList()));
-        } catch (DateTimeException damaged) {
-            return Optional.empty();
-        }
     }
 }

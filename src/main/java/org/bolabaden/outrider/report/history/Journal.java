@@ -1,7 +1,6 @@
 package org.bolabaden.outrider.report.history;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
@@ -16,13 +15,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.support.files.AtomicFile;
+import org.bolabaden.outrider.support.json.JsonTrees;
 
 /**
  * Stores lines of JSON in two files of a fixed size. When the newer file is full, it replaces the older one. A damaged
  * line loses only that line.
  */
 final class Journal {
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     private final Path file;
     private final Path older;
@@ -76,7 +75,7 @@ final class Journal {
 
     static Optional<JsonNode> parse(String line) {
         try {
-            return Optional.of(JSON.readTree(line)).filter(JsonNode::isObject);
+            return Optional.of(JsonTrees.parse(line)).filter(JsonNode::isObject);
         } catch (IOException damaged) {
             return Optional.empty();
         }

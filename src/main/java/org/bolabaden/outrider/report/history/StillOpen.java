@@ -1,20 +1,15 @@
 package org.bolabaden.outrider.report.history;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.quarkus.runtime.annotations.RegisterForReflection;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.DateTimeException;
 import java.time.Instant;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
-import org.bolabaden.outrider.support.files.AtomicFile;
 import org.bolabaden.outrider.support.files.JsonFile;
+import org.bolabaden.outrider.support.json.JsonRecord;
 
 /**
  * The open incidents and down backends of the last sample, saved for the next process.
@@ -24,26 +19,21 @@ import org.bolabaden.outrider.support.files.JsonFile;
 record StillOpen(Instant seen, List<Incident> incidents, Map<String, Instant> down) {
     static final StillOpen NOTHING = new StillOpen(Instant.EPOCH, List.of(), Map.of());
 
+    private static final JsonFile<Stored> FILE = JsonFile.of(Stored.class, "open incidents");
+
+    @RegisterForReflection
+    private record Stored(int format, Instant seen, List<Incident> incidents, Map<String, Instant> down)
+            implements JsonRecord {}
+
     /** Reads the file. Returns {@link #NOTHING} if it is missing or damaged; damage is reported to the consumer. */
     static StillOpen read(Path file, Consumer<String> damaged) {
         if (!Files.exists(file)) {
             return NOTHING;
         }
         try {
-            JsonNode json = JsonFile.read(file);
-            Map<String, Instant> down = new HashMap<>();
-            json.path("down")
-                    .properties()
-                    .forEach(one ->
-                            down.put(one.getKey(), Instant.parse(one.getValue().asText())));
-            return new StillOpen(
-                    Instant.parse(json.path("seen").asText()),
-                    json.path("incidents")
-                            .valueStream()
-                            .flatMap(one -> Incident.read(one).stream())
-                            .toList(),
-                    down);
-        } catch (IOException | DateTimeException broken) {
+            return FILE.read(file, saved -> new StillOpen(saved.seen(), saved.incidents(), saved.down()))
+                    .orElse(NOTHING);
+        } catch (IOException broken) {
             damaged.accept(file + " cannot be read; what is down counts from now");
             return NOTHING;
         }
@@ -54,10 +44,6 @@ record StillOpen(Instant seen, List<Incident> incidents, Map<String, Instant> do
     }
 
     void write(Path file) throws IOException {
-        ObjectNode json = JsonNodeFactory.instance.objectNode().put("format", 1).put("seen", seen.toString());
-        json.putArray("incidents").addAll(incidents.stream().map(Incident::json).toList());
-        ObjectNode backends = json.putObject("down");
-        down.forEach((backend, since) -> backends.put(backend, since.toString()));
-        AtomicFile.replace(file, json.toString().getBytes(StandardCharsets.UTF_8));
+        FILE.write(file, new Stored(1, seen, incidents, down));
     }
 }

@@ -3,30 +3,95 @@ package org.bolabaden.outrider.support.files;
 import com.fasterxml.jackson.core.JsonLocation;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.time.DateTimeException;
+import java.util.Optional;
+import java.util.function.Function;
 import java.util.regex.Pattern;
+import org.bolabaden.outrider.support.json.JsonRecord;
+import org.bolabaden.outrider.support.json.JsonRecords;
+import org.bolabaden.outrider.support.json.JsonTrees;
 import org.bolabaden.outrider.support.observe.PrintableText;
 
-/** Reads a JSON file that this program saved, and that may have been damaged or edited since. */
-public final class JsonFile {
+/**
+ * One kind of JSON file in the state directory. It is written whole or not at all, and only its owner may read it. It
+ * may have been damaged or edited when it is read again.
+ *
+ * @param <T> the record that is the file's content
+ */
+public final class JsonFile<T extends JsonRecord> {
     private static final int LONGEST_MESSAGE = 300;
     private static final Pattern REPEATED = Pattern.compile("(token|value|field name) (?:'[^']*'|\"[^\"]*\")");
 
-    private JsonFile() {}
+    private final Class<T> type;
+    private final String holds;
+    private final boolean indented;
+
+    private JsonFile(Class<T> type, String holds, boolean indented) {
+        this.type = type;
+        this.holds = holds;
+        this.indented = indented;
+    }
 
     /**
-     * Reads the JSON file; an empty file gives a missing node.
+     * Returns a kind of file that is written on one line.
      *
-     * @throws java.nio.file.NoSuchFileException if it does not exist
-     * @throws IOException if it cannot be read, or is not JSON; the message is one line that names the file and the
-     *     place
+     * @param holds the end of the message "the file does not hold ..."
      */
-    public static JsonNode read(Path file) throws IOException {
+    public static <T extends JsonRecord> JsonFile<T> of(Class<T> type, String holds) {
+        return new JsonFile<>(type, holds, false);
+    }
+
+    /** Returns this kind of file with a line for each key, for files that an operator may look at. */
+    public JsonFile<T> indented() {
+        return new JsonFile<>(type, holds, true);
+    }
+
+    /**
+     * Reads the file. An empty file counts as an object without keys.
+     *
+     * @param meaning converts the record, and refuses it with an {@link IllegalArgumentException} or a
+     *     {@link DateTimeException}
+     * @return empty if the file does not exist
+     * @throws IOException if the file cannot be read or is damaged; the message is one line that names the file
+     */
+    public <V> Optional<V> read(Path file, Function<T, V> meaning) throws IOException {
         try {
-            return new ObjectMapper().readTree(Files.readAllBytes(file));
+            return Optional.of(meaning.apply(JsonRecords.read(parse(file), type)));
+        } catch (NoSuchFileException none) {
+            return Optional.empty();
+        } catch (IllegalArgumentException | DateTimeException invalid) {
+            throw new IOException(
+                    file + " does not hold " + holds + ": "
+                            + PrintableText.line(String.valueOf(invalid.getMessage()), LONGEST_MESSAGE),
+                    invalid);
+        }
+    }
+
+    /** Works like {@link #read}, but also returns empty if the file cannot be read or is damaged. */
+    public <V> Optional<V> readIfIntact(Path file, Function<T, V> meaning) {
+        try {
+            return read(file, meaning);
+        } catch (IOException damaged) {
+            return Optional.empty();
+        }
+    }
+
+    /**
+     * Writes the file, and creates its directory if that is missing. The file is on the disk when this method returns.
+     *
+     * @throws IOException if writing fails; the old file then stays
+     */
+    public void write(Path file, T content) throws IOException {
+        AtomicFile.keep(file, JsonRecords.bytes(content, indented));
+    }
+
+    private static JsonNode parse(Path file) throws IOException {
+        try {
+            return JsonTrees.parse(Files.readAllBytes(file));
         } catch (JsonProcessingException broken) {
             // Jackson's own message is not used whole: it has a second line, and may quote the file's content.
             JsonLocation place = broken.getLocation();

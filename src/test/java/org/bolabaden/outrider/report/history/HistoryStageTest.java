@@ -22,6 +22,7 @@ import org.bolabaden.outrider.report.overview.Condition;
 import org.bolabaden.outrider.report.overview.NotReadyCauses;
 import org.bolabaden.outrider.report.overview.Overview;
 import org.bolabaden.outrider.support.files.DirectoryListing;
+import org.bolabaden.outrider.support.json.JsonRecords;
 import org.bolabaden.outrider.support.observe.EventJson;
 import org.bolabaden.outrider.support.observe.EventLog;
 import org.bolabaden.outrider.support.observe.Traffic;
@@ -210,10 +211,8 @@ class HistoryStageTest {
             files.write(all, day * 24);
             journal.append(Collections.nCopies(
                     100,
-                    Incident.of(sample().overview().causes().getFirst())
-                            .over(now)
-                            .json()
-                            .toString()));
+                    JsonRecords.text(
+                            Incident.of(sample().overview().causes().getFirst()).over(now))));
         }
 
         assertThat(DirectoryListing.of(directory).stream()

@@ -5,22 +5,42 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.bolabaden.outrider.support.json.JsonRecord;
+import org.bolabaden.outrider.support.json.SkippableRecord;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class JsonFileTest {
+    private static final JsonFile<Visits> VISITS = JsonFile.of(Visits.class, "visits");
+
     @TempDir
     Path directory;
 
-    @Test
-    void aDamagedFileIsToldInOneLineWithItsPlace() throws IOException {
-        Path file = Files.writeString(directory.resolve("drains.json"), "{\"drains\": [\n  \u0007");
+    record Visits(String siteName, int total, List<Visit> all, List<Note> notes, Optional<Instant> until)
+            implements JsonRecord {}
 
-        assertThatThrownBy(() -> JsonFile.read(file))
+    record Visit(Instant at) {}
+
+    record Note(Instant at) implements SkippableRecord {}
+
+    private Visits read(String content) throws IOException {
+        return VISITS.read(Files.writeString(directory.resolve("visits.json"), content), visits -> visits)
+                .orElseThrow();
+    }
+
+    @Test
+    void aDamagedFileIsToldInOneLineWithItsPlace() {
+        assertThatThrownBy(() -> read("{\"all\": [\n  \u0007"))
                 .isInstanceOf(IOException.class)
-                .hasMessageStartingWith(file + ":2:")
+                .hasMessageStartingWith(directory.resolve("visits.json") + ":2:")
                 .hasMessageContaining(": no JSON: ")
                 .extracting(Throwable::getMessage)
                 .asString()
@@ -28,11 +48,57 @@ class JsonFileTest {
     }
 
     @Test
-    void aMissingFileIsMissingAndAnEmptyOneIsNothing() throws IOException {
-        Path file = directory.resolve("none.json");
-        assertThatThrownBy(() -> JsonFile.read(file)).isInstanceOf(NoSuchFileException.class);
+    void aMissingFileHasNoContent() throws IOException {
+        assertThat(VISITS.read(directory.resolve("none.json"), visits -> visits))
+                .isEmpty();
+    }
 
-        Files.createFile(file);
-        assertThat(JsonFile.read(file).isMissingNode()).isTrue();
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "",
+                "{}",
+                "{\"later\": 1}",
+                "{\"site_name\": null, \"total\": null, \"all\": null, \"until\": null}"
+            })
+    void missingKeysAreEmptyAndUnknownKeysAreIgnored(String content) throws IOException {
+        assertThat(read(content)).isEqualTo(new Visits("", 0, List.of(), List.of(), Optional.empty()));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            {"all": [{}]}                 | /all/0/at
+            {"all": [{"at": "secret"}]}   | /all/0/at
+            {"all": [null]}               | /all/0
+            {"until": 5}                  | /until
+            {"until": ""}                 | /until
+            {"total": "secret"}           | /total
+            """)
+    void anInvalidValueIsNamedByItsKeyAndNotQuoted(String content, String key) {
+        Path file = directory.resolve("visits.json");
+
+        assertThatThrownBy(() -> read(content))
+                .isInstanceOf(IOException.class)
+                .hasMessage(file + " does not hold visits: " + key + " is missing or invalid");
+        assertThat(VISITS.readIfIntact(file, visits -> visits)).isEmpty();
+    }
+
+    @Test
+    void onlyTheInvalidEntriesOfASkippableListAreLeftOut() throws IOException {
+        assertThat(read("{\"notes\": [1, null, {}, {\"at\": [[]]}, {\"at\": \"1970-01-01T00:00:00Z\"}], \"total\": 3}"))
+                .isEqualTo(new Visits("", 3, List.of(), List.of(new Note(Instant.EPOCH)), Optional.empty()));
+    }
+
+    @Test
+    void theFileIsWrittenIntoANewDirectoryForItsOwnerAlone() throws IOException {
+        Path file = directory.resolve("new/visits.json");
+
+        VISITS.write(file, new Visits("a", 1, List.of(new Visit(Instant.EPOCH)), List.of(), Optional.empty()));
+
+        assertThat(file)
+                .hasContent(
+                        "{\"site_name\":\"a\",\"total\":1,\"all\":[{\"at\":\"1970-01-01T00:00:00Z\"}],\"notes\":[]}");
+        assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file)))
+                .isEqualTo("rw-------");
     }
 }

@@ -2,12 +2,12 @@ package org.bolabaden.outrider.apply.certificates.order;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.util.Optional;
 import java.util.function.Function;
+import org.bolabaden.outrider.support.json.JsonTrees;
 
 /**
  * Proves that the ACME account in a report belongs to a node that has the peers' token. Every node answers challenges
@@ -17,7 +17,6 @@ import java.util.function.Function;
  * @param proofOf the proof of an account's thumbprint under the peers' token; empty if this node has no suitable token
  */
 public record AccountProofs(Function<String, Optional<String>> proofOf) {
-    private static final ObjectMapper JSON = new ObjectMapper();
     private static final String PROOF = "proof";
 
     /** Returns this node's report with the proof of its account added. */
@@ -42,9 +41,9 @@ public record AccountProofs(Function<String, Optional<String>> proofOf) {
 
     private static JsonNode tree(String report) {
         try {
-            return JSON.readTree(report);
+            return JsonTrees.parse(report);
         } catch (JsonProcessingException damaged) {
-            return JSON.createObjectNode();
+            return JsonTrees.object();
         }
     }
 

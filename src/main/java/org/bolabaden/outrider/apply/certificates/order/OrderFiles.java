@@ -7,21 +7,24 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
-import java.util.Optional;
 import org.bolabaden.outrider.support.files.AtomicFile;
 import org.bolabaden.outrider.support.files.DurableDirectory;
+import org.bolabaden.outrider.support.files.JsonFile;
 import org.bolabaden.outrider.support.files.StateFile;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
+import org.jspecify.annotations.Nullable;
 
 /** The files for ordering in the state directory: the key of this node's ACME account, and its {@link OrderReport}. */
 final class OrderFiles {
+    private static final JsonFile<OrderReportJson> ORDERS = JsonFile.of(OrderReportJson.class, "orders");
+
     private final Path directory;
     private final Path account;
     private final Path orders;
     private final EventSink events;
     private final StateFile disk;
-    private String saved = "";
+    private @Nullable OrderReportJson saved;
 
     OrderFiles(Path stateDirectory, EventSink events) {
         this.directory = stateDirectory.resolve("certificates").resolve("orders");
@@ -50,41 +53,36 @@ final class OrderFiles {
 
     private KeyPair newAccount() {
         KeyPair key = OrderKeys.fresh();
-        write(account, OrderKeys.text(key));
+        write(() -> AtomicFile.keep(account, OrderKeys.text(key).getBytes(StandardCharsets.UTF_8)));
         return key;
     }
 
     /** Reads the order state that an earlier process saved for the same authority. */
     OrderReport read(OrderReport empty) {
-        Optional<OrderReport> kept = Optional.empty();
         try {
-            kept = OrderReportJson.read(Files.readString(orders));
-        } catch (NoSuchFileException first) {
-            return empty;
-        } catch (IOException unreadable) {
-            // An unreadable file is reported below, like a damaged one.
-        }
-        if (kept.isEmpty()) {
+            return ORDERS.read(orders, OrderReportJson::toReport)
+                    .filter(report -> report.authority().equals(empty.authority()))
+                    .map(report -> empty.remembering(report.claim(), report.history()))
+                    .orElse(empty);
+        } catch (IOException damaged) {
             events.emit(Event.warn("state_unreadable")
                     .reason(orders + " is damaged; earlier orders are known once the peers answer"));
+            return empty;
         }
-        return kept.filter(report -> report.authority().equals(empty.authority()))
-                .map(report -> empty.remembering(report.claim(), report.history()))
-                .orElse(empty);
     }
 
     /** Saves the report if it has changed. */
     void save(OrderReport report) {
-        String text = OrderReportJson.write(report);
-        if (!text.equals(saved) && write(orders, text)) {
-            saved = text;
+        OrderReportJson next = OrderReportJson.of(report);
+        if (!next.equals(saved) && write(() -> ORDERS.write(orders, next))) {
+            saved = next;
         }
     }
 
-    private boolean write(Path file, String text) {
+    private boolean write(StateFile.Writing writing) {
         return disk.write(() -> {
             DurableDirectory.makePrivate(directory);
-            AtomicFile.keep(file, text.getBytes(StandardCharsets.UTF_8));
+            writing.write();
         });
     }
 }

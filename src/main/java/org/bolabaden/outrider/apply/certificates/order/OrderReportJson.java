@@ -1,12 +1,11 @@
 package org.bolabaden.outrider.apply.certificates.order;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.quarkus.runtime.annotations.RegisterForReflection;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -16,14 +15,25 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.apply.certificates.NameSet;
 import org.bolabaden.outrider.config.registry.NodeName;
+import org.bolabaden.outrider.support.json.JsonRecord;
+import org.bolabaden.outrider.support.json.JsonRecords;
+import org.bolabaden.outrider.support.json.JsonTrees;
 import org.bolabaden.outrider.support.observe.PrintableText;
 
 /**
  * Encodes an {@link OrderReport} for peers and for the disk. Instants are seconds since 1970; a set is its names with
  * commas between them.
  */
-final class OrderReportJson {
-    private static final ObjectMapper JSON = new ObjectMapper();
+@RegisterForReflection(ignoreNested = false)
+record OrderReportJson(
+        String node,
+        String authority,
+        String thumbprint,
+        List<String> able,
+        Optional<Claimed> claim,
+        Map<String, Failure> stuck,
+        Map<String, History> history)
+        implements JsonRecord {
     private static final Pattern THUMBPRINT = Pattern.compile("[A-Za-z0-9_-]{43}");
     private static final int LONGEST_TEXT = 500;
     private static final int MOST_CLAIMED = 100;
@@ -35,116 +45,134 @@ final class OrderReportJson {
     // times.
     private static final int MOST_TEXTS = 50;
 
-    private OrderReportJson() {}
+    record Claimed(long since, boolean begun, List<ClaimedSet> sets) {
+        static Claimed of(OrderClaim claim) {
+            return new Claimed(
+                    claim.since().getEpochSecond(),
+                    claim.begun(),
+                    claim.sets().stream()
+                            .map(set -> new ClaimedSet(text(set.names()), set.byDns()))
+                            .toList());
+        }
+
+        OrderClaim toClaim() {
+            return new OrderClaim(
+                    instant(since),
+                    begun,
+                    sets.stream()
+                            .limit(MOST_CLAIMED)
+                            .map(one -> new WantedSet(set(one.names()), one.dns()))
+                            .toList());
+        }
+    }
+
+    record ClaimedSet(String names, boolean dns) {}
+
+    record History(Optional<Long> issued, List<Long> counted, Optional<Long> first, Optional<Failure> refusal) {
+        static History of(SetHistory known, Set<FailedOrder> withText) {
+            return new History(
+                    known.lastIssued().map(Instant::getEpochSecond),
+                    known.counted().stream().map(Instant::getEpochSecond).toList(),
+                    known.first().map(Instant::getEpochSecond),
+                    known.refusal().map(failure -> Failure.of(failure, withText.contains(failure))));
+        }
+
+        SetHistory toHistory() {
+            return new SetHistory(
+                    issued.map(OrderReportJson::instant),
+                    counted.stream().map(OrderReportJson::instant).toList(),
+                    first.map(OrderReportJson::instant),
+                    refusal.map(Failure::toFailure));
+        }
+    }
+
+    record Failure(
+            String node, long at, long count, long retryAfter, Optional<String> reason, Optional<String> remedy) {
+        static Failure of(FailedOrder failure, boolean withText) {
+            return new Failure(
+                    failure.node().value(),
+                    failure.at().getEpochSecond(),
+                    failure.count(),
+                    failure.retryAfter().getEpochSecond(),
+                    withText ? Optional.of(failure.reason()) : Optional.empty(),
+                    withText ? Optional.of(failure.remedy()) : Optional.empty());
+        }
+
+        FailedOrder toFailure() {
+            return new FailedOrder(
+                    new NodeName(node),
+                    instant(at),
+                    Math.clamp(count, 1, Short.MAX_VALUE),
+                    instant(retryAfter),
+                    PrintableText.line(reason.orElse("the order failed"), LONGEST_TEXT),
+                    PrintableText.line(remedy.orElse("see the events of that node"), LONGEST_TEXT));
+        }
+    }
 
     static String write(OrderReport report) {
-        ObjectNode all = JSON.createObjectNode()
-                .put("node", report.node().value())
-                .put("authority", report.authority())
-                .put("thumbprint", report.thumbprint());
-        ArrayNode able = all.putArray("able");
-        report.able().stream().sorted().limit(MOST_SETS).forEach(set -> able.add(text(set)));
-        report.claim().ifPresent(claim -> write(claim, all.putObject("claim")));
-        ObjectNode stuck = all.putObject("stuck");
+        return JsonRecords.text(of(report));
+    }
+
+    static OrderReportJson of(OrderReport report) {
+        Map<String, Failure> stuck = new LinkedHashMap<>();
         report.stuck().entrySet().stream()
                 .sorted(Map.Entry.comparingByKey())
                 .limit(MOST_SETS)
-                .forEach(one -> write(one.getValue(), stuck.putObject(text(one.getKey())), stuck.size() <= MOST_TEXTS));
-        ObjectNode history = all.putObject("history");
+                .forEach(one -> stuck.put(text(one.getKey()), Failure.of(one.getValue(), stuck.size() < MOST_TEXTS)));
         Set<FailedOrder> latest = report.history().values().stream()
                 .flatMap(known -> known.refusal().stream())
                 .sorted(FailedOrder.BY_TIME.reversed())
                 .limit(MOST_TEXTS)
                 .collect(Collectors.toSet());
-        new TreeMap<>(report.history()).forEach((set, known) -> write(known, history.putObject(text(set)), latest));
-        return all.toString();
-    }
-
-    private static void write(OrderClaim claim, ObjectNode to) {
-        to.put("since", claim.since().getEpochSecond()).put("begun", claim.begun());
-        ArrayNode sets = to.putArray("sets");
-        claim.sets()
-                .forEach(set -> sets.addObject().put("names", text(set.names())).put("dns", set.byDns()));
-    }
-
-    private static void write(SetHistory known, ObjectNode to, Set<FailedOrder> withText) {
-        known.lastIssued().ifPresent(at -> to.put("issued", at.getEpochSecond()));
-        ArrayNode counted = to.putArray("counted");
-        known.counted().forEach(at -> counted.add(at.getEpochSecond()));
-        known.first().ifPresent(at -> to.put("first", at.getEpochSecond()));
-        known.refusal().ifPresent(failure -> write(failure, to.putObject("refusal"), withText.contains(failure)));
-    }
-
-    private static void write(FailedOrder failure, ObjectNode to, boolean withText) {
-        to.put("node", failure.node().value())
-                .put("at", failure.at().getEpochSecond())
-                .put("count", failure.count())
-                .put("retry_after", failure.retryAfter().getEpochSecond());
-        if (withText) {
-            to.put("reason", failure.reason()).put("remedy", failure.remedy());
-        }
+        Map<String, History> history = new LinkedHashMap<>();
+        new TreeMap<>(report.history()).forEach((set, known) -> history.put(text(set), History.of(known, latest)));
+        return new OrderReportJson(
+                report.node().value(),
+                report.authority(),
+                report.thumbprint(),
+                report.able().stream()
+                        .sorted()
+                        .limit(MOST_SETS)
+                        .map(OrderReportJson::text)
+                        .toList(),
+                report.claim().map(Claimed::of),
+                stuck,
+                history);
     }
 
     /** Parses a report. Returns empty if the node orders nothing or the text is damaged. */
     static Optional<OrderReport> read(String text) {
         try {
-            JsonNode all = JSON.readTree(text);
-            return Optional.of(all.path("thumbprint").asText())
-                    .filter(THUMBPRINT.asMatchPredicate())
-                    .map(thumbprint -> new OrderReport(
-                            new NodeName(all.path("node").asText()),
-                            all.path("authority").asText(),
-                            thumbprint,
-                            all.path("able")
-                                    .valueStream()
-                                    .map(set -> set(set.asText()))
-                                    .collect(Collectors.toSet()),
-                            all.optional("claim").map(OrderReportJson::claim),
-                            bySet(all.path("stuck"), OrderReportJson::failure),
-                            bySet(all.path("history"), OrderReportJson::history)));
+            return Optional.of(JsonRecords.read(JsonTrees.parse(text), OrderReportJson.class)
+                    .toReport());
         } catch (JsonProcessingException | IllegalArgumentException damaged) {
             return Optional.empty();
         }
     }
 
-    private static <T> Map<NameSet, T> bySet(JsonNode from, Function<JsonNode, T> read) {
+    /** Returns the report, and throws an {@link IllegalArgumentException} if its thumbprint or a name is invalid. */
+    OrderReport toReport() {
+        if (!THUMBPRINT.matcher(thumbprint).matches()) {
+            throw new IllegalArgumentException("it has no thumbprint of an account");
+        }
+        return new OrderReport(
+                new NodeName(node),
+                authority,
+                thumbprint,
+                able.stream().map(OrderReportJson::set).collect(Collectors.toSet()),
+                claim.map(Claimed::toClaim),
+                bySet(stuck, Failure::toFailure),
+                bySet(history, History::toHistory));
+    }
+
+    private static <J, T> Map<NameSet, T> bySet(Map<String, J> from, Function<J, T> meaning) {
         Map<NameSet, T> all = new HashMap<>();
-        from.forEachEntry((names, value) -> all.put(set(names), read.apply(value)));
+        from.forEach((names, value) -> all.put(set(names), meaning.apply(value)));
         return all;
     }
 
-    private static OrderClaim claim(JsonNode from) {
-        return new OrderClaim(
-                instant(from.path("since")),
-                from.path("begun").asBoolean(),
-                from.path("sets")
-                        .valueStream()
-                        .limit(MOST_CLAIMED)
-                        .map(set -> new WantedSet(
-                                set(set.path("names").asText()), set.path("dns").asBoolean()))
-                        .toList());
-    }
-
-    private static SetHistory history(JsonNode from) {
-        return new SetHistory(
-                from.optional("issued").map(OrderReportJson::instant),
-                from.path("counted").valueStream().map(OrderReportJson::instant).toList(),
-                from.optional("first").map(OrderReportJson::instant),
-                from.optional("refusal").map(OrderReportJson::failure));
-    }
-
-    private static FailedOrder failure(JsonNode from) {
-        return new FailedOrder(
-                new NodeName(from.path("node").asText()),
-                instant(from.path("at")),
-                Math.clamp(from.path("count").asLong(), 1, Short.MAX_VALUE),
-                instant(from.path("retry_after")),
-                PrintableText.line(from.path("reason").asText("the order failed"), LONGEST_TEXT),
-                PrintableText.line(from.path("remedy").asText("see the events of that node"), LONGEST_TEXT));
-    }
-
-    private static Instant instant(JsonNode seconds) {
-        return Instant.ofEpochSecond(Math.clamp(seconds.asLong(), 0, LAST_SECOND));
+    private static Instant instant(long seconds) {
+        return Instant.ofEpochSecond(Math.clamp(seconds, 0, LAST_SECOND));
     }
 
     private static String text(NameSet set) {

@@ -2,7 +2,6 @@ package org.bolabaden.outrider.apply.dns.update;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.net.InetAddress;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -15,6 +14,7 @@ import org.bolabaden.outrider.apply.dns.RecordKey;
 import org.bolabaden.outrider.apply.dns.ZoneRecord;
 import org.bolabaden.outrider.config.registry.DnsSettings.RecordType;
 import org.bolabaden.outrider.support.http.HttpCaller;
+import org.bolabaden.outrider.support.json.JsonTrees;
 import org.bolabaden.outrider.support.observe.PrintableText;
 import org.bolabaden.outrider.support.observe.ProgramOutput;
 
@@ -33,8 +33,6 @@ final class CloudflareAnswers {
     private static final Set<Integer> IN_THE_WAY = Set.of(81053, 81054, 81056);
     /** Cloudflare's error codes for a bad token. They may come with status 400, like any other bad request. */
     private static final Set<Integer> NO_TOKEN = Set.of(6003, 9106, 9109, 10000, 10001);
-
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     private CloudflareAnswers() {}
 
@@ -95,11 +93,11 @@ final class CloudflareAnswers {
 
     private static JsonNode json(String body) {
         try {
-            JsonNode read = JSON.readTree(body);
-            return read == null ? JSON.createObjectNode() : read;
+            JsonNode read = JsonTrees.parse(body);
+            return read == null ? JsonTrees.object() : read;
         } catch (JsonProcessingException page) {
             // When the API is down, the proxy in front of it answers with an HTML page.
-            return JSON.createObjectNode();
+            return JsonTrees.object();
         }
     }
 

@@ -1,7 +1,6 @@
 package org.bolabaden.outrider.apply.dns.update;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.RequestOptions;
@@ -22,6 +21,7 @@ import org.bolabaden.outrider.apply.dns.ZoneRecord;
 import org.bolabaden.outrider.config.registry.DnsSettings.Cloudflare;
 import org.bolabaden.outrider.config.registry.HostName;
 import org.bolabaden.outrider.support.http.HttpCaller;
+import org.bolabaden.outrider.support.json.JsonTrees;
 
 /**
  * A zone at Cloudflare, accessed through version 4 of its API. A record's owner mark is its comment, which is set in
@@ -34,8 +34,6 @@ final class CloudflareZone implements Zone {
     // never stops.
     private static final int MOST_PAGES = 100;
     private static final int AUTOMATIC_TTL = 1;
-
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     private final Cloudflare settings;
     private final Map<String, String> environment;
@@ -145,7 +143,7 @@ final class CloudflareZone implements Zone {
                     "this node's name is too long for the comment of a record, expected one of at most " + longest
                             + " characters");
         }
-        ObjectNode body = JSON.createObjectNode();
+        ObjectNode body = JsonTrees.object();
         body.put("type", record.key().type().name());
         body.put("name", record.key().name());
         body.put("content", record.address().getHostAddress());

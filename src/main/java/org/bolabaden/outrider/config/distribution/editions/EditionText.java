@@ -1,7 +1,6 @@
 package org.bolabaden.outrider.config.distribution.editions;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -15,6 +14,7 @@ import java.util.TreeMap;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
 import org.bolabaden.outrider.config.registry.Edition;
+import org.bolabaden.outrider.support.json.JsonTrees;
 import org.bolabaden.outrider.support.observe.Worded;
 
 /** Encodes {@link EditionFiles} as one text for the disk and for peers: JSON, compressed by gzip, in base64. */
@@ -24,7 +24,6 @@ final class EditionText {
     private static final int LARGEST_UNPACKED = 16 * 1024 * 1024;
     private static final String TOO_LARGE =
             "the registry is too large to travel between peers, expected at most 12 MB that gzip packs into 2 MB; use method: git";
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     private EditionText() {}
 
@@ -34,16 +33,15 @@ final class EditionText {
      * @throws IOException if it is too large for a peer to accept
      */
     static String write(EditionFiles files) throws IOException {
-        ObjectNode root = JSON.createObjectNode()
-                .put("edition", files.edition().toString())
-                .put("source", files.source());
+        ObjectNode root =
+                JsonTrees.object().put("edition", files.edition().toString()).put("source", files.source());
         files.ancestors().stream().map(Edition::toString).forEach(root.putArray("ancestors")::add);
         ObjectNode contents = root.putObject("files");
         files.contents()
                 .forEach((name, bytes) -> contents.put(name, Base64.getEncoder().encodeToString(bytes)));
         ObjectNode readers = root.putObject("readers");
         files.readers().forEach((name, who) -> readers.put(name, who.word()));
-        byte[] json = JSON.writeValueAsBytes(root);
+        byte[] json = JsonTrees.bytes(root);
         ByteArrayOutputStream packed = new ByteArrayOutputStream();
         try (OutputStream out = new GZIPOutputStream(packed)) {
             out.write(json);
@@ -66,7 +64,7 @@ final class EditionText {
                 new GZIPInputStream(new ByteArrayInputStream(Base64.getDecoder().decode(text)))) {
             json = in.readNBytes(LARGEST_UNPACKED + 1);
             if (json.length <= LARGEST_UNPACKED) {
-                return files(JSON.readTree(json));
+                return files(JsonTrees.parse(json));
             }
         } catch (IOException | IllegalArgumentException foreign) {
             throw new IOException("it is no edition of a registry", foreign);

@@ -1,13 +1,11 @@
 package org.bolabaden.outrider.config.registry.running;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import io.quarkus.runtime.annotations.RegisterForReflection;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.time.DateTimeException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -20,6 +18,8 @@ import org.bolabaden.outrider.config.registry.load.RegistryLoader.Origin;
 import org.bolabaden.outrider.support.files.AtomicFile;
 import org.bolabaden.outrider.support.files.DirectoryListing;
 import org.bolabaden.outrider.support.files.DurableDirectory;
+import org.bolabaden.outrider.support.files.JsonFile;
+import org.bolabaden.outrider.support.json.JsonRecord;
 
 /**
  * The generations as directories: {@code 0007/services.yaml}, {@code 0007/services.d/x.yaml}, {@code
@@ -28,6 +28,11 @@ import org.bolabaden.outrider.support.files.DurableDirectory;
 record SavedRegistryStore(Path directory) {
     private static final Pattern NUMBERED = Pattern.compile("[0-9]{4,9}");
     private static final String UNFINISHED = ".unfinished-";
+    private static final JsonFile<Description> DESCRIPTION = JsonFile.of(Description.class, "a generation");
+
+    @RegisterForReflection
+    private record Description(int number, String version, Instant since, String configuration, String source)
+            implements JsonRecord {}
 
     /**
      * One saved generation.
@@ -60,7 +65,10 @@ record SavedRegistryStore(Path directory) {
         Path next = Files.createTempDirectory(directory, UNFINISHED);
         try {
             int number = nextNumber();
-            write(next, loaded, describe(number, loaded, since, configuration));
+            write(
+                    next,
+                    loaded,
+                    new Description(number, loaded.registry().version(), since, configuration, loaded.source()));
             Files.move(next, directory.resolve("%04d".formatted(number)), StandardCopyOption.ATOMIC_MOVE);
             DurableDirectory.flush(directory);
         } finally {
@@ -74,44 +82,28 @@ record SavedRegistryStore(Path directory) {
         DirectoryListing.delete(away);
     }
 
-    private static void write(Path next, LoadedRegistry loaded, byte[] description) throws IOException {
+    private static void write(Path next, LoadedRegistry loaded, Description description) throws IOException {
         for (Map.Entry<String, byte[]> file : loaded.contents().entrySet()) {
             Path copy = next.resolve(file.getKey());
             Files.createDirectories(copy.resolveSibling("").normalize(), DurableDirectory.PRIVATE);
             AtomicFile.replace(copy, file.getValue());
         }
-        AtomicFile.replace(next.resolve(Origin.DESCRIPTION), description);
+        DESCRIPTION.write(next.resolve(Origin.DESCRIPTION), description);
         // A file survives a crash only if the directories that lead to it are flushed too.
         DirectoryListing.tree(next).stream().filter(Files::isDirectory).forEach(DurableDirectory::flush);
     }
 
-    private static byte[] describe(int number, LoadedRegistry loaded, Instant since, String configuration)
-            throws IOException {
-        ObjectMapper mapper = new ObjectMapper();
-        return mapper.writeValueAsBytes(mapper.createObjectNode()
-                .put("number", number)
-                .put("version", loaded.registry().version())
-                .put("since", since.toString())
-                .put("configuration", configuration)
-                .put("source", loaded.source()));
-    }
-
     private static Optional<Stored> read(Path generation) {
-        try {
-            JsonNode description =
-                    new ObjectMapper().readTree(Files.readAllBytes(generation.resolve(Origin.DESCRIPTION)));
-            return Optional.of(new Stored(
-                    generation,
-                    Integer.parseInt(generation.getFileName().toString()),
-                    description.path("version").asText(),
-                    Instant.parse(description.path("since").asText()),
-                    description.path("configuration").asText(),
-                    description.path("source").asText()));
-        } catch (IOException | DateTimeException noGeneration) {
-            // The directory is damaged or is not Outrider's. It is skipped, so that the next older generation can be
-            // served.
-            return Optional.empty();
-        }
+        // A directory that is damaged or is not Outrider's is skipped, so that the next older generation can be served.
+        return DESCRIPTION.readIfIntact(
+                generation.resolve(Origin.DESCRIPTION),
+                saved -> new Stored(
+                        generation,
+                        Integer.parseInt(generation.getFileName().toString()),
+                        saved.version(),
+                        saved.since(),
+                        saved.configuration(),
+                        saved.source()));
     }
 
     // Returns the number for the next saved registry. Damaged ones count too, so that no number is used twice.

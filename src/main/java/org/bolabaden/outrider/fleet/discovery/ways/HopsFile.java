@@ -1,12 +1,10 @@
 package org.bolabaden.outrider.fleet.discovery.ways;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.quarkus.runtime.annotations.RegisterForReflection;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
@@ -16,13 +14,28 @@ import java.util.TreeMap;
 import org.bolabaden.outrider.config.registry.EdgeScheme;
 import org.bolabaden.outrider.config.registry.Endpoint;
 import org.bolabaden.outrider.config.registry.NodeName;
-import org.bolabaden.outrider.support.files.AtomicFile;
 import org.bolabaden.outrider.support.files.JsonFile;
+import org.bolabaden.outrider.support.json.JsonRecord;
 import org.bolabaden.outrider.support.names.HostResolver;
 
 /** {@link KnownHops} on the disk: {@code hops.json} in the state directory. With it a restart changes no proxy's file. */
 public record HopsFile(Path path) {
-    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final JsonFile<Stored> FILE = JsonFile.of(Stored.class, "tested hops");
+
+    @RegisterForReflection
+    private record Stored(String key, String listener, Map<String, List<String>> resolved, List<TestedHop> ways)
+            implements JsonRecord {}
+
+    @RegisterForReflection
+    private record TestedHop(
+            String node,
+            String scheme,
+            String address,
+            int port,
+            boolean door,
+            boolean asNode,
+            boolean carries,
+            boolean through) {}
 
     public static HopsFile in(Path stateDirectory) {
         return new HopsFile(stateDirectory.resolve("hops.json"));
@@ -33,64 +46,48 @@ public record HopsFile(Path path) {
      * are tested anew.
      */
     public KnownHops read() {
-        try {
-            return of(JsonFile.read(path));
-        } catch (IOException | IllegalArgumentException unreadable) {
-            return KnownHops.NOTHING;
-        }
+        return FILE.readIfIntact(path, HopsFile::of).orElse(KnownHops.NOTHING);
     }
 
-    private static KnownHops of(JsonNode root) {
+    private static KnownHops of(Stored saved) {
         Map<String, List<InetAddress>> resolved = new TreeMap<>();
-        root.path("resolved")
-                .forEachEntry((name, list) -> resolved.put(
-                        name,
-                        list.valueStream()
-                                .map(JsonNode::asText)
-                                .map(InetAddress::ofLiteral)
-                                .toList()));
+        saved.resolved()
+                .forEach((name, all) -> resolved.put(
+                        name, all.stream().map(InetAddress::ofLiteral).toList()));
         Map<NodeDoor, HopProof> proofs = new TreeMap<>();
         Set<NodeDoor> through = new HashSet<>();
-        for (JsonNode one : root.path("ways")) {
+        for (TestedHop one : saved.ways()) {
             NodeDoor door = new NodeDoor(
-                    new NodeName(one.path("node").asText()),
-                    EdgeScheme.valueOf(one.path("scheme").asText().toUpperCase(Locale.ROOT)));
+                    new NodeName(one.node()), EdgeScheme.valueOf(one.scheme().toUpperCase(Locale.ROOT)));
             proofs.put(
                     door,
-                    new HopProof(
-                            new Endpoint(
-                                    one.path("address").asText(),
-                                    one.path("port").asInt()),
-                            one.path("door").asBoolean(),
-                            one.path("as_node").asBoolean(),
-                            one.path("carries").asBoolean()));
-            if (one.path("through").asBoolean()) {
+                    new HopProof(new Endpoint(one.address(), one.port()), one.door(), one.asNode(), one.carries()));
+            if (one.through()) {
                 through.add(door);
             }
         }
-        String key = root.path("key").asText();
-        return key.matches("[0-9a-f]{32}")
-                ? new KnownHops(key, resolved, proofs, root.path("listener").asText(), through, Map.of())
+        return saved.key().matches("[0-9a-f]{32}")
+                ? new KnownHops(saved.key(), resolved, proofs, saved.listener(), through, Map.of())
                 : KnownHops.NOTHING;
     }
 
     /** Writes the file atomically, readable only by its owner. */
     public void write(KnownHops known) throws IOException {
-        ObjectNode root = JSON.createObjectNode().put("key", known.key()).put("listener", known.listener());
-        ObjectNode resolved = root.putObject("resolved");
+        Map<String, List<String>> resolved = new TreeMap<>();
         known.resolved()
-                .forEach((name, all) -> all.stream().map(HostResolver::text).forEach(resolved.putArray(name)::add));
-        ArrayNode ways = root.putArray("ways");
+                .forEach((name, all) ->
+                        resolved.put(name, all.stream().map(HostResolver::text).toList()));
+        List<TestedHop> hops = new ArrayList<>();
         known.proofs()
-                .forEach((door, proof) -> ways.addObject()
-                        .put("node", door.node().value())
-                        .put("scheme", door.scheme().word())
-                        .put("address", proof.address().host())
-                        .put("port", proof.address().port())
-                        .put("door", proof.door())
-                        .put("as_node", proof.asNode())
-                        .put("carries", proof.carries())
-                        .put("through", known.through().contains(door)));
-        AtomicFile.keep(path, JSON.writeValueAsBytes(root));
+                .forEach((door, proof) -> hops.add(new TestedHop(
+                        door.node().value(),
+                        door.scheme().word(),
+                        proof.address().host(),
+                        proof.address().port(),
+                        proof.door(),
+                        proof.asNode(),
+                        proof.carries(),
+                        known.through().contains(door))));
+        FILE.write(path, new Stored(known.key(), known.listener(), resolved, hops));
     }
 }

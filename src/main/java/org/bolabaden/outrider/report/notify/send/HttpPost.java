@@ -2,7 +2,6 @@ package org.bolabaden.outrider.report.notify.send;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpClientOptions;
@@ -12,13 +11,13 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 import org.bolabaden.outrider.support.http.HttpCaller;
+import org.bolabaden.outrider.support.json.JsonTrees;
 
 /** Posts one message over HTTP, and interprets the response. */
 final class HttpPost {
     private static final int TOO_MANY = 429;
     private static final int LONGEST_READ = 4_096;
     private static final double LONGEST_PAUSE_SECONDS = 3_600;
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     private final HttpCaller http;
 
@@ -67,7 +66,7 @@ final class HttpPost {
             return Optional.empty();
         }
         try {
-            JsonNode said = JSON.readTree(body);
+            JsonNode said = JsonTrees.parse(body);
             if (said.path("retry_after_ms").isNumber()) {
                 return Optional.of(said.path("retry_after_ms").asDouble() / 1_000);
             }

@@ -1,0 +1,31 @@
+package org.bolabaden.outrider.fleet.discovery.passthrough;
+
+import io.quarkus.runtime.annotations.RegisterForReflection;
+import java.util.List;
+import org.bolabaden.outrider.config.registry.HostName;
+import org.bolabaden.outrider.config.registry.NodeName;
+import org.bolabaden.outrider.support.json.SkippableRecord;
+
+/** A {@link Lease} as JSON. A lease with an invalid name, port or node is left out of its list. */
+@RegisterForReflection
+record LeaseJson(String host, int port, String node, long id, long depth) implements SkippableRecord {
+    private static final int MOST = 50_000;
+    private static final int HIGHEST_PORT = 65_535;
+
+    static List<LeaseJson> of(List<Lease> leases) {
+        return leases.stream()
+                .map(lease -> new LeaseJson(
+                        lease.name().host(), lease.name().port(), lease.node().value(), lease.id(), lease.depth()))
+                .toList();
+    }
+
+    static List<Lease> toLeases(List<LeaseJson> list) {
+        return list.stream()
+                .filter(one -> SniConditions.isHost(one.host) && one.port > 0 && one.port <= HIGHEST_PORT)
+                .limit(MOST)
+                .filter(one -> HostName.isValid(one.node))
+                .map(one -> new Lease(
+                        new SniName(one.host, one.port), new NodeName(one.node), one.id, Math.clamp(one.depth, 0, 2)))
+                .toList();
+    }
+}

@@ -1,0 +1,59 @@
+package org.bolabaden.outrider.support.json;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.IOException;
+import java.io.InputStream;
+
+/** Parses and builds JSON as a tree, for formats that are not {@link JsonRecord}s. */
+public final class JsonTrees {
+    private JsonTrees() {}
+
+    /**
+     * Parses the bytes; empty input gives a missing node.
+     *
+     * @throws IOException if they are no JSON
+     */
+    public static JsonNode parse(byte[] json) throws IOException {
+        return SharedMapper.MAPPER.readTree(json);
+    }
+
+    /**
+     * Parses the text; an empty one gives a missing node.
+     *
+     * @throws JsonProcessingException if it is no JSON
+     */
+    public static JsonNode parse(String json) throws JsonProcessingException {
+        return SharedMapper.MAPPER.readTree(json);
+    }
+
+    /**
+     * Parses the stream, and closes it; empty input gives a missing node.
+     *
+     * @throws IOException if it cannot be read, or is no JSON
+     */
+    public static JsonNode parse(InputStream json) throws IOException {
+        return SharedMapper.MAPPER.readTree(json);
+    }
+
+    /** Returns a new, empty object. */
+    public static ObjectNode object() {
+        return SharedMapper.MAPPER.createObjectNode();
+    }
+
+    /** Returns a new, empty array. */
+    public static ArrayNode array() {
+        return SharedMapper.MAPPER.createArrayNode();
+    }
+
+    /**
+     * Prints the tree in UTF-8, without white space.
+     *
+     * @throws JsonProcessingException if the tree is nested too deeply
+     */
+    public static byte[] bytes(JsonNode tree) throws JsonProcessingException {
+        return SharedMapper.MAPPER.writeValueAsBytes(tree);
+    }
+}

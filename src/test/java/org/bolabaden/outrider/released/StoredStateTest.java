@@ -1,0 +1,143 @@
+package org.bolabaden.outrider.released;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import org.bolabaden.outrider.config.registry.NodeName;
+import org.bolabaden.outrider.fleet.discovery.ways.HopsFile;
+import org.bolabaden.outrider.fleet.peers.NodeReportJson;
+import org.bolabaden.outrider.fleet.peers.PeerFile;
+import org.bolabaden.outrider.fleet.peers.Peers;
+import org.bolabaden.outrider.health.drain.DrainFile;
+import org.bolabaden.outrider.health.sentinel.PrimaryStateFile;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** State files and reports are written as the releases wrote them. Files with private codecs are tested in their packages. */
+class StoredStateTest {
+    @TempDir
+    Path scratch;
+
+    @Test
+    void drainsAreWrittenBackUnchanged() throws Exception {
+        StoredFiles.assertReleasedAreWrittenBack("drains.json", scratch, StoredStateTest::copyDrains);
+        StoredFiles.assertWrittenBack("drains.json", """
+                {
+                  "drains" : [ {
+                    "target" : "site",
+                    "kind" : "service",
+                    "since" : "2026-12-29T03:15:01Z",
+                    "forced" : false
+                  } ],
+                  "undrained" : [ {
+                    "target" : "node2",
+                    "kind" : "node",
+                    "by" : "node3",
+                    "since" : "2026-12-29T03:15:01Z"
+                  } ]
+                }""", scratch, StoredStateTest::copyDrains);
+    }
+
+    @Test
+    void primariesAreWrittenBackUnchanged() throws Exception {
+        StoredFiles.assertReleasedAreWrittenBack("primaries.json", scratch, StoredStateTest::copyPrimaries);
+        StoredFiles.assertWrittenBack("primaries.json", """
+                {
+                  "services" : {
+                    "redis-main" : {
+                      "source" : "role",
+                      "epoch" : 8,
+                      "since" : "2026-12-29T03:15:01Z",
+                      "by_votes" : true,
+                      "proof" : "deposed",
+                      "stale" : [ {
+                        "epoch" : 7,
+                        "host" : "fd00::1",
+                        "port" : 6379
+                      } ],
+                      "failovers" : [ {
+                        "from" : {
+                          "host" : "a",
+                          "port" : 1
+                        },
+                        "to" : {
+                          "host" : "b",
+                          "port" : 2
+                        },
+                        "epoch" : 7,
+                        "steps" : [ {
+                          "step" : "sdown",
+                          "at" : "2026-12-29T03:15:01Z",
+                          "detail" : ""
+                        } ]
+                      }, {
+                        "epoch" : 8
+                      } ]
+                    }
+                  }
+                }""", scratch, StoredStateTest::copyPrimaries);
+    }
+
+    @Test
+    void hopsAreWrittenBackUnchanged() throws Exception {
+        StoredFiles.assertReleasedAreWrittenBack(
+                "hops.json",
+                scratch,
+                (from, to) -> HopsFile.in(to).write(HopsFile.in(from).read()));
+    }
+
+    @Test
+    void thePeersReportsAreWrittenBackUnchanged() throws Exception {
+        StoredFiles.assertReleasedAreWrittenBack("peers.json", scratch, (from, to) -> {
+            Map<NodeName, URI> members = new LinkedHashMap<>();
+            Released.json(from.resolve("peers.json"))
+                    .path("peers")
+                    .forEach(peer ->
+                            members.put(new NodeName(peer.path("node").asText()), URI.create("http://peer.test")));
+            PeerFile.in(to)
+                    .write(Peers.NONE.following(members, PeerFile.in(from).read(), false, Instant.EPOCH));
+        });
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"alder", "birch", "douglas"})
+    void aRecordedReportIsWrittenBackUnchanged(String node) throws IOException {
+        assertReportIsWrittenBack(
+                Files.readString(Released.release("0946195").resolve("fleet/answers/" + node + "/report.json")));
+    }
+
+    @Test
+    void aReportOfANodeInTroubleIsWrittenBackUnchanged() {
+        assertReportIsWrittenBack("""
+                {"node":"alder","version":"0.2.0","registry":{"version":"abc","since":"2026-12-29T03:15:01Z"},\
+                "isolated":"no peer answers","backends":{"total":2,"not_up":[{"backend":"site/a:80","status":"down"}]},\
+                "drains":[],"clock":"2026-12-29T03:15:01Z",\
+                "undrained":[{"target":"a","kind":"node","by":"birch","since":"2026-12-29T03:15:01Z"}],\
+                "in_force":[{"target":"b","kind":"node","by":"birch","since":"2026-12-29T03:15:01Z",\
+                "serving":true,"sessions":7}],"peers":{},"dead_proxies":{"HAProxy":"gone","Traefik":"gone"},\
+                "vouched":["a","b"],"edition":"1-2-abc"}""");
+    }
+
+    private static void assertReportIsWrittenBack(String report) {
+        assertThat(NodeReportJson.write(NodeReportJson.read(report.getBytes(StandardCharsets.UTF_8))))
+                .asString(StandardCharsets.UTF_8)
+                .isEqualTo(report);
+    }
+
+    private static void copyDrains(Path from, Path to) throws IOException {
+        DrainFile.in(to).write(DrainFile.in(from).read(new NodeName("edge.test")));
+    }
+
+    private static void copyPrimaries(Path from, Path to) throws IOException {
+        PrimaryStateFile.read(PrimaryStateFile.in(from)).write(PrimaryStateFile.in(to));
+    }
+}
