@@ -40,6 +40,7 @@ import org.bolabaden.outrider.health.verdicts.VerdictChange;
 import org.bolabaden.outrider.plan.HealthEventReporter;
 import org.bolabaden.outrider.plan.LatestPlan;
 import org.bolabaden.outrider.plan.PlannerThread;
+import org.bolabaden.outrider.report.frontdoor.BackendCertificates;
 import org.bolabaden.outrider.report.frontdoor.FrontDoorStage;
 import org.bolabaden.outrider.report.history.HistoryStage;
 import org.bolabaden.outrider.report.notify.send.DeliveryCounts;
@@ -216,9 +217,9 @@ class SidecarWiring {
         all.addAll(List.of(stages.outputs(), checks.health(), stages.healthEvents(), stages.primaries(), feedback));
         all.addAll(List.of(checks.recent(), checks.engine(), checks.watch(), checks.witnesses()));
         stages.haproxy().map(HaproxyStage::passiveChecks).ifPresent(all::add);
-        all.addAll(List.of(stages.records(), poller, stages.traefikMetrics(), stages.outliers(), frontDoor(poller)));
+        all.addAll(List.of(stages.records(), poller, stages.traefikMetrics(), stages.outliers()));
         all.addAll(List.of(stages.distribution(), stages.editions(), stages.peers()));
-        all.addAll(List.of(stages.certificates(), stages.edgeCertificates()));
+        all.addAll(List.of(stages.certificates(), frontDoor(poller, checks)));
         all.addAll(List.of(stages.containers(), stages.discovery(), orders));
         all.add(Chore.retryWrites(
                 context.vertx(),
@@ -231,7 +232,7 @@ class SidecarWiring {
         all.add(new PublicListener(context.readers(), stages.history(), context.events()));
     }
 
-    private FrontDoorStage frontDoor(TraefikPoller poller) {
+    private FrontDoorStage frontDoor(TraefikPoller poller, CheckStages checks) {
         return new FrontDoorStage(
                 new FrontDoorStage.Inputs(
                         stages.planned()::get,
@@ -239,6 +240,12 @@ class SidecarWiring {
                         poller,
                         () -> stages.actual().isPresent(),
                         stages.discovery().vouching()::misrouted),
+                stages.edgeCertificates(),
+                new BackendCertificates.Inputs(
+                        stages.discovery()::watched,
+                        backend -> checks.health().of(backend).flatMap(BackendHealth::last),
+                        checks.engine()::probeOnce,
+                        checks.engine()::doubt),
                 stages.events());
     }
 

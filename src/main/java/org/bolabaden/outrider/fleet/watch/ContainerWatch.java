@@ -49,7 +49,6 @@ public final class ContainerWatch implements ProbeListener, Stage {
     private final EdgeFollower follower = this::onGreeting;
     private final BackendsByEdge byEdge = new BackendsByEdge();
     private final OwnContainers own = new OwnContainers();
-    private final CertificateRounds certificates;
     private final Set<String> vouched = new HashSet<>();
 
     private @Nullable ProbeEngine engine;
@@ -72,7 +71,6 @@ public final class ContainerWatch implements ProbeListener, Stage {
         this.health = health;
         this.judge = judge;
         this.counts = counts;
-        this.certificates = new CertificateRounds(health);
     }
 
     /**
@@ -259,7 +257,6 @@ public final class ContainerWatch implements ProbeListener, Stage {
         List<WatchedBackend> changed = byEdge.seen(edge, greetings);
         if (greetings.passes()) {
             looks().soon(changed);
-            certificates.passed(edge, byEdge.names(edge), looks().engine());
         } else {
             looks().suspect(changed);
         }

@@ -13,7 +13,6 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.bolabaden.outrider.apply.certificates.CertificateFacts;
 import org.bolabaden.outrider.apply.certificates.CertificateProblem;
 import org.bolabaden.outrider.apply.certificates.FleetCertificates;
@@ -22,38 +21,33 @@ import org.bolabaden.outrider.apply.certificates.PeerCertificates;
 import org.bolabaden.outrider.apply.certificates.ProblemLog;
 import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.NodeSettings;
-import org.bolabaden.outrider.config.registry.Stage;
+import org.bolabaden.outrider.report.frontdoor.Handshakes.Target;
 import org.bolabaden.outrider.report.overview.Cause;
-import org.bolabaden.outrider.report.overview.CauseSource;
-import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
-import org.bolabaden.outrider.support.observe.Heartbeat;
 import org.bolabaden.outrider.support.observe.SampledMeters;
-import org.bolabaden.outrider.support.observe.Worker;
+import org.bolabaden.outrider.support.time.Deadline;
+import org.jspecify.annotations.Nullable;
 
 /**
- * The stage that watches which certificates this node's proxy presents. Its thread starts when the node first has a
- * proxy with names, or shares certificates.
+ * Knows which certificates this node's edge presents, when they expire, and which DNS records the node cannot serve for
+ * lack of one. {@link CertificateWatch} updates it with the results of its handshakes, and any thread may read it.
  */
-public final class EdgeCertificates implements Stage, CauseSource {
-    private static final Duration BUSY = Duration.ofSeconds(1);
-    private static final Duration CALM = Duration.ofSeconds(5);
-    private static final Duration LONGEST_TURN = Duration.ofHours(1);
+public final class EdgeCertificates {
     // The grace period before a DNS record is withdrawn. A new certificate reaches all proxies well within it.
     private static final Duration GRACE = Duration.ofSeconds(30);
 
     private final FleetCertificates fleet;
     private final InstantSource clock;
     private final ProblemLog problems;
-    private final Worker worker;
-    private final long began = System.nanoTime();
-    private final Map<String, Long> missingSince = new HashMap<>();
-    private final EdgeLooks looks = new EdgeLooks(this::ask);
-    private volatile Optional<WatchedEdge> edge = Optional.empty();
-    private volatile boolean sharing;
-    private volatile boolean started;
+    private final Deadline latestDecision = Deadline.after(GRACE.multipliedBy(2));
+    private final Map<String, Deadline> graceEnds = new HashMap<>();
+    private List<Target> doubtful = List.of();
+    private volatile @Nullable Setup setup;
     private volatile boolean decided;
     private volatile Found found;
+
+    /** The names to watch at the edge, and whether this node shares certificates with its peers. */
+    private record Setup(List<Target> targets, boolean sharing) {}
 
     /**
      * The certificates that the proxy last presented, and the host names for which it has failed to present the fleet's
@@ -66,65 +60,82 @@ public final class EdgeCertificates implements Stage, CauseSource {
         this.clock = clock;
         this.problems = new ProblemLog(events);
         this.found = new Found(new EdgeView(Map.of(), List.of(), List.of(), clock.instant()), Set.of());
-        this.worker = new Worker(
-                "edge-certificates",
-                LONGEST_TURN,
-                CALM,
-                Duration.ZERO,
-                this::turn,
-                bug -> events.emit(Event.error("certificates_fault").reason(bug.toString())));
     }
 
-    @Override
-    public void configure(Configuration running) {
+    /** Follows the configuration in force. The fleet's certificates must have been configured with it already. */
+    void configure(Configuration running) {
         NodeSettings settings = running.settings();
-        edge = WatchedEdge.of(settings, running.registry());
-        sharing = settings.certificates().isPresent();
-        if (started) {
-            worker.wake();
-        } else if (edge.isPresent() || sharing) {
-            started = true;
-            worker.start();
-        } else {
+        List<Target> targets = WatchedEdge.of(settings, running.registry())
+                .map(WatchedEdge::targets)
+                .orElse(List.of());
+        watch(targets, settings.certificates().isPresent());
+    }
+
+    /** Sets the names to watch, all at one address, and whether the peers' certificates count. */
+    void watch(List<Target> targets, boolean sharing) {
+        setup = new Setup(targets, sharing);
+        if (targets.isEmpty() && !sharing) {
             decided = true;
         }
     }
 
-    private EdgeAnswer ask(String name) {
-        return edge.flatMap(known -> ShownChain.at(known.address(), name))
-                .map(shown -> EdgeAnswer.of(shown, name))
-                .orElseGet(EdgeAnswer.Silent::new);
+    /** Returns the names for which the edge's certificate must be known. */
+    List<Target> targets() {
+        Setup now = setup;
+        return now == null ? List.of() : now.targets();
     }
 
-    private Duration turn() {
-        List<PeerCertificates> peers = sharing ? fleet.peers() : List.of();
+    /** Returns the names whose last answer is likely to change. */
+    List<Target> doubtful() {
+        return doubtful;
+    }
+
+    /** Returns true if an update every few seconds is enough, since no answer is awaited. */
+    boolean isSettled() {
+        return decided && doubtful.isEmpty();
+    }
+
+    /** Compares the results for these targets with the certificates that the fleet has. */
+    void update(List<Target> targets, Handshakes handshakes) {
+        Setup now = setup;
+        if (now == null || !now.targets().equals(targets)) {
+            // The configuration has changed during the handshakes, and the next round follows it.
+            return;
+        }
+        List<PeerCertificates> peers = now.sharing() ? fleet.peers() : List.of();
         List<CertificateFacts> held =
                 fleet.held().stream().map(KeyedCertificate::facts).toList();
-        List<CertificateFacts> offered = peers.stream()
+        if (!held.equals(found.view().held())) {
+            handshakes.resetRetries();
+        }
+        Map<String, EdgeAnswer> answers = new HashMap<>();
+        targets.forEach(
+                target -> handshakes.of(target).ifPresent(result -> answers.put(target.host(), result.answer())));
+        EdgeView view = new EdgeView(answers, held, offered(peers), clock.instant());
+        found = new Found(view, lasting(view.missing()));
+        problems.set(EdgeProblems.of(view, found.missing()));
+        doubtful = targets.stream().filter(target -> view.doubts(target.host())).toList();
+        boolean heard =
+                !held.isEmpty() || peers.stream().noneMatch(peer -> peer.contact() == PeerCertificates.Contact.UNKNOWN);
+        boolean asked = answers.size() == targets.size() || view.isProxyDown();
+        if (heard && asked && found.missing().size() == graceEnds.size()) {
+            decided = true;
+        }
+    }
+
+    private static List<CertificateFacts> offered(List<PeerCertificates> peers) {
+        return peers.stream()
                 .filter(peer -> peer.contact() == PeerCertificates.Contact.UP)
                 .flatMap(peer -> peer.report().stream().flatMap(report -> report.held().stream()))
                 .toList();
-        long nanos = System.nanoTime();
-        if (!held.equals(found.view().held())) {
-            looks.hurry(nanos);
-        }
-        EdgeView before = new EdgeView(found.view().answers(), held, offered, clock.instant());
-        Set<String> names = edge.map(WatchedEdge::names).orElse(Set.of());
-        EdgeView view = new EdgeView(looks.look(names, before::doubts, nanos), held, offered, clock.instant());
-        found = new Found(view, lasting(view.missing(), nanos));
-        problems.set(EdgeProblems.of(view, found.missing()));
-        boolean heard =
-                !held.isEmpty() || peers.stream().noneMatch(peer -> peer.contact() == PeerCertificates.Contact.UNKNOWN);
-        if (heard && found.missing().size() == missingSince.size()) {
-            decided = true;
-        }
-        return decided && names.stream().noneMatch(view::doubts) ? CALM : BUSY;
     }
 
-    private Set<String> lasting(Set<String> missing, long nanos) {
-        missingSince.keySet().retainAll(missing);
+    private Set<String> lasting(Set<String> missing) {
+        graceEnds.keySet().retainAll(missing);
         return missing.stream()
-                .filter(name -> nanos - missingSince.computeIfAbsent(name, first -> nanos) >= GRACE.toNanos())
+                .filter(name -> graceEnds
+                        .computeIfAbsent(name, _ -> Deadline.after(GRACE))
+                        .hasPassed())
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 
@@ -135,7 +146,7 @@ public final class EdgeCertificates implements Stage, CauseSource {
      *     certificates
      */
     public Optional<Map<String, String>> unservedRecords(List<String> records) {
-        if (!decided && System.nanoTime() - began < 2 * GRACE.toNanos()) {
+        if (!decided && !latestDecision.hasPassed()) {
             return Optional.empty();
         }
         Found now = found;
@@ -156,10 +167,9 @@ public final class EdgeCertificates implements Stage, CauseSource {
 
     /**
      * Returns the certificate problems for {@code outrider status}. Expired certificates are left out, because
-     * {@code health_checks.front_door} reports them with the host names that they break.
+     * {@link CertificateFaults} reports them with the host names that they break.
      */
-    @Override
-    public List<Cause> causes(Instant now) {
+    List<Cause> causes(Instant now) {
         Set<String> expired = shown().keySet().stream()
                 .filter(one -> one.isExpired(now))
                 .map(EdgeProblems::subject)
@@ -193,15 +203,5 @@ public final class EdgeCertificates implements Stage, CauseSource {
                         Tags.of("name", one.names().names().getFirst()),
                         value.apply(one).toSeconds()));
         return series;
-    }
-
-    @Override
-    public Stream<Heartbeat> heartbeats() {
-        return started ? Stream.of(worker.heartbeat()) : Stream.empty();
-    }
-
-    @Override
-    public void close() {
-        worker.close();
     }
 }

@@ -55,6 +55,14 @@ record EdgeView(
         };
     }
 
+    /**
+     * Returns true if the proxy has answered for no name so far. One silent name does not show that, since it may be
+     * passed through to a backend that is down.
+     */
+    boolean isProxyDown() {
+        return answers.size() > 1 && answers.values().stream().allMatch(EdgeAnswer.Silent.class::isInstance);
+    }
+
     boolean holds(String name) {
         return covers(held, name);
     }

@@ -4,36 +4,40 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.bolabaden.outrider.apply.render.OutputStatus;
 import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.Endpoint;
 import org.bolabaden.outrider.config.registry.FrontDoorRules;
 import org.bolabaden.outrider.config.registry.Stage;
 import org.bolabaden.outrider.fleet.traefik.TraefikPoller;
+import org.bolabaden.outrider.fleet.traefik.model.EntryPoint;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 import org.bolabaden.outrider.plan.PlanUpdate;
-import org.bolabaden.outrider.report.frontdoor.Handshakes.Asked;
+import org.bolabaden.outrider.report.frontdoor.CertificateWatch.HttpsName;
 import org.bolabaden.outrider.report.overview.Cause;
 import org.bolabaden.outrider.report.overview.CauseSource;
 import org.bolabaden.outrider.report.overview.Facts;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
+import org.bolabaden.outrider.support.observe.FaultTracker;
+import org.bolabaden.outrider.support.observe.LastResult;
 import org.bolabaden.outrider.support.observe.Worker;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Checks once a second, on its own thread, that this node's proxies have a router and a valid certificate for each host
- * name that it should serve. Most rounds use cached results and ask the proxies nothing.
+ * name that it should serve. The same thread runs the {@link CertificateWatch} for its other readers. Most rounds use cached results and ask the proxies nothing.
  */
 public final class FrontDoorStage implements Stage, CauseSource {
     private static final Duration PACE = Duration.ofSeconds(1);
@@ -42,9 +46,11 @@ public final class FrontDoorStage implements Stage, CauseSource {
     private final EventSink events;
     private final Worker worker;
     private final RoutingWatch routing;
-    private final Handshakes certificates = new Handshakes();
+    private final EdgeCertificates edge;
+    private final CertificateWatch certificates;
+    private final LastResult<List<HttpsName>> https = new LastResult<>();
+    private final FaultTracker<String> failingServices = new FaultTracker<>();
     private @Nullable Named named;
-    private List<Long> certifiedBy = List.of();
     private volatile Map<ServedName, EdgeFault> faults = Map.of();
 
     /**
@@ -63,10 +69,15 @@ public final class FrontDoorStage implements Stage, CauseSource {
     /** The host names and CA files derived from one plan, cached by the plan's number. */
     private record Named(long plan, List<ServedName> names, List<Path> authorities) {}
 
-    public FrontDoorStage(Inputs inputs, EventSink events) {
+    public FrontDoorStage(Inputs inputs, EdgeCertificates edge, BackendCertificates.Inputs backends, EventSink events) {
         this.inputs = inputs;
         this.events = events;
         this.routing = new RoutingWatch(inputs.traefik().allRouters());
+        this.edge = edge;
+        this.certificates = new CertificateWatch(
+                new Handshakes(target -> ShownChain.at(target.address(), target.host()), System::nanoTime),
+                edge,
+                new BackendCertificates(backends));
         this.worker = new Worker(
                 "front-door",
                 Duration.ofMinutes(3),
@@ -81,26 +92,28 @@ public final class FrontDoorStage implements Stage, CauseSource {
         return List.of(worker);
     }
 
+    @Override
+    public void configure(Configuration running) {
+        edge.configure(running);
+        worker.wake();
+    }
+
     private Duration turn() throws InterruptedException {
         Optional<PlanUpdate> update = inputs.plan().get();
         Optional<FrontDoorRules> rules =
                 update.flatMap(one -> one.running().settings().healthChecks().frontDoor());
-        if (rules.isEmpty()) {
-            inputs.misrouted().accept(Set.of());
-        }
-        publish(rules.isPresent() ? look(update.orElseThrow(), rules.get()) : Map.of());
+        publish(rules.isPresent() ? look(update.orElseThrow(), rules.get()) : lookWithoutNames());
         return PACE;
     }
 
+    /** Judges no name, as before the first plan or with the check switched off. The watcher has other readers too. */
+    private Map<ServedName, EdgeFault> lookWithoutNames() {
+        inputs.misrouted().accept(Set.of());
+        return certificates.look(List.of(), List.of());
+    }
+
     private Map<ServedName, EdgeFault> look(PlanUpdate update, FrontDoorRules rules) throws InterruptedException {
-        Configuration running = update.running();
-        if (named == null || named.plan() != update.plan().sequence()) {
-            named = new Named(
-                    update.plan().sequence(),
-                    ServedName.of(update.plan(), running.settings().traefik()),
-                    ProxyAddresses.authorities(running));
-        }
-        Named now = named;
+        Named now = named(update);
         Map<ServedName, EdgeFault> found = new LinkedHashMap<>();
         Optional<TraefikConfig> traefik = inputs.traefik().running();
         Optional<Path> file = liveFile();
@@ -108,17 +121,19 @@ public final class FrontDoorStage implements Stage, CauseSource {
             found.putAll(routing.look(now.names(), traefik.get(), file.get()));
         }
         inputs.misrouted().accept(found.keySet().stream().map(ServedName::host).collect(Collectors.toSet()));
-        List<Long> basis = List.of(now.plan(), routing.lastRead());
-        if (rules.certificates() && !(basis.equals(certifiedBy) && certificates.rests())) {
-            certifiedBy = basis;
-            Map<ServedName, List<Asked>> targets = httpsTargets(now.names(), running, traefik);
-            Map<Asked, EdgeFault> refused = certificates.look(
-                    targets.values().stream().flatMap(List::stream).collect(Collectors.toSet()), now.authorities());
-            targets.forEach((name, asked) -> asked.stream()
-                    .filter(refused::containsKey)
-                    .forEach(one -> found.putIfAbsent(name, refused.get(one))));
-        }
+        List<HttpsName> names = rules.certificates() ? httpsNames(now, update.running(), traefik) : List.of();
+        certificates.look(names, now.authorities()).forEach(found::putIfAbsent);
         return found;
+    }
+
+    private Named named(PlanUpdate update) {
+        if (named == null || named.plan() != update.plan().sequence()) {
+            named = new Named(
+                    update.plan().sequence(),
+                    ServedName.of(update.plan(), update.running().settings().traefik()),
+                    ProxyAddresses.authorities(update.running()));
+        }
+        return named;
     }
 
     /**
@@ -134,43 +149,47 @@ public final class FrontDoorStage implements Stage, CauseSource {
                 .findFirst();
     }
 
-    private Map<ServedName, List<Asked>> httpsTargets(
-            List<ServedName> names, Configuration running, Optional<TraefikConfig> traefik) {
-        Optional<Endpoint> haproxy = ProxyAddresses.ofHaproxy(running.settings())
-                .filter(_ -> inputs.haproxyAnswers().getAsBoolean());
-        Map<String, Optional<Endpoint>> entryPoints = new HashMap<>();
-        Map<ServedName, List<Asked>> targets = new LinkedHashMap<>();
-        for (ServedName name : names) {
-            routing.secureEntryPoint(name)
-                    .flatMap(entryPoint -> entryPoints.computeIfAbsent(
-                            entryPoint,
-                            _ -> traefik.map(config -> config.entryPoints().get(entryPoint))
-                                    .flatMap(known -> ProxyAddresses.ofTraefik(running, known))))
-                    .ifPresent(address -> add(targets, name, new Asked(Facts.TRAEFIK, address, name.host())));
-            haproxy.filter(_ -> name.written())
-                    .ifPresent(address -> add(targets, name, new Asked(Facts.HAPROXY, address, name.host())));
-        }
-        return targets;
+    /** Returns each name with each proxy that serves it over HTTPS; the same list while nothing has changed. */
+    private List<HttpsName> httpsNames(Named now, Configuration running, Optional<TraefikConfig> traefik) {
+        boolean haproxyAnswers = inputs.haproxyAnswers().getAsBoolean();
+        Map<String, EntryPoint> entryPoints =
+                traefik.map(TraefikConfig::entryPoints).orElse(Map.of());
+        return https.of(
+                List.of(now.plan(), routing.readings(), running, entryPoints, haproxyAnswers),
+                () -> httpsNames(
+                        now.names(),
+                        ProxyAddresses.ofTraefik(running, entryPoints),
+                        haproxyAnswers ? ProxyAddresses.ofHaproxy(running.settings()) : Optional.empty()));
     }
 
-    private static void add(Map<ServedName, List<Asked>> targets, ServedName name, Asked asked) {
-        targets.computeIfAbsent(name, _ -> new ArrayList<>()).add(asked);
+    private List<HttpsName> httpsNames(
+            List<ServedName> names, Map<String, Endpoint> traefik, Optional<Endpoint> haproxy) {
+        List<HttpsName> all = new ArrayList<>();
+        for (ServedName name : names) {
+            routing.secureEntryPoint(name)
+                    .map(traefik::get)
+                    .ifPresent(address -> all.add(new HttpsName(name, Facts.TRAEFIK, address)));
+            if (name.written() && haproxy.isPresent()) {
+                all.add(new HttpsName(name, Facts.HAPROXY, haproxy.get()));
+            }
+        }
+        return all;
     }
 
     private void publish(Map<ServedName, EdgeFault> next) {
-        Map<String, String> before = byService(faults);
-        Map<String, String> after = byService(next);
         faults = next;
-        after.forEach((service, why) -> {
-            if (!before.containsKey(service)) {
-                events.emit(Event.warn("front_door_failed").service(service).reason(why));
-            }
-        });
-        before.keySet().stream()
-                .filter(service -> !after.containsKey(service))
-                .forEach(service -> events.emit(Event.info("front_door_recovered")
-                        .service(service)
-                        .reason("this node's edge no longer shows that fault")));
+        Map<String, String> reasons = byService(next);
+        FaultTracker.Changes<String> changes = failingServices.update(reasons.keySet());
+        for (String service : changes.begun()) {
+            events.emit(Event.warn("front_door_failed")
+                    .service(service)
+                    .reason(Objects.requireNonNull(reasons.get(service))));
+        }
+        for (String service : changes.ended()) {
+            events.emit(Event.info("front_door_recovered")
+                    .service(service)
+                    .reason("this node's edge no longer shows that fault"));
+        }
     }
 
     private static Map<String, String> byService(Map<ServedName, EdgeFault> faults) {
@@ -182,6 +201,7 @@ public final class FrontDoorStage implements Stage, CauseSource {
 
     @Override
     public List<Cause> causes(Instant now) {
-        return EdgeFault.causes(faults, now);
+        return Stream.concat(EdgeFault.causes(faults, now).stream(), edge.causes(now).stream())
+                .toList();
     }
 }

@@ -1,8 +1,6 @@
 package org.bolabaden.outrider.report.frontdoor;
 
-import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -10,130 +8,219 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
 import org.bolabaden.outrider.config.registry.Endpoint;
+import org.bolabaden.outrider.support.time.Backoff;
 
 /**
- * Knows the certificate that each name gets at this node's edge, at the cost of few handshakes. Not thread-safe.
+ * Makes the TLS handshakes with this node's proxies, as few as possible, and keeps the last result for each address and
+ * host name. Not thread-safe.
  *
  * <p>A new name gets a handshake at once. After that the names take turns, one every five seconds, and each certificate
  * has its turn before any has a second. If a name's certificate has changed, all names that had the same one are asked
- * again.
+ * again. The other names at that address follow if it was a renewal, since certificates are often renewed together.
  */
 final class Handshakes {
     private static final Duration PACE = Duration.ofSeconds(5);
-    // A fault is confirmed after this time, since a proxy that is starting shows its default certificate for a moment.
-    private static final Duration SECOND_LOOK = Duration.ofSeconds(2);
+    // A name that shares its certificate seldom has a turn among many certificates. So no name waits longer than this
+    // for each name at its address.
+    private static final Duration LONGEST_WAIT_PER_NAME = Duration.ofSeconds(10);
+    // A result is confirmed after this time, since a proxy that is starting shows its default certificate for a moment.
+    private static final Duration CONFIRMATION = Duration.ofSeconds(2);
     // One round starts handshakes only for this long. A thousand new names thus spread over about a minute, and a
     // silent proxy delays no round for long.
-    private static final Duration LONGEST_TURN = Duration.ofMillis(100);
-    private static final Duration TRUST_KEPT = Duration.ofMinutes(10);
+    private static final Duration LONGEST_ROUND = Duration.ofMillis(100);
+    private static final Backoff RETRIES = new Backoff(Duration.ofSeconds(1), Duration.ofSeconds(30));
 
-    private final Map<Asked, Seen> seen = new HashMap<>();
-    private final Map<ShownChain, Boolean> trusted = new HashMap<>();
-    private final Set<Asked> due = new LinkedHashSet<>();
-    private Object authorities = List.of();
-    private long lastSample = System.nanoTime();
-    private boolean allWell;
-    private long trustSince = lastSample;
+    private final Function<Target, Optional<ShownChain>> proxy;
+    private final LongSupplier nanoTime;
+    private final Map<Target, Result> results = new HashMap<>();
+    private final Set<Target> urgent = new LinkedHashSet<>();
+    // These wait behind the urgent ones, so that retries at a hung proxy do not starve the other proxy.
+    private final Set<Target> waiting = new LinkedHashSet<>();
+    private long lastSample;
 
-    /** A name at one proxy's address for HTTPS. */
-    record Asked(String proxy, Endpoint address, String host) {}
-
-    /**
-     * The last certificate chain seen for a name. A fault in it is reported only once it is confirmed by a second look.
-     */
-    private record Seen(Optional<ShownChain> shown, long at, boolean confirmed) {}
+    /** A host name at an address where a proxy takes HTTPS. */
+    record Target(Endpoint address, String host) {}
 
     /**
-     * Makes the handshakes that are due, and returns the faults of all those names. Blocks for some seconds at most.
+     * What the handshakes for one target have shown.
+     *
+     * @param shown the chain of the last handshake; empty if the proxy was silent
+     * @param answer the last answer other than silence, because a proxy that restarts has the same certificate
+     *     afterwards
+     * @param at when the last handshake ended
+     * @param since when the proxy first showed this chain
+     * @param confirmed whether a later handshake has shown that the chain lasts
+     * @param attempts the number of handshakes in a row with this answer
      */
-    Map<Asked, EdgeFault> look(Set<Asked> names, List<Path> authorityFiles) {
-        long began = System.nanoTime();
-        seen.keySet().retainAll(names);
-        due.retainAll(names);
-        names.stream().filter(name -> !seen.containsKey(name)).forEach(due::add);
-        if (began - lastSample >= PACE.toNanos()) {
+    record Result(Optional<ShownChain> shown, EdgeAnswer answer, long at, long since, boolean confirmed, int attempts) {
+
+        private static Result first(Optional<ShownChain> shown, String host, long now) {
+            return new Result(shown, interpret(shown, host).orElseGet(EdgeAnswer.Silent::new), now, now, false, 1);
+        }
+
+        private Result then(Optional<ShownChain> next, String host, long now) {
+            boolean same = next.equals(shown);
+            // Traefik makes its default certificate anew at each change, which must not end a fault and begin it again.
+            boolean reissued = next.flatMap(ShownChain::subject).equals(shown.flatMap(ShownChain::subject));
+            EdgeAnswer nextAnswer = interpret(next, host).orElse(answer);
+            return new Result(
+                    next,
+                    nextAnswer,
+                    now,
+                    same ? since : now,
+                    (confirmed && reissued) || (same && now - since >= CONFIRMATION.toNanos()),
+                    nextAnswer.equals(answer) ? attempts + 1 : 1);
+        }
+
+        private static Optional<EdgeAnswer> interpret(Optional<ShownChain> shown, String host) {
+            return shown.map(chain -> EdgeAnswer.of(chain, host));
+        }
+    }
+
+    /**
+     * Creates the schedule, without any target yet.
+     *
+     * @param proxy makes one handshake, and returns empty if the proxy is silent
+     */
+    Handshakes(Function<Target, Optional<ShownChain>> proxy, LongSupplier nanoTime) {
+        this.proxy = proxy;
+        this.nanoTime = nanoTime;
+        this.lastSample = nanoTime.getAsLong();
+    }
+
+    /** Sets the targets. The new ones are asked in the given order, and the results of all others are forgotten. */
+    void follow(Set<Target> targets) {
+        results.keySet().retainAll(targets);
+        urgent.retainAll(targets);
+        waiting.retainAll(targets);
+        targets.stream().filter(target -> !results.containsKey(target)).forEach(urgent::add);
+    }
+
+    /** Returns the target's result, or empty before its first handshake. */
+    Optional<Result> of(Target target) {
+        return Optional.ofNullable(results.get(target));
+    }
+
+    /** Returns true if {@link #run} has work to do. */
+    boolean isDue() {
+        return !urgent.isEmpty() || !waiting.isEmpty() || isSampleDue();
+    }
+
+    private boolean isSampleDue() {
+        return nanoTime.getAsLong() - lastSample >= PACE.toNanos();
+    }
+
+    /** Asks for the handshake that confirms the target's result, if that result is old enough. */
+    void confirm(Target target) {
+        Result known = results.get(target);
+        if (known != null && nanoTime.getAsLong() - known.since() >= CONFIRMATION.toNanos()) {
+            urgent.add(target);
+        }
+    }
+
+    /** Asks for another handshake for a target whose answer should change, after a pause that grows while it stays. */
+    void retry(Target target) {
+        Result known = results.get(target);
+        if (known != null
+                && nanoTime.getAsLong() - known.at()
+                        >= RETRIES.after(known.attempts()).toNanos()) {
+            waiting.add(target);
+        }
+    }
+
+    /** Lets the pauses of {@link #retry} start again at the shortest, as after the proxies got new certificates. */
+    void resetRetries() {
+        results.replaceAll((_, known) ->
+                new Result(known.shown(), known.answer(), known.at(), known.since(), known.confirmed(), 1));
+    }
+
+    /**
+     * Makes the handshakes that are due, as far as one round has time. Blocks for some seconds at most.
+     *
+     * @return the chains that are new for their targets
+     */
+    Map<Target, ShownChain> run() {
+        long began = nanoTime.getAsLong();
+        if (isSampleDue()) {
             lastSample = began;
-            nextInTurn().ifPresent(due::add);
-            forgetOutdatedTrust(authorityFiles, began);
+            nextInTurn().ifPresent(urgent::add);
+            waiting.addAll(overdue(began));
         }
-        while (!due.isEmpty() && System.nanoTime() - began < LONGEST_TURN.toNanos()) {
-            ask(due.iterator().next());
+        Map<Target, ShownChain> changed = new HashMap<>();
+        while (!(urgent.isEmpty() && waiting.isEmpty()) && nanoTime.getAsLong() - began < LONGEST_ROUND.toNanos()) {
+            Target next = (urgent.isEmpty() ? waiting : urgent).iterator().next();
+            ask(next).ifPresent(chain -> changed.put(next, chain));
         }
-        return faults(authorityFiles);
+        return changed;
     }
 
-    /**
-     * Returns true if the certificate check of an unchanged list of host names can be skipped: all certificates were
-     * fine, and no TLS handshake is due.
-     */
-    boolean rests() {
-        return due.isEmpty() && allWell && System.nanoTime() - lastSample < PACE.toNanos();
-    }
-
-    private Optional<Asked> nextInTurn() {
+    private Optional<Target> nextInTurn() {
         Map<Optional<ShownChain>, Long> lastSeen = new HashMap<>();
-        seen.values().forEach(one -> lastSeen.merge(one.shown(), one.at(), Math::max));
-        return seen.entrySet().stream()
-                .min(Comparator.comparingLong((Map.Entry<Asked, Seen> one) ->
+        results.values().forEach(one -> lastSeen.merge(one.shown(), one.at(), Math::max));
+        return results.entrySet().stream()
+                .min(Comparator.comparingLong((Map.Entry<Target, Result> one) ->
                                 lastSeen.getOrDefault(one.getValue().shown(), 0L))
                         .thenComparingLong(one -> one.getValue().at()))
                 .map(Map.Entry::getKey);
     }
 
-    private void ask(Asked name) {
-        Optional<ShownChain> shown = ShownChain.at(name.address(), name.host());
-        Seen before = seen.get(name);
-        boolean same = before != null && before.shown().equals(shown);
-        // Equal certificate chains share one copy in memory.
-        Optional<ShownChain> kept = seen.values().stream()
-                .map(Seen::shown)
+    private List<Target> overdue(long now) {
+        Map<Endpoint, Long> names =
+                results.keySet().stream().collect(Collectors.groupingBy(Target::address, Collectors.counting()));
+        return results.entrySet().stream()
+                .filter(one -> now - one.getValue().at()
+                        >= LONGEST_WAIT_PER_NAME.toNanos()
+                                * (names.getOrDefault(one.getKey().address(), 0L) + 1))
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
+    /** Makes one handshake, and returns the chain if it is new for the target. */
+    private Optional<ShownChain> ask(Target target) {
+        urgent.remove(target);
+        waiting.remove(target);
+        Optional<ShownChain> shown = shared(proxy.apply(target));
+        long now = nanoTime.getAsLong();
+        Result before = results.get(target);
+        if (before == null) {
+            results.put(target, Result.first(shown, target.host(), now));
+            return shown;
+        }
+        Result after = before.then(shown, target.host(), now);
+        results.put(target, after);
+        if (shown.equals(before.shown())) {
+            return Optional.empty();
+        }
+        askOthersAfterChange(target, before, after);
+        return shown;
+    }
+
+    /** Returns the equal chain that another target has already, so that equal chains share one copy in memory. */
+    private Optional<ShownChain> shared(Optional<ShownChain> shown) {
+        return results.values().stream()
+                .map(Result::shown)
                 .filter(shown::equals)
                 .findFirst()
                 .orElse(shown);
-        // Traefik makes its default certificate anew at each change, which must not end the fault and begin it again.
-        boolean reissued = before != null
-                && before.confirmed()
-                && before.shown().flatMap(ShownChain::subject).equals(shown.flatMap(ShownChain::subject));
-        seen.put(name, new Seen(kept, System.nanoTime(), same || reissued));
-        due.remove(name);
-        if (before != null && !same) {
-            seen.forEach((other, known) -> {
-                if (known.shown().equals(before.shown()) && known.at() - lastSample < 0) {
-                    due.add(other);
-                }
-            });
-        }
     }
 
-    private Map<Asked, EdgeFault> faults(List<Path> authorityFiles) {
-        Map<Asked, EdgeFault> faults = new HashMap<>();
-        Instant now = Instant.now();
-        allWell = true;
-        Predicate<ShownChain> isTrusted =
-                chain -> trusted.computeIfAbsent(chain, _ -> CertificateFaults.isTrusted(chain, authorityFiles));
-        seen.forEach((name, known) -> known.shown()
-                .flatMap(shown -> CertificateFaults.of(name.proxy(), name.host(), shown, isTrusted, now))
-                .ifPresent(fault -> {
-                    allWell = false;
-                    if (known.confirmed()) {
-                        faults.put(name, fault);
-                    } else if (System.nanoTime() - known.at() >= SECOND_LOOK.toNanos()) {
-                        due.add(name);
-                    }
-                }));
-        return faults;
-    }
-
-    private void forgetOutdatedTrust(List<Path> files, long now) {
-        Object stamped = files.stream()
-                .map(file -> Map.entry(file, file.toFile().lastModified()))
-                .toList();
-        if (!stamped.equals(authorities) || now - trustSince > TRUST_KEPT.toNanos()) {
-            authorities = stamped;
-            trustSince = now;
-            trusted.clear();
-        }
+    private void askOthersAfterChange(Target changed, Result before, Result after) {
+        boolean renewed = before.answer().shown().isPresent() && !after.answer().equals(before.answer());
+        results.forEach((other, known) -> {
+            // A name that was asked since the last sample is left out. Otherwise a proxy that shows a new chain in each
+            // handshake would be asked without end.
+            if (known.at() - lastSample >= 0) {
+                return;
+            }
+            if (known.shown().equals(before.shown())) {
+                urgent.add(other);
+            } else if (renewed && other.address().equals(changed.address())) {
+                waiting.add(other);
+            }
+        });
     }
 }

@@ -1,7 +1,9 @@
 package org.bolabaden.outrider.report.frontdoor;
 
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -17,32 +19,42 @@ import org.bolabaden.outrider.fleet.traefik.TraefikPoller;
 import org.bolabaden.outrider.fleet.traefik.model.EntryPoint;
 
 /** Where this node's proxies take HTTPS, as far as its settings and Traefik say. Pure. */
-public final class ProxyAddresses {
+final class ProxyAddresses {
     private static final String HAPROXY_HTTP = "builtin:haproxy-http";
     private static final Set<String> EVERY_ADDRESS = Set.of("", "*", "0.0.0.0");
 
     private ProxyAddresses() {}
 
     /** Returns where HAProxy takes HTTPS, or empty if Outrider writes no HTTPS bind for it. */
-    public static Optional<Endpoint> ofHaproxy(NodeSettings settings) {
+    static Optional<Endpoint> ofHaproxy(NodeSettings settings) {
         boolean bound =
                 settings.templates().stream().anyMatch(one -> one.input().equals(HAPROXY_HTTP))
                         && (settings.haproxy().certificate().isPresent()
                                 || settings.certificates().isPresent());
+        if (!bound) {
+            return Optional.empty();
+        }
         String bind = settings.haproxy().httpsBind().replaceFirst("^[a-z0-9]+@", "");
         int colon = bind.lastIndexOf(':');
         String host = bind.substring(0, colon).replaceAll("[\\[\\]]", "");
         return Optional.of(new Endpoint(
-                        host.equals("::") ? "::1" : EVERY_ADDRESS.contains(host) ? "127.0.0.1" : host,
-                        Integer.parseInt(bind.substring(colon + 1))))
-                .filter(_ -> bound);
+                host.equals("::") ? "::1" : EVERY_ADDRESS.contains(host) ? "127.0.0.1" : host,
+                Integer.parseInt(bind.substring(colon + 1))));
+    }
+
+    /** Returns, by the entry point's name, where Traefik takes HTTPS. An entry point without a known address is left out. */
+    static Map<String, Endpoint> ofTraefik(Configuration running, Map<String, EntryPoint> entryPoints) {
+        Map<String, Endpoint> addresses = new HashMap<>();
+        entryPoints.forEach((name, entryPoint) ->
+                ofEntryPoint(running, entryPoint).ifPresent(address -> addresses.put(name, address)));
+        return addresses;
     }
 
     /**
      * Returns where Traefik takes HTTPS. With discovery that is the node's edge, which may be a published port;
      * otherwise it is the entry point's port at the host of Traefik's API.
      */
-    static Optional<Endpoint> ofTraefik(Configuration running, EntryPoint entryPoint) {
+    private static Optional<Endpoint> ofEntryPoint(Configuration running, EntryPoint entryPoint) {
         NodeSettings settings = running.settings();
         if (settings.discovery().isPresent()) {
             return Optional.of(TraefikPoller.edge(running))

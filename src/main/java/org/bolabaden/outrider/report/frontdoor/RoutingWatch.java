@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -12,6 +13,7 @@ import java.util.Optional;
 import org.bolabaden.outrider.fleet.traefik.AllRouters;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 import org.bolabaden.outrider.report.frontdoor.RouterTable.Fate;
+import org.bolabaden.outrider.support.time.Deadline;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,12 +34,14 @@ final class RoutingWatch {
     private List<ServedName> names = List.of();
     private @Nullable TraefikConfig traefik;
     private Map<ServedName, Fate> fates = Map.of();
-    private Map<ServedName, Long> wrongSince = Map.of();
+    private Map<ServedName, Deadline> faultFrom = Map.of();
     private Map<ServedName, EdgeFault> faults = Map.of();
-    private long read = System.nanoTime() - LONGEST_PAUSE.toNanos();
+    private long readings;
+    private Deadline earliestReading = Deadline.now();
+    private Deadline latestReading = Deadline.now();
     private long fileModified;
-    private long fileChanged = read;
-    private long pause = SHORTEST_PAUSE.toNanos();
+    private Deadline fileLoaded = Deadline.now();
+    private boolean readSinceFileLoaded;
 
     RoutingWatch(AllRouters source) {
         this.source = source;
@@ -52,18 +56,15 @@ final class RoutingWatch {
      */
     @SuppressWarnings("ReferenceEquality")
     Map<ServedName, EdgeFault> look(List<ServedName> wanted, TraefikConfig now, Path file) throws InterruptedException {
-        long age = System.nanoTime() - read;
         long modified = file.toFile().lastModified();
         if (modified != fileModified) {
             fileModified = modified;
-            fileChanged = System.nanoTime();
+            fileLoaded = Deadline.after(LASTING);
+            readSinceFileLoaded = false;
         }
         boolean changed = !wanted.equals(names) || traefik == null || now.http() != traefik.http();
-        boolean due = changed
-                || read - fileChanged < LASTING.toNanos()
-                || wrongSince.size() > faults.size()
-                || age >= (faults.isEmpty() ? LONGEST_PAUSE : BETWEEN_OLD_FAULTS).toNanos();
-        if (due && age >= pause) {
+        boolean due = changed || !readSinceFileLoaded || faultFrom.size() > faults.size() || latestReading.hasPassed();
+        if (due && earliestReading.hasPassed()) {
             read(wanted, now, file);
         }
         return faults;
@@ -71,10 +72,10 @@ final class RoutingWatch {
 
     private void read(List<ServedName> wanted, TraefikConfig now, Path file) throws InterruptedException {
         Optional<AllRouters.Reading> reading = wanted.isEmpty() ? Optional.empty() : source.read();
-        read = System.nanoTime();
-        pause = Math.max(
-                SHORTEST_PAUSE.toNanos(),
-                SHARE * reading.map(one -> one.took().toNanos()).orElse(0L));
+        readings++;
+        readSinceFileLoaded = fileLoaded.hasPassed();
+        Duration share = reading.map(one -> one.took().multipliedBy(SHARE)).orElse(Duration.ZERO);
+        earliestReading = Deadline.after(Collections.max(List.of(SHORTEST_PAUSE, share)));
         names = wanted;
         traefik = reading.isPresent() || wanted.isEmpty() ? now : null;
         Map<ServedName, Fate> found = new LinkedHashMap<>();
@@ -82,24 +83,28 @@ final class RoutingWatch {
                 .ifPresent(table -> wanted.forEach(name -> found.put(name, table.fate(name))));
         fates = found;
         judge(now, file);
+        latestReading = Deadline.after(faults.isEmpty() ? LONGEST_PAUSE : BETWEEN_OLD_FAULTS);
     }
 
     private void judge(TraefikConfig now, Path file) {
-        Map<ServedName, Long> wrong = new LinkedHashMap<>();
+        Map<ServedName, Deadline> wrong = new LinkedHashMap<>();
         fates.forEach((name, fate) -> {
             if (!(fate instanceof Fate.Routed)) {
-                wrong.put(name, wrongSince.getOrDefault(name, read));
+                wrong.put(name, faultFrom.getOrDefault(name, Deadline.after(LASTING)));
             }
         });
-        wrongSince = wrong;
+        faultFrom = wrong;
         String text = wrong.isEmpty() ? "" : text(file);
         RoutingFaults routingFaults =
                 new RoutingFaults(file, host -> text.contains("Host(`" + host + "`)"), now.unreadableFiles());
         Map<ServedName, EdgeFault> lasting = new LinkedHashMap<>();
-        wrong.forEach((name, since) -> routingFaults
-                .of(name, Objects.requireNonNull(fates.get(name)))
-                .filter(_ -> read - since >= LASTING.toNanos())
-                .ifPresent(fault -> lasting.put(name, fault)));
+        wrong.forEach((name, from) -> {
+            if (from.hasPassed()) {
+                routingFaults
+                        .of(name, Objects.requireNonNull(fates.get(name)))
+                        .ifPresent(fault -> lasting.put(name, fault));
+            }
+        });
         faults = lasting;
     }
 
@@ -111,9 +116,9 @@ final class RoutingWatch {
         }
     }
 
-    /** Returns the {@link System#nanoTime()} at which the routers were last read. */
-    long lastRead() {
-        return read;
+    /** Returns how often the routers were read. {@link #secureEntryPoint} changes only with this number. */
+    long readings() {
+        return readings;
     }
 
     /** Returns the entry point at which Traefik serves the host name over HTTPS; empty if it does not. */

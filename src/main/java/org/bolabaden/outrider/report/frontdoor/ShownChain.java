@@ -6,6 +6,7 @@ import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.cert.X509Certificate;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import javax.net.ssl.KeyManager;
@@ -23,7 +24,7 @@ import org.bolabaden.outrider.config.registry.Endpoint;
  *
  * @param chain the server's certificate first; none if the proxy refused the name
  */
-public record ShownChain(List<X509Certificate> chain) {
+record ShownChain(List<X509Certificate> chain) {
     private static final int TIMEOUT_MILLIS = 2_000;
 
     /**
@@ -31,7 +32,7 @@ public record ShownChain(List<X509Certificate> chain) {
      * refuses the name; the result is empty if the handshake fails otherwise before a certificate comes. Blocks for
      * some seconds at most.
      */
-    public static Optional<ShownChain> at(Endpoint address, String host) {
+    static Optional<ShownChain> at(Endpoint address, String host) {
         ChainRecorder recorder = new ChainRecorder();
         try (Socket plain = new Socket(java.net.Proxy.NO_PROXY)) {
             plain.connect(new InetSocketAddress(address.host(), address.port()), TIMEOUT_MILLIS);
@@ -44,6 +45,11 @@ public record ShownChain(List<X509Certificate> chain) {
             }
         }
         return Optional.of(recorder.seen).filter(seen -> !seen.isEmpty()).map(ShownChain::new);
+    }
+
+    /** Returns when the server's certificate expires; empty if the proxy refused the name. */
+    Optional<Instant> expiry() {
+        return chain.stream().findFirst().map(leaf -> leaf.getNotAfter().toInstant());
     }
 
     Optional<String> subject() {

@@ -1,6 +1,7 @@
 package org.bolabaden.outrider.report.frontdoor;
 
 import java.net.URI;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -50,6 +51,11 @@ record WatchedEdge(Endpoint address, Set<String> names) {
                 .or(() -> traefik(settings, registry));
         return address.map(known -> new WatchedEdge(known, names(registry, check)))
                 .filter(edge -> !edge.names().isEmpty());
+    }
+
+    /** Returns one target for each name. */
+    List<Handshakes.Target> targets() {
+        return names.stream().map(name -> new Handshakes.Target(address, name)).toList();
     }
 
     private static Set<String> names(Registry registry, Optional<DnsSettings.EdgeCheck> check) {

@@ -4,14 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicReference;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import org.bolabaden.outrider.apply.certificates.CertificateFacts;
 import org.bolabaden.outrider.apply.certificates.CertificateOrigin;
 import org.bolabaden.outrider.apply.certificates.NameSet;
@@ -88,29 +84,5 @@ class EdgeViewTest {
     void theWarningComesWithASixthOfTheLifeLeftAndAtMostTwoWeeksBefore(int from, int to, boolean warned) {
         assertThat(EdgeProblems.of(alone(Map.of(SHOP, shows(from, to))), Set.of()))
                 .hasSize(warned ? 1 : 0);
-    }
-
-    @Test
-    void aCalmEdgeIsAskedOnceInTenSecondsAndAChangeReachesAllNamesWithTheNextHandshake() {
-        Set<String> names = IntStream.range(0, 60)
-                .mapToObj(number -> "s" + number + ".example.org")
-                .collect(Collectors.toSet());
-        AtomicReference<EdgeAnswer> edge = new AtomicReference<>(shows(-60, 30));
-        List<String> asked = new ArrayList<>();
-        EdgeLooks looks = new EdgeLooks(name -> {
-            asked.add(name);
-            return edge.get();
-        });
-
-        for (int second = 0; second <= 1_200; second += 5) {
-            looks.look(names, name -> false, Duration.ofSeconds(second).toNanos());
-        }
-        assertThat(asked).hasSize(60 + 120);
-        assertThat(asked.subList(60, 120)).doesNotHaveDuplicates();
-
-        edge.set(shows(0, 90));
-        assertThat(looks.look(names, name -> false, Duration.ofSeconds(1_210).toNanos())
-                        .values())
-                .containsOnly(shows(0, 90));
     }
 }

@@ -1,0 +1,111 @@
+package org.bolabaden.outrider.report.frontdoor;
+
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.bolabaden.outrider.config.registry.Endpoint;
+import org.bolabaden.outrider.report.frontdoor.Handshakes.Target;
+
+/**
+ * The one watcher of the certificates that proxies show. A handshake with this node's proxy is made once, and its result
+ * serves three purposes: the faults that visitors meet, the expiry dates and DNS records of {@link EdgeCertificates},
+ * and the health checks of {@link BackendCertificates}. Only the thread of {@link FrontDoorStage} may use it.
+ */
+final class CertificateWatch {
+    private final Handshakes handshakes;
+    private final EdgeCertificates edge;
+    private final BackendCertificates backends;
+    private final TrustCache trust = new TrustCache();
+    private List<HttpsName> served = List.of();
+    private List<Target> edgeTargets = List.of();
+    private Map<ServedName, EdgeFault> faults = Map.of();
+    private Set<Target> faultless = Set.of();
+    private boolean anyFault;
+
+    /**
+     * A served name at one of the proxies that serve it over HTTPS.
+     *
+     * @param proxy the proxy's name, for messages
+     */
+    record HttpsName(ServedName name, String proxy, Endpoint address) {
+        Target target() {
+            return new Target(address, name.host());
+        }
+    }
+
+    CertificateWatch(Handshakes handshakes, EdgeCertificates edge, BackendCertificates backends) {
+        this.handshakes = handshakes;
+        this.edge = edge;
+        this.backends = backends;
+    }
+
+    /**
+     * Makes the handshakes that are due, and returns the names whose certificates have a confirmed fault. Most calls
+     * find nothing due, and return the last result. Blocks for some seconds at most.
+     *
+     * @param authorities the files with the authorities that visitors trust beside the system's
+     */
+    Map<ServedName, EdgeFault> look(List<HttpsName> names, List<Path> authorities) {
+        boolean changed = follow(names, edge.targets());
+        if (changed || anyFault || handshakes.isDue() || !edge.isSettled()) {
+            edge.doubtful().forEach(handshakes::retry);
+            backends.compareWith(handshakes.run());
+            edge.update(edgeTargets, handshakes);
+            trust.follow(authorities);
+            judge();
+        }
+        backends.verifyInTurn(this::faultlessChain);
+        return faults;
+    }
+
+    /** Gives the schedule the targets of both lists, and returns true if one of the lists has changed. */
+    private boolean follow(List<HttpsName> names, List<Target> ofEdge) {
+        boolean changed = !names.equals(served) || !ofEdge.equals(edgeTargets);
+        served = names;
+        edgeTargets = ofEdge;
+        if (changed) {
+            // The edge's names come first, because a new node waits for them before it enters DNS.
+            Set<Target> targets = new LinkedHashSet<>(ofEdge);
+            names.forEach(name -> targets.add(name.target()));
+            handshakes.follow(targets);
+        }
+        return changed;
+    }
+
+    private void judge() {
+        Map<ServedName, EdgeFault> confirmed = new LinkedHashMap<>();
+        Set<Target> good = new HashSet<>();
+        Instant now = Instant.now();
+        anyFault = false;
+        for (HttpsName name : served) {
+            Target target = name.target();
+            Optional<Handshakes.Result> result = handshakes.of(target);
+            Optional<ShownChain> shown = result.flatMap(Handshakes.Result::shown);
+            if (shown.isEmpty()) {
+                continue;
+            }
+            Optional<EdgeFault> fault =
+                    CertificateFaults.of(name.proxy(), target.host(), shown.get(), trust::isTrusted, now);
+            anyFault |= fault.isPresent();
+            if (fault.isEmpty()) {
+                good.add(target);
+            } else if (result.orElseThrow().confirmed()) {
+                confirmed.putIfAbsent(name.name(), fault.get());
+            } else {
+                handshakes.confirm(target);
+            }
+        }
+        faults = confirmed;
+        faultless = good;
+    }
+
+    private Optional<ShownChain> faultlessChain(Target target) {
+        return faultless.contains(target) ? handshakes.of(target).flatMap(Handshakes.Result::shown) : Optional.empty();
+    }
+}

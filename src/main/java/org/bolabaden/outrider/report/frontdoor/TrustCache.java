@@ -1,0 +1,34 @@
+package org.bolabaden.outrider.report.frontdoor;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.bolabaden.outrider.support.time.Deadline;
+
+/** Remembers which certificate chains a known authority has signed, since finding that out reads files. Not thread-safe. */
+final class TrustCache {
+    private static final Duration KEPT = Duration.ofMinutes(10);
+
+    private final Map<ShownChain, Boolean> trusted = new HashMap<>();
+    private List<Path> files = List.of();
+    private List<Long> modified = List.of();
+    private Deadline outdated = Deadline.after(KEPT);
+
+    /** Sets the files with the user's authorities. All answers are forgotten if a file has changed, or they are old. */
+    void follow(List<Path> authorities) {
+        List<Long> times =
+                authorities.stream().map(file -> file.toFile().lastModified()).toList();
+        if (!authorities.equals(files) || !times.equals(modified) || outdated.hasPassed()) {
+            files = authorities;
+            modified = times;
+            outdated = Deadline.after(KEPT);
+            trusted.clear();
+        }
+    }
+
+    boolean isTrusted(ShownChain chain) {
+        return trusted.computeIfAbsent(chain, _ -> CertificateFaults.isTrusted(chain, files));
+    }
+}
