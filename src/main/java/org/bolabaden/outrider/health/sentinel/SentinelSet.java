@@ -295,7 +295,9 @@ final class SentinelSet {
     void unknown(SentinelSession session, String master) {
         of(session).ifPresent(member -> {
             for (ServiceName service : concerned(member, master)) {
-                member.silent.put(service, "it monitors no master called " + master);
+                if (member.silent.put(service, "it monitors no master called " + master) == null) {
+                    publishStatus();
+                }
                 Optional.ofNullable(member.relays.get(service)).ifPresent(relay -> relay.lost(clock.instant()));
                 member.others.remove(service);
             }

@@ -16,6 +16,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.Callable;
 import org.bolabaden.outrider.config.registry.CheckTls;
 import org.bolabaden.outrider.config.registry.Endpoint;
 import org.bolabaden.outrider.config.registry.Login;
@@ -402,6 +403,26 @@ class SentinelSessionsTest {
                                                 .equals(Optional.of("it monitors no master called redis-main"))));
                 assertThat(following.told("sentinel_lost")).isEmpty();
             }
+        }
+    }
+
+    @Test
+    void aSentinelThatStopsMonitoringTheMasterSaysSoUntilItMonitorsItAgain() {
+        try (RedisFleet fleet =
+                        RedisFleet.in(directory).replicas(0).sentinels(1, 1).start();
+                FollowingStage following = FollowingStage.of(directory, fleet)) {
+            RedisProcess primary = fleet.primary();
+            SentinelProcess sentinel = fleet.sentinels().getFirst();
+            following.awaitOffered(primary);
+            Callable<Optional<String>> reason =
+                    () -> following.connector().sentinels().getFirst().reason();
+
+            sentinel.ask("SENTINEL", "REMOVE", fleet.master());
+            await().atMost(FollowingStage.PATIENCE)
+                    .until(reason, Optional.of("it monitors no master called redis-main")::equals);
+
+            sentinel.ask("SENTINEL", "MONITOR", fleet.master(), "127.0.0.1", "" + primary.port(), "1");
+            await().atMost(FollowingStage.PATIENCE).until(reason, Optional::isEmpty);
         }
     }
 }
