@@ -9,7 +9,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -76,27 +75,21 @@ class RedisFleetTest {
     void aFailoverThatWasVotedForComesToNothingWhenItsLeaderDiesAndTheOldPrimaryIsBack() {
         try (RedisFleet fleet = RedisFleet.in(directory).start()) {
             RedisProcess old = fleet.primary();
-            List<Publications> events = fleet.events();
-            List<SentinelProcess> dead = new CopyOnWriteArrayList<>();
-            for (int i = 0; i < 3; i++) {
-                SentinelProcess sentinel = fleet.sentinels().get(i);
-                events.get(i).when("+failover-state-wait-promotion", () -> {
-                    sentinel.kill();
-                    dead.add(sentinel);
-                });
-            }
+            // The leader ends itself when it sees the promotion, before it tells the others. A kill from here could
+            // come
+            // too early for its command to reach the replica, or so late that the others have heard of the promotion.
+            fleet.sentinels()
+                    .forEach(sentinel -> sentinel.ask("SENTINEL", "SIMULATE-FAILURE", "crash-after-promotion"));
             RedisProcess one = fleet.redis().get(1);
             RedisProcess other = fleet.redis().get(2);
 
             old.kill();
-            await().atMost(ServerProcess.PATIENCE).until(() -> !dead.isEmpty());
-            List<SentinelProcess> alive = fleet.sentinels().stream()
-                    .filter(sentinel -> !dead.contains(sentinel))
-                    .toList();
-            // The command was on its way to the replica when the leader was killed.
             await().atMost(ServerProcess.PATIENCE)
-                    .until(() -> one.role().equals("master") || other.role().equals("master"));
+                    .until(() -> !fleet.sentinels().stream().allMatch(SentinelProcess::isAlive));
+            List<SentinelProcess> alive =
+                    fleet.sentinels().stream().filter(SentinelProcess::isAlive).toList();
             RedisProcess promoted = one.role().equals("master") ? one : other;
+            assertThat(promoted.role()).isEqualTo("master");
             old.start();
 
             await().atMost(ServerProcess.PATIENCE).until(() -> promoted.role().equals("slave"));

@@ -77,6 +77,11 @@ public abstract class ServerProcess implements AutoCloseable {
         return "127.0.0.1:" + port;
     }
 
+    /** Returns false once it was killed or has ended by itself. */
+    public final boolean isAlive() {
+        return process.isAlive();
+    }
+
     public final long pid() {
         return process.pid();
     }
