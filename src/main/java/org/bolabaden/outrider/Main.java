@@ -2,6 +2,7 @@ package org.bolabaden.outrider;
 
 import io.quarkus.runtime.annotations.QuarkusMain;
 import org.bolabaden.outrider.cli.CommandLineInterface;
+import org.bolabaden.outrider.config.registry.MachineName;
 import org.bolabaden.outrider.support.names.JdkNameCache;
 
 /** The entry point of the program. */
@@ -11,7 +12,7 @@ public final class Main {
 
     /** Runs one command and exits with its exit code. Without a command, it runs the sidecar. */
     public static void main(String... args) {
-        JdkNameCache.switchOff();
+        JdkNameCache.switchOff(MachineName.read().value());
         System.exit(CommandLineInterface.execute(args));
     }
 }

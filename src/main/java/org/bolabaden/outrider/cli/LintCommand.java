@@ -17,13 +17,13 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.apply.haproxy.ActualState;
 import org.bolabaden.outrider.apply.haproxy.CheckAdvice;
 import org.bolabaden.outrider.apply.haproxy.RuntimeSocket;
-import org.bolabaden.outrider.apply.render.LoginFile;
-import org.bolabaden.outrider.apply.render.MissingPrograms;
 import org.bolabaden.outrider.apply.render.Preview;
-import org.bolabaden.outrider.apply.render.RateAdvice;
-import org.bolabaden.outrider.apply.render.Renderer;
-import org.bolabaden.outrider.apply.render.TemplateModel;
-import org.bolabaden.outrider.apply.render.TemplateModelBuilder;
+import org.bolabaden.outrider.apply.render.check.MissingPrograms;
+import org.bolabaden.outrider.apply.render.model.LoginFile;
+import org.bolabaden.outrider.apply.render.model.RateAdvice;
+import org.bolabaden.outrider.apply.render.model.TemplateModel;
+import org.bolabaden.outrider.apply.render.model.TemplateModelBuilder;
+import org.bolabaden.outrider.apply.traefik.RunningTraefik;
 import org.bolabaden.outrider.config.registry.NodeSettings;
 import org.bolabaden.outrider.config.registry.NodeSettings.Template;
 import org.bolabaden.outrider.config.registry.Registry;
@@ -34,7 +34,6 @@ import org.bolabaden.outrider.config.registry.load.NodeAdvice;
 import org.bolabaden.outrider.config.registry.load.UnreadRegistry;
 import org.bolabaden.outrider.config.registry.running.RegistryHistory;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationError;
-import org.bolabaden.outrider.fleet.traefik.RunningTraefik;
 import org.bolabaden.outrider.health.drain.Drains;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.sidecar.ProxyOutputs;
@@ -211,7 +210,7 @@ final class LintCommand extends JsonCommand {
         Path input = Path.of(template.input());
         Path absolute = where.toAbsolutePath();
         Path home = Files.isRegularFile(absolute) ? absolute.resolveSibling("").normalize() : absolute;
-        boolean here = template.input().startsWith(Renderer.BUILTIN)
+        boolean here = template.isBuiltin()
                 || Files.exists(input)
                 || input.toAbsolutePath().startsWith(home);
         if (!here) {

@@ -8,8 +8,8 @@ import java.util.Optional;
 import org.bolabaden.outrider.report.api.OverviewJson;
 import org.bolabaden.outrider.report.history.Incident;
 import org.bolabaden.outrider.report.history.Uptime;
-import org.bolabaden.outrider.report.overview.Cause;
-import org.bolabaden.outrider.report.overview.Condition;
+import org.bolabaden.outrider.support.cause.Cause;
+import org.bolabaden.outrider.support.cause.Condition;
 
 /** Prints the overall verdict and its causes as text. */
 final class OverviewText {

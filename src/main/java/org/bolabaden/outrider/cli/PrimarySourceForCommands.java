@@ -8,13 +8,13 @@ import java.util.Map;
 import java.util.Optional;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.BackendId;
-import org.bolabaden.outrider.config.registry.Endpoint;
 import org.bolabaden.outrider.config.registry.PrimarySource;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.ServiceName;
 import org.bolabaden.outrider.health.sentinel.Primary;
 import org.bolabaden.outrider.health.sentinel.PrimaryStateFile;
+import org.bolabaden.outrider.support.names.Endpoint;
 
 /**
  * Gets the primaries for a command that makes a plan. They are those that the registry names, or else those that the

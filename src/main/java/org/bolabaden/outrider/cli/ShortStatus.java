@@ -10,7 +10,7 @@ import org.bolabaden.outrider.report.api.OverviewJson;
 import org.bolabaden.outrider.report.api.ServiceJson.Backend;
 import org.bolabaden.outrider.report.api.ServiceJson.Service;
 import org.bolabaden.outrider.report.api.StatusJson;
-import org.bolabaden.outrider.report.overview.Cause;
+import org.bolabaden.outrider.support.cause.Cause;
 
 /**
  * The output of {@code outrider status} without options: the verdict, what is wrong, and one line for all services that

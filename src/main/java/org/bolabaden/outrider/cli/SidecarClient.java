@@ -15,13 +15,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
-import org.bolabaden.outrider.config.registry.Endpoint;
 import org.bolabaden.outrider.config.registry.NodeSettings;
 import org.bolabaden.outrider.report.api.StatusJson;
 import org.bolabaden.outrider.support.http.ByteConnection;
 import org.bolabaden.outrider.support.http.HttpExchange;
 import org.bolabaden.outrider.support.http.UnixConnection;
 import org.bolabaden.outrider.support.json.JsonTrees;
+import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.observe.PrintableText;
 import org.bolabaden.outrider.support.secret.SecretFile;
 

@@ -5,11 +5,10 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.SSLSocketFactory;
-import org.bolabaden.outrider.config.registry.Endpoint;
 import org.bolabaden.outrider.config.registry.NodeSettings;
 import org.bolabaden.outrider.support.http.ByteConnection;
+import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.tls.PemFiles;
-import org.bolabaden.outrider.support.tls.SidecarTls;
 
 /** A connection to the sidecar over {@code api.listen}, with TLS if the sidecar uses it. */
 final class TcpConnection implements ByteConnection {

@@ -8,6 +8,7 @@ import java.util.stream.Collectors;
 import org.bolabaden.outrider.config.registry.BackendId;
 import org.bolabaden.outrider.config.registry.Forwarding;
 import org.bolabaden.outrider.config.registry.ServiceName;
+import org.bolabaden.outrider.health.outliers.Rotation;
 import org.bolabaden.outrider.plan.ServerPlan.Admin;
 
 /**
@@ -17,7 +18,7 @@ import org.bolabaden.outrider.plan.ServerPlan.Admin;
  * @param services the services by name, in the registry's order
  * @param forwarding what the proxies need for discovered routes, as the registry has it
  */
-public record Plan(long sequence, Map<ServiceName, ServicePlan> services, Forwarding forwarding) {
+public record Plan(long sequence, Map<ServiceName, ServicePlan> services, Forwarding forwarding) implements Rotation {
     /** The plan before anything is known. */
     public static final Plan EMPTY = new Plan(0, Map.of());
 

@@ -19,6 +19,7 @@ import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.ServiceName;
 import org.bolabaden.outrider.health.drain.Drains;
+import org.bolabaden.outrider.health.outliers.Outliers;
 import org.bolabaden.outrider.health.sentinel.Primary;
 import org.bolabaden.outrider.health.verdicts.HealthTracker;
 import org.bolabaden.outrider.health.verdicts.Verdict;
@@ -79,7 +80,7 @@ public final class Planner {
         long sequence = known.nextPlan().getAsLong();
         Configuration running = known.running().get();
         Map<BackendId, BackendSnapshot> held = new HashMap<>();
-        Outliers outliers = known.outliers().get();
+        OutlierRules outliers = new OutlierRules(known.outliers().get());
         known.board().snapshot().forEach((id, health) -> held.put(id, outliers.judged(id, BackendSnapshot.of(health))));
         Instant now = clock.instant();
         PlanResult decision = plan(

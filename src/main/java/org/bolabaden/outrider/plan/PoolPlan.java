@@ -6,7 +6,6 @@ import java.util.Optional;
 import java.util.Set;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.BackendId;
-import org.bolabaden.outrider.config.registry.HostName;
 import org.bolabaden.outrider.config.registry.Section;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.Weight;
@@ -16,6 +15,7 @@ import org.bolabaden.outrider.health.verdicts.Verdict.Status;
 import org.bolabaden.outrider.plan.ServerPlan.Admin;
 import org.bolabaden.outrider.plan.ServerPlan.Caveat;
 import org.bolabaden.outrider.plan.ServerPlan.Role;
+import org.bolabaden.outrider.support.names.HostName;
 
 /**
  * Decides which backends of one service may get sessions. Pure.

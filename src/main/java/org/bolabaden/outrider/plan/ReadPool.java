@@ -4,13 +4,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.bolabaden.outrider.config.registry.BackendId;
-import org.bolabaden.outrider.config.registry.Endpoint;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.ServiceName;
 import org.bolabaden.outrider.health.drain.Drain;
 import org.bolabaden.outrider.plan.ServerPlan.Admin;
 import org.bolabaden.outrider.plan.ServerPlan.Caveat;
 import org.bolabaden.outrider.plan.ServerPlan.Role;
+import org.bolabaden.outrider.support.names.Endpoint;
 
 /**
  * Sends reads to a service's primary while no replica can serve them, although it fails the replicas' check of its

@@ -3,8 +3,11 @@ package org.bolabaden.outrider.plan;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.BackendId;
 import org.bolabaden.outrider.config.registry.Service;
+import org.bolabaden.outrider.health.outliers.Rotation;
 import org.bolabaden.outrider.support.observe.LabelSet;
 
 /**
@@ -20,7 +23,8 @@ public record ServicePlan(
         List<ServerPlan> servers,
         Optional<String> panic,
         Map<BackendId, String> muted,
-        boolean exclusive) {
+        boolean exclusive)
+        implements Rotation.Members {
     public ServicePlan {
         servers = List.copyOf(servers);
         muted = Map.copyOf(muted);
@@ -41,7 +45,22 @@ public record ServicePlan(
         return Optional.ofNullable(muted.get(backend));
     }
 
-    /** Returns why the events of all the service's backends are muted; empty unless all are. */
+    @Override
+    public Stream<Backend> ready() {
+        return servers.stream()
+                .filter(server -> server.admin() == ServerPlan.Admin.READY)
+                .map(ServerPlan::backend);
+    }
+
+    @Override
+    public Stream<Backend> readyOrHeld() {
+        return servers.stream()
+                .filter(server -> server.admin() == ServerPlan.Admin.READY
+                        || server.caveats().contains(ServerPlan.Caveat.HELD))
+                .map(ServerPlan::backend);
+    }
+
+    @Override
     public Optional<String> allMuted() {
         return !servers.isEmpty() && muted.size() == servers.size()
                 ? muted(servers.getFirst().backend().id())

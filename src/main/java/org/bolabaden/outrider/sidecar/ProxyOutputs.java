@@ -20,16 +20,16 @@ import org.bolabaden.outrider.apply.haproxy.MasterSocket;
 import org.bolabaden.outrider.apply.haproxy.RenderingContext;
 import org.bolabaden.outrider.apply.haproxy.RuntimeApplier;
 import org.bolabaden.outrider.apply.haproxy.RuntimeSocket;
-import org.bolabaden.outrider.apply.render.OutputCheck;
-import org.bolabaden.outrider.apply.render.OutputStore;
 import org.bolabaden.outrider.apply.render.Outputs;
-import org.bolabaden.outrider.apply.render.Proxy;
 import org.bolabaden.outrider.apply.render.Reload;
 import org.bolabaden.outrider.apply.render.RenderMetrics;
-import org.bolabaden.outrider.apply.render.Renderer;
+import org.bolabaden.outrider.apply.render.check.OutputCheck;
+import org.bolabaden.outrider.apply.render.engine.Renderer;
+import org.bolabaden.outrider.apply.render.store.OutputStore;
+import org.bolabaden.outrider.apply.traefik.RunningTraefik;
+import org.bolabaden.outrider.apply.traefik.check.DynamicConfigurationCheck;
 import org.bolabaden.outrider.config.registry.NodeSettings;
-import org.bolabaden.outrider.fleet.traefik.DynamicConfigurationCheck;
-import org.bolabaden.outrider.fleet.traefik.RunningTraefik;
+import org.bolabaden.outrider.config.registry.Proxy;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
 import org.bolabaden.outrider.support.process.Commands;
@@ -143,6 +143,6 @@ public final class ProxyOutputs {
     }
 
     private static OutputStore store(NodeSettings settings, EventSink events) {
-        return new OutputStore(OutputStore.directoryIn(settings.stateDir()), events, InstantSource.system());
+        return new OutputStore(NodeSettings.Template.historyIn(settings.stateDir()), events, InstantSource.system());
     }
 }

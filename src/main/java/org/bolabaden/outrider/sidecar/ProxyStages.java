@@ -6,7 +6,7 @@ import org.bolabaden.outrider.apply.haproxy.HaproxyMetrics;
 import org.bolabaden.outrider.apply.haproxy.HaproxyStage;
 import org.bolabaden.outrider.apply.render.OutputStage;
 import org.bolabaden.outrider.apply.render.RenderMetrics;
-import org.bolabaden.outrider.fleet.traefik.RunningTraefik;
+import org.bolabaden.outrider.apply.traefik.RunningTraefik;
 import org.bolabaden.outrider.fleet.traefik.TraefikMetrics;
 import org.bolabaden.outrider.health.probe.ProbeEngine;
 import org.bolabaden.outrider.health.sentinel.PrimaryStage;

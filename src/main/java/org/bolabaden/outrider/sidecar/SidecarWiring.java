@@ -10,6 +10,7 @@ import java.time.Clock;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
@@ -17,7 +18,7 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.apply.certificates.order.OrderStage;
 import org.bolabaden.outrider.apply.haproxy.EarlierRelease;
 import org.bolabaden.outrider.apply.haproxy.HaproxyStage;
-import org.bolabaden.outrider.apply.render.MissingPrograms;
+import org.bolabaden.outrider.apply.render.check.MissingPrograms;
 import org.bolabaden.outrider.config.distribution.editions.EditionStage;
 import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.NodeSettings;
@@ -47,11 +48,11 @@ import org.bolabaden.outrider.report.notify.send.DeliveryCounts;
 import org.bolabaden.outrider.report.notify.send.MessageSender;
 import org.bolabaden.outrider.report.notify.send.Notifications;
 import org.bolabaden.outrider.report.otlp.OtlpExport;
-import org.bolabaden.outrider.report.overview.Cause;
-import org.bolabaden.outrider.report.overview.CauseSource;
 import org.bolabaden.outrider.report.stages.OperatorActions;
 import org.bolabaden.outrider.report.stages.Stages;
 import org.bolabaden.outrider.report.statuspage.PublicListener;
+import org.bolabaden.outrider.support.cause.Cause;
+import org.bolabaden.outrider.support.cause.CauseSource;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventFile;
 import org.bolabaden.outrider.support.observe.EventJson;
@@ -175,7 +176,9 @@ class SidecarWiring {
                         () -> proxies.haproxy().flatMap(HaproxyStage::responses),
                         proxies.traefikMetrics()::responses,
                         proxies.traefikMetrics()::readSoon,
-                        poller::running,
+                        () -> poller.running()
+                                .map(traefik -> traefik.http().countedServices())
+                                .orElse(Map.of()),
                         checks.engine()::probeOnce),
                 replan,
                 events);

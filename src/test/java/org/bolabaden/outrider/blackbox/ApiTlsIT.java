@@ -17,7 +17,7 @@ import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
-import org.bolabaden.outrider.config.registry.CheckTls;
+import org.bolabaden.outrider.support.tls.CheckTls;
 import org.bolabaden.outrider.support.tls.PemFiles;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;

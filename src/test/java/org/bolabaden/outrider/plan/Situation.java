@@ -10,7 +10,6 @@ import java.util.Map;
 import java.util.Optional;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.BackendId;
-import org.bolabaden.outrider.config.registry.CheckTls;
 import org.bolabaden.outrider.config.registry.MaintenanceWindow;
 import org.bolabaden.outrider.config.registry.MaintenanceWindow.Mode;
 import org.bolabaden.outrider.config.registry.Node;
@@ -32,6 +31,7 @@ import org.bolabaden.outrider.health.verdicts.Evidence;
 import org.bolabaden.outrider.health.verdicts.Latency;
 import org.bolabaden.outrider.health.verdicts.Verdict;
 import org.bolabaden.outrider.health.verdicts.Verdict.Status;
+import org.bolabaden.outrider.support.tls.CheckTls;
 
 /**
  * Builds the planner's input. By default, backends belong to the service {@code site}, and the time is {@link #NOW}.

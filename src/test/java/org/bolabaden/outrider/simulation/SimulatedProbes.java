@@ -12,13 +12,13 @@ import java.util.function.Supplier;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.BackendId;
 import org.bolabaden.outrider.config.registry.Configuration;
-import org.bolabaden.outrider.config.registry.Endpoint;
 import org.bolabaden.outrider.health.probe.ProbeResult;
 import org.bolabaden.outrider.health.verdicts.HealthTracker;
 import org.bolabaden.outrider.health.verdicts.Isolation;
 import org.bolabaden.outrider.health.verdicts.ReachabilityCheck;
 import org.bolabaden.outrider.health.verdicts.ReachabilityEvidence;
 import org.bolabaden.outrider.health.verdicts.Witnesses;
+import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.observe.Event;
 
 /** The checks of a simulated sidecar, by the pace that the health board gives, and the eyes of its isolation guard. */

@@ -7,40 +7,19 @@ import java.security.Signature;
 import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
 import java.security.interfaces.RSAPublicKey;
-import java.util.Collection;
 import java.util.List;
-import java.util.Objects;
+import org.bolabaden.outrider.fleet.certificates.UnusableCertificateException;
 
 /**
  * The checks that a certificate must pass before a proxy gets it. A proxy that refuses one certificate may not start at
  * all.
  */
 final class CertificateChecks {
-    private static final Integer DNS_NAME = 2;
     private static final String SERVER_AUTH = "1.3.6.1.5.5.7.3.1";
     // Shorter RSA keys are refused at OpenSSL's security level 2, the default of Debian's HAProxy.
     private static final int LEAST_RSA_BITS = 2048;
 
     private CertificateChecks() {}
-
-    /** The host names that the certificate is for. Clients ignore the common name. */
-    static NameSet names(X509Certificate leaf) throws UnusableCertificateException {
-        try {
-            Collection<List<?>> all = Objects.requireNonNullElse(leaf.getSubjectAlternativeNames(), List.of());
-            List<String> names = all.stream()
-                    .filter(name -> DNS_NAME.equals(name.getFirst()))
-                    .map(name -> String.valueOf(name.get(1)))
-                    .filter(NameSet::isName)
-                    .toList();
-            if (names.isEmpty()) {
-                throw new UnusableCertificateException(
-                        "the certificate has no host name in its subjectAltName; issue it with one");
-            }
-            return new NameSet(names);
-        } catch (CertificateParsingException broken) {
-            throw new UnusableCertificateException("the certificate's subjectAltName cannot be read; issue it anew");
-        }
-    }
 
     static void requireServable(List<X509Certificate> chain, PrivateKey key) throws UnusableCertificateException {
         X509Certificate leaf = chain.getFirst();

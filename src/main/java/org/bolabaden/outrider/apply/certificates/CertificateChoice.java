@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.bolabaden.outrider.fleet.certificates.CertificateFacts;
 
 /** Decides which certificates a node keeps, and which of them its proxies get. */
 final class CertificateChoice {

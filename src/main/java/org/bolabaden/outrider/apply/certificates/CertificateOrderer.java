@@ -3,6 +3,7 @@ package org.bolabaden.outrider.apply.certificates;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import org.bolabaden.outrider.fleet.certificates.NameSet;
 
 /** The part that orders certificates, as {@link CertificateStage} uses it. No method may block. */
 public interface CertificateOrderer {

@@ -15,8 +15,11 @@ import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.NodeSettings;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.Stage;
-import org.bolabaden.outrider.report.overview.Cause;
-import org.bolabaden.outrider.report.overview.CauseSource;
+import org.bolabaden.outrider.fleet.certificates.CertificatePeers;
+import org.bolabaden.outrider.fleet.certificates.CertificateReport;
+import org.bolabaden.outrider.fleet.certificates.PeerCertificates;
+import org.bolabaden.outrider.support.cause.Cause;
+import org.bolabaden.outrider.support.cause.CauseSource;
 import org.bolabaden.outrider.support.observe.EventSink;
 import org.bolabaden.outrider.support.observe.Heartbeat;
 

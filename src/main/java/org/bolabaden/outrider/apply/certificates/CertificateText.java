@@ -6,9 +6,12 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
-import org.bolabaden.outrider.config.registry.HostName;
 import org.bolabaden.outrider.config.registry.NodeName;
+import org.bolabaden.outrider.fleet.certificates.CertificateOrigin;
+import org.bolabaden.outrider.fleet.certificates.NameSet;
+import org.bolabaden.outrider.fleet.certificates.UnusableCertificateException;
 import org.bolabaden.outrider.support.files.Sha256;
+import org.bolabaden.outrider.support.names.HostName;
 import org.bolabaden.outrider.support.observe.PrintableText;
 
 /**

@@ -9,6 +9,7 @@ import org.bolabaden.outrider.config.registry.HostPattern;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.Section;
 import org.bolabaden.outrider.config.registry.Service;
+import org.bolabaden.outrider.fleet.certificates.NameSet;
 
 /** Lists the host names for which this node's proxy terminates TLS. */
 public final class EdgeNames {

@@ -1,6 +1,7 @@
 package org.bolabaden.outrider.apply.certificates;
 
 import java.util.List;
+import org.bolabaden.outrider.fleet.certificates.PeerCertificates;
 
 /** The certificates of the fleet, as the orderer uses them. Implementations are thread-safe. */
 public interface FleetCertificates {

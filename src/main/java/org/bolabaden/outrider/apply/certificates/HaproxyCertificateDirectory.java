@@ -8,12 +8,12 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import org.bolabaden.outrider.apply.render.Candidate;
-import org.bolabaden.outrider.apply.render.OutputCheck;
-import org.bolabaden.outrider.apply.render.Quoting;
+import org.bolabaden.outrider.apply.render.check.Candidate;
+import org.bolabaden.outrider.apply.render.check.OutputCheck;
 import org.bolabaden.outrider.config.registry.CertificatePlaces;
 import org.bolabaden.outrider.support.files.AtomicFile;
 import org.bolabaden.outrider.support.files.DirectoryListing;
+import org.bolabaden.outrider.support.files.Quoting;
 
 /**
  * The certificate directory that HAProxy's bind line names. It gives a reloaded or restarted HAProxy the same

@@ -11,6 +11,10 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import org.bolabaden.outrider.fleet.certificates.CertificateFacts;
+import org.bolabaden.outrider.fleet.certificates.CertificateReport;
+import org.bolabaden.outrider.fleet.certificates.NameSet;
+import org.bolabaden.outrider.fleet.certificates.UnusableCertificateException;
 import org.bolabaden.outrider.support.files.AtomicFile;
 import org.bolabaden.outrider.support.files.DirectoryListing;
 import org.bolabaden.outrider.support.files.DurableDirectory;
@@ -22,8 +26,6 @@ import org.bolabaden.outrider.support.observe.EventSink;
  * This node's one certificate for each set of names, in memory and in the state directory. The class is thread-safe.
  */
 final class HeldCertificates {
-    // The most certificates that a node holds; those for further names are refused. Only a fault leads to so many.
-    static final int MOST = 1_000;
 
     private final Path directory;
     private final EventSink events;
@@ -90,7 +92,9 @@ final class HeldCertificates {
     /** Returns whether the offered certificate would be accepted: it is for new names, or better than the one held. */
     synchronized boolean wants(CertificateFacts offered, Instant now) {
         KeyedCertificate present = held.get(offered.names());
-        return present == null ? held.size() < MOST : NewestValid.at(now).compare(offered, present.facts()) > 0;
+        return present == null
+                ? held.size() < CertificateReport.MOST_HELD
+                : NewestValid.at(now).compare(offered, present.facts()) > 0;
     }
 
     /** Takes the certificate if it beats the one that is held, and returns whether it did. */

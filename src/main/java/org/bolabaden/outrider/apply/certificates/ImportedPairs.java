@@ -15,6 +15,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.bolabaden.outrider.fleet.certificates.CertificateOrigin;
+import org.bolabaden.outrider.fleet.certificates.NameSet;
+import org.bolabaden.outrider.fleet.certificates.UnusableCertificateException;
 
 /**
  * Finds the certificates and their keys among the files of a directory, by content and not by name, so that every

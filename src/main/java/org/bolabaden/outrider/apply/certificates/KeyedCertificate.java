@@ -7,6 +7,10 @@ import java.security.cert.X509Certificate;
 import java.util.Base64;
 import java.util.HexFormat;
 import java.util.List;
+import org.bolabaden.outrider.fleet.certificates.CertificateFacts;
+import org.bolabaden.outrider.fleet.certificates.CertificateOrigin;
+import org.bolabaden.outrider.fleet.certificates.NameSet;
+import org.bolabaden.outrider.fleet.certificates.UnusableCertificateException;
 import org.bolabaden.outrider.support.files.Sha256;
 
 /**
@@ -39,7 +43,7 @@ public final class KeyedCertificate {
             throw new UnusableCertificateException("there is no certificate");
         }
         X509Certificate leaf = chain.getFirst();
-        NameSet names = CertificateChecks.names(leaf);
+        NameSet names = NameSet.require(leaf);
         CertificateChecks.requireServable(chain, key);
         try {
             StringBuilder text = new StringBuilder();

@@ -14,6 +14,10 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import org.bolabaden.outrider.config.registry.NodeName;
+import org.bolabaden.outrider.fleet.certificates.CertificateFacts;
+import org.bolabaden.outrider.fleet.certificates.CertificatePeers;
+import org.bolabaden.outrider.fleet.certificates.PeerCertificates;
+import org.bolabaden.outrider.fleet.certificates.UnusableCertificateException;
 import org.bolabaden.outrider.support.time.Deadline;
 
 /**

@@ -9,6 +9,7 @@ import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
+import org.bolabaden.outrider.fleet.certificates.UnusableCertificateException;
 import org.bolabaden.outrider.support.tls.PrivateKeys;
 
 /**

@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.report.overview.Cause;
-import org.bolabaden.outrider.report.overview.CauseSource;
+import org.bolabaden.outrider.support.cause.Cause;
+import org.bolabaden.outrider.support.cause.CauseSource;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
 

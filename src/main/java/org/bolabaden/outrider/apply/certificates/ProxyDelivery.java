@@ -10,9 +10,9 @@ import java.util.function.Supplier;
 import org.bolabaden.outrider.apply.haproxy.RuntimeSocket;
 import org.bolabaden.outrider.config.registry.CertificatePlaces;
 import org.bolabaden.outrider.config.registry.DiscoverySettings;
-import org.bolabaden.outrider.config.registry.Endpoint;
 import org.bolabaden.outrider.config.registry.NodeSettings;
 import org.bolabaden.outrider.support.files.StateFile;
+import org.bolabaden.outrider.support.names.Endpoint;
 
 /**
  * Gives the proxies their certificates: when these change, when HAProxy has a new worker, and twice a minute in case a

@@ -8,8 +8,8 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
-import org.bolabaden.outrider.apply.render.Candidate;
-import org.bolabaden.outrider.apply.render.OutputCheck;
+import org.bolabaden.outrider.apply.render.check.Candidate;
+import org.bolabaden.outrider.apply.render.check.OutputCheck;
 import org.bolabaden.outrider.support.files.AtomicFile;
 
 /**

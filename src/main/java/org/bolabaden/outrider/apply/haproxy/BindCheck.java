@@ -12,9 +12,9 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Supplier;
-import org.bolabaden.outrider.apply.render.Candidate;
-import org.bolabaden.outrider.apply.render.OutputCheck;
-import org.bolabaden.outrider.apply.render.Proxy;
+import org.bolabaden.outrider.apply.render.check.Candidate;
+import org.bolabaden.outrider.apply.render.check.OutputCheck;
+import org.bolabaden.outrider.config.registry.Proxy;
 
 /**
  * Finds the faults that {@code haproxy -c} cannot: an address that is not this machine's, a port that another program

@@ -10,10 +10,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.apply.render.Candidate;
-import org.bolabaden.outrider.apply.render.OutputCheck;
-import org.bolabaden.outrider.apply.render.Proxy;
-import org.bolabaden.outrider.apply.render.Renderer;
+import org.bolabaden.outrider.apply.render.check.Candidate;
+import org.bolabaden.outrider.apply.render.check.OutputCheck;
+import org.bolabaden.outrider.config.registry.Proxy;
 import org.bolabaden.outrider.support.observe.ProgramOutput;
 import org.bolabaden.outrider.support.process.Commands;
 
@@ -90,7 +89,7 @@ public final class ConfigurationCheck implements OutputCheck {
     }
 
     private static boolean isOurs(Candidate candidate) {
-        boolean judgedByCommand = !candidate.template().input().startsWith(Renderer.BUILTIN)
+        boolean judgedByCommand = !candidate.template().isBuiltin()
                 && !candidate.template().validate().isEmpty();
         return candidate.proxy() == Proxy.HAPROXY && !judgedByCommand;
     }

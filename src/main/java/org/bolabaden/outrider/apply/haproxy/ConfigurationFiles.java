@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.apply.render.OutputCheck;
+import org.bolabaden.outrider.apply.render.check.OutputCheck;
 import org.bolabaden.outrider.support.files.DirectoryListing;
 
 /**

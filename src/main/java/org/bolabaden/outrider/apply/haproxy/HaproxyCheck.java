@@ -2,12 +2,12 @@ package org.bolabaden.outrider.apply.haproxy;
 
 import java.time.Instant;
 import java.util.List;
-import org.bolabaden.outrider.apply.render.Candidate;
-import org.bolabaden.outrider.apply.render.OutputCheck;
-import org.bolabaden.outrider.apply.render.PreviousOutput;
-import org.bolabaden.outrider.apply.render.TemplateModel;
-import org.bolabaden.outrider.report.overview.Cause;
-import org.bolabaden.outrider.report.overview.CauseSource;
+import org.bolabaden.outrider.apply.render.check.Candidate;
+import org.bolabaden.outrider.apply.render.check.OutputCheck;
+import org.bolabaden.outrider.apply.render.check.PreviousOutput;
+import org.bolabaden.outrider.apply.render.model.TemplateModel;
+import org.bolabaden.outrider.support.cause.Cause;
+import org.bolabaden.outrider.support.cause.CauseSource;
 
 /**
  * Combines the checks of HAProxy's files, and completes the template model with the user's earlier settings and this

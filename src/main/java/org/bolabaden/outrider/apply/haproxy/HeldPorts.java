@@ -6,11 +6,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import org.bolabaden.outrider.apply.render.HaproxyModel;
-import org.bolabaden.outrider.apply.render.PreviousOutput;
-import org.bolabaden.outrider.apply.render.ServiceModel;
-import org.bolabaden.outrider.apply.render.TemplateModel;
-import org.bolabaden.outrider.report.overview.Cause;
+import org.bolabaden.outrider.apply.render.check.PreviousOutput;
+import org.bolabaden.outrider.apply.render.model.HaproxyModel;
+import org.bolabaden.outrider.apply.render.model.ServiceModel;
+import org.bolabaden.outrider.apply.render.model.TemplateModel;
+import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
 

@@ -5,7 +5,6 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.BackendId;
-import org.bolabaden.outrider.config.registry.Endpoint;
 import org.bolabaden.outrider.config.registry.Forwarding;
 import org.bolabaden.outrider.config.registry.HopNames;
 import org.bolabaden.outrider.config.registry.RouteLeg;
@@ -16,6 +15,7 @@ import org.bolabaden.outrider.plan.HopShare;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.plan.ServerPlan;
 import org.bolabaden.outrider.plan.ServicePlan;
+import org.bolabaden.outrider.support.names.Endpoint;
 
 /**
  * Plans the HAProxy backends that balance a service's requests over other nodes by the PROXY protocol. Each has a

@@ -9,10 +9,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.apply.render.HaproxyModel;
-import org.bolabaden.outrider.apply.render.KeptModel;
-import org.bolabaden.outrider.apply.render.OutputCheck;
-import org.bolabaden.outrider.apply.render.PreviousOutput;
+import org.bolabaden.outrider.apply.render.check.OutputCheck;
+import org.bolabaden.outrider.apply.render.check.PreviousOutput;
+import org.bolabaden.outrider.apply.render.model.HaproxyModel;
+import org.bolabaden.outrider.apply.render.model.KeptModel;
 
 /**
  * Keeps the settings of a user's haproxy.cfg when a rendering replaces the file: {@code global} (the workers' user,

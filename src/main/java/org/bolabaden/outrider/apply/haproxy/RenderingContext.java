@@ -13,12 +13,12 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.apply.render.HaproxyModel;
-import org.bolabaden.outrider.apply.render.Ipv6Model;
-import org.bolabaden.outrider.apply.render.PreviousOutput;
-import org.bolabaden.outrider.apply.render.ServiceModel;
-import org.bolabaden.outrider.apply.render.TemplateModel;
-import org.bolabaden.outrider.report.overview.Cause;
+import org.bolabaden.outrider.apply.render.check.PreviousOutput;
+import org.bolabaden.outrider.apply.render.model.HaproxyModel;
+import org.bolabaden.outrider.apply.render.model.Ipv6Model;
+import org.bolabaden.outrider.apply.render.model.ServiceModel;
+import org.bolabaden.outrider.apply.render.model.TemplateModel;
+import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.observe.EventSink;
 
 /**

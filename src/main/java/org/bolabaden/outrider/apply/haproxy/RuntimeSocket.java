@@ -20,7 +20,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.bolabaden.outrider.config.registry.Endpoint;
+import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.time.Deadline;
 
 /**

@@ -9,8 +9,8 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.config.registry.BackendId;
-import org.bolabaden.outrider.config.registry.HostName;
 import org.bolabaden.outrider.config.registry.ServiceName;
+import org.bolabaden.outrider.support.names.HostName;
 
 /**
  * Which of HAProxy's backends and servers stand for which of the registry's services and backends. A service that is

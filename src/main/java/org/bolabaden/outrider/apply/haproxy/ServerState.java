@@ -4,8 +4,8 @@ import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.bolabaden.outrider.config.registry.HostName;
 import org.bolabaden.outrider.plan.ServerPlan.Admin;
+import org.bolabaden.outrider.support.names.HostName;
 
 /**
  * The present state of one HAProxy server, from {@code show servers state}.

@@ -3,7 +3,7 @@ package org.bolabaden.outrider.apply.haproxy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import org.bolabaden.outrider.apply.render.PreviousOutput;
+import org.bolabaden.outrider.apply.render.check.PreviousOutput;
 
 /**
  * Chooses the user of HAProxy's workers when no file names one. It is {@code haproxy}, as in the package and the

@@ -5,7 +5,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
-import org.bolabaden.outrider.apply.render.OutputCheck;
+import org.bolabaden.outrider.apply.render.check.OutputCheck;
 
 /**
  * Splits a haproxy.cfg into sections, and finds those that a user would miss if the file were replaced. As in HAProxy,

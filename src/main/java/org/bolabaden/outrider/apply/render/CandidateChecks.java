@@ -7,7 +7,14 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.bolabaden.outrider.apply.render.check.Candidate;
+import org.bolabaden.outrider.apply.render.check.OutputCheck;
+import org.bolabaden.outrider.apply.render.check.PreviousOutput;
+import org.bolabaden.outrider.apply.render.model.TemplateModel;
+import org.bolabaden.outrider.apply.render.store.RenderedOutput;
 import org.bolabaden.outrider.config.registry.NodeSettings.Template;
+import org.bolabaden.outrider.config.registry.Proxy;
+import org.bolabaden.outrider.support.files.FileContent;
 
 /**
  * Runs the proxies' own checks on the candidates, the newly rendered texts that are to replace their files. A check
@@ -102,7 +109,7 @@ record CandidateChecks(Map<Proxy, OutputCheck> checks) {
     }
 
     static boolean builtin(Template template) {
-        return template.input().startsWith(Renderer.BUILTIN);
+        return template.isBuiltin();
     }
 
     private static Map<Template, List<String>> problems(
@@ -137,24 +144,6 @@ record CandidateChecks(Map<Proxy, OutputCheck> checks) {
         List<Candidate> whole = Stream.concat(
                         changed.stream(), standing.stream().filter(file -> !replaced.contains(file.template())))
                 .toList();
-        return settledPlaces(check.problems(whole), changed);
-    }
-
-    /**
-     * Replaces the candidates' temporary paths in the problems by the outputs' paths, which are stable and known to the
-     * operator.
-     */
-    static List<String> settledPlaces(List<String> problems, List<Candidate> candidates) {
-        return problems.stream()
-                .map(problem -> {
-                    String settled = problem;
-                    for (Candidate candidate : candidates) {
-                        settled = settled.replace(
-                                candidate.file().toString(),
-                                candidate.template().output().toString());
-                    }
-                    return settled;
-                })
-                .toList();
+        return Candidate.settledPlaces(check.problems(whole), changed);
     }
 }

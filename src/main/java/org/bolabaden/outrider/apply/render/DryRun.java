@@ -11,8 +11,19 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import org.bolabaden.outrider.apply.render.check.Candidate;
+import org.bolabaden.outrider.apply.render.check.ValidateCommand;
+import org.bolabaden.outrider.apply.render.check.ValidateResult;
+import org.bolabaden.outrider.apply.render.engine.Renderer;
+import org.bolabaden.outrider.apply.render.engine.TemplateException;
+import org.bolabaden.outrider.apply.render.model.TemplateModel;
+import org.bolabaden.outrider.apply.render.store.OutputRecord;
+import org.bolabaden.outrider.apply.render.store.OutputStore;
+import org.bolabaden.outrider.apply.render.store.RenderedOutput;
+import org.bolabaden.outrider.apply.render.text.ErrorText;
 import org.bolabaden.outrider.config.registry.NodeSettings.Template;
 import org.bolabaden.outrider.support.files.DirectoryListing;
+import org.bolabaden.outrider.support.files.FileContent;
 
 /** Renders and checks in a directory of its own, so that nothing changes and no output's directory need exist. */
 record DryRun(

@@ -1,6 +1,8 @@
 package org.bolabaden.outrider.apply.render;
 
 import java.nio.file.Path;
+import org.bolabaden.outrider.apply.render.model.TemplateModel;
+import org.bolabaden.outrider.apply.render.store.RenderedOutput;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
 import org.bolabaden.outrider.support.observe.FaultTracker;

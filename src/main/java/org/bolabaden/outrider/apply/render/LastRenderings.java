@@ -4,7 +4,16 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.bolabaden.outrider.apply.render.engine.Renderer;
+import org.bolabaden.outrider.apply.render.engine.ServiceTexts;
+import org.bolabaden.outrider.apply.render.engine.TemplateException;
+import org.bolabaden.outrider.apply.render.model.TemplateModel;
+import org.bolabaden.outrider.apply.render.model.TemplateModelBuilder;
+import org.bolabaden.outrider.apply.render.store.OutputRecord;
+import org.bolabaden.outrider.apply.render.store.RenderedOutput;
 import org.bolabaden.outrider.config.registry.NodeSettings.Template;
+import org.bolabaden.outrider.config.registry.Proxy;
+import org.bolabaden.outrider.support.files.FileContent;
 
 /**
  * Renders the outputs, and renders no more of a built-in template than has changed. An unchanged model, as at most of
@@ -66,8 +75,8 @@ final class LastRenderings {
             // For Traefik's built-in file, hash the model instead of rendering it a second time. No reload depends on
             // this hash, only the history and an event.
             String shape = Proxy.of(template) == Proxy.TRAEFIK && CandidateChecks.builtin(template)
-                    ? Integer.toString(model.structure().hashCode())
-                    : renderer.render(template.input(), model.structure(), kept);
+                    ? Integer.toString(TemplateModelBuilder.structureOf(model).hashCode())
+                    : renderer.render(template.input(), TemplateModelBuilder.structureOf(model), kept);
             return Optional.of(FileContent.of(shape).fingerprint());
         } catch (TemplateException needsStates) {
             return Optional.empty();

@@ -2,7 +2,13 @@ package org.bolabaden.outrider.apply.render;
 
 import java.io.IOException;
 import java.util.Optional;
+import org.bolabaden.outrider.apply.render.check.PreviousOutput;
+import org.bolabaden.outrider.apply.render.model.TemplateModel;
+import org.bolabaden.outrider.apply.render.store.HistoryEntry;
+import org.bolabaden.outrider.apply.render.store.OutputRecord;
+import org.bolabaden.outrider.apply.render.store.OutputStore;
 import org.bolabaden.outrider.config.registry.NodeSettings.Template;
+import org.bolabaden.outrider.support.files.FileContent;
 
 /**
  * Adds to a template's model the parts of the previous file that are kept, such as the user's own HAProxy sections. It

@@ -3,6 +3,9 @@ package org.bolabaden.outrider.apply.render;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import org.bolabaden.outrider.apply.render.store.OutputRecord;
+import org.bolabaden.outrider.apply.render.store.RenderedOutput;
+import org.bolabaden.outrider.support.files.FileContent;
 
 /**
  * Decides whether a proxy's file is replaced or left alone. It compares the rendered text, the file's content, and what

@@ -7,8 +7,14 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
+import org.bolabaden.outrider.apply.render.check.Candidate;
+import org.bolabaden.outrider.apply.render.check.ValidateResult;
+import org.bolabaden.outrider.apply.render.store.OutputStore;
+import org.bolabaden.outrider.apply.render.store.RenderedOutput;
+import org.bolabaden.outrider.apply.render.text.ErrorText;
 import org.bolabaden.outrider.config.registry.NodeSettings.Template;
 import org.bolabaden.outrider.support.files.AtomicFile;
+import org.bolabaden.outrider.support.files.FileContent;
 
 /**
  * Writes newly rendered texts to temporary files beside the proxies' files, checks them together, and moves them into

@@ -6,9 +6,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.Optional;
+import org.bolabaden.outrider.apply.render.store.HistoryEntry;
+import org.bolabaden.outrider.apply.render.store.OutputRecord;
+import org.bolabaden.outrider.apply.render.store.OutputStore;
+import org.bolabaden.outrider.apply.render.store.RenderedOutput;
 import org.bolabaden.outrider.config.registry.NodeSettings.Template;
+import org.bolabaden.outrider.config.registry.Proxy;
 import org.bolabaden.outrider.support.files.AtomicFile;
 import org.bolabaden.outrider.support.files.DraftDirectory;
+import org.bolabaden.outrider.support.files.FileContent;
 import org.bolabaden.outrider.support.observe.Event;
 
 /**

@@ -7,6 +7,10 @@ import java.util.function.Supplier;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.bolabaden.outrider.apply.render.model.EdgeRouter;
+import org.bolabaden.outrider.apply.render.model.HopModel;
+import org.bolabaden.outrider.apply.render.model.SiteModel;
+import org.bolabaden.outrider.apply.render.model.TemplateModel;
 import org.bolabaden.outrider.support.secret.SecretFile;
 
 /**

@@ -10,12 +10,16 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.LongConsumer;
 import java.util.stream.Stream;
+import org.bolabaden.outrider.apply.render.model.LoginFile;
+import org.bolabaden.outrider.apply.render.model.TemplateModelBuilder;
+import org.bolabaden.outrider.apply.render.model.TraefikBeside;
 import org.bolabaden.outrider.config.registry.NodeSettings;
+import org.bolabaden.outrider.config.registry.Proxy;
 import org.bolabaden.outrider.config.registry.Stage;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.plan.ServicePlan;
-import org.bolabaden.outrider.report.overview.Cause;
-import org.bolabaden.outrider.report.overview.CauseSource;
+import org.bolabaden.outrider.support.cause.Cause;
+import org.bolabaden.outrider.support.cause.CauseSource;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
 import org.bolabaden.outrider.support.observe.FaultTracker;
@@ -137,7 +141,7 @@ public final class OutputStage implements Stage, CauseSource {
     public Stream<Path> templates(NodeSettings settings) {
         return settings.templates().stream()
                 .map(NodeSettings.Template::input)
-                .filter(input -> !input.startsWith(Renderer.BUILTIN))
+                .filter(input -> !input.startsWith(NodeSettings.Template.BUILTIN))
                 .flatMap(input -> Stream.concat(Stream.of(Path.of(input)), outputs.included(input).stream()));
     }
 
@@ -152,7 +156,7 @@ public final class OutputStage implements Stage, CauseSource {
      */
     private OutputStatus noted(OutputStatus status) {
         List<String> notes = traefik.notes();
-        boolean builtin = status.template().input().startsWith(Renderer.BUILTIN);
+        boolean builtin = status.template().isBuiltin();
         return notes.isEmpty()
                         || !builtin
                         || Proxy.of(status.template()) != Proxy.TRAEFIK

@@ -2,6 +2,8 @@ package org.bolabaden.outrider.apply.render;
 
 import java.util.List;
 import java.util.Optional;
+import org.bolabaden.outrider.apply.render.model.TemplateModel;
+import org.bolabaden.outrider.apply.render.text.Diffs;
 import org.bolabaden.outrider.config.registry.NodeSettings.Template;
 
 /**

@@ -9,7 +9,12 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.bolabaden.outrider.apply.render.store.OutputRecord;
+import org.bolabaden.outrider.apply.render.store.OutputStore;
+import org.bolabaden.outrider.apply.render.store.RenderedOutput;
+import org.bolabaden.outrider.apply.render.text.ErrorText;
 import org.bolabaden.outrider.config.registry.NodeSettings.Template;
+import org.bolabaden.outrider.config.registry.Proxy;
 import org.bolabaden.outrider.support.observe.Event;
 
 /**

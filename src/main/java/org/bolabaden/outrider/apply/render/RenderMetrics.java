@@ -37,6 +37,6 @@ public final class RenderMetrics {
 
     private static String label(Template template) {
         String input = template.input();
-        return input.startsWith(Renderer.BUILTIN) ? input : input.substring(input.lastIndexOf('/') + 1);
+        return input.startsWith(Template.BUILTIN) ? input : input.substring(input.lastIndexOf('/') + 1);
     }
 }

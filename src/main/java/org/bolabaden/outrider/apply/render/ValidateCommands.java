@@ -14,6 +14,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import org.bolabaden.outrider.apply.render.check.ValidateCommand;
+import org.bolabaden.outrider.apply.render.check.ValidateResult;
 import org.bolabaden.outrider.config.registry.NodeSettings.Template;
 import org.bolabaden.outrider.support.files.AtomicFile;
 import org.bolabaden.outrider.support.time.Deadline;

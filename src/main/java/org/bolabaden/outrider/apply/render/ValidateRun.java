@@ -2,6 +2,8 @@ package org.bolabaden.outrider.apply.render;
 
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
+import org.bolabaden.outrider.apply.render.check.Candidate;
+import org.bolabaden.outrider.apply.render.check.ValidateResult;
 import org.bolabaden.outrider.config.registry.NodeSettings.Template;
 import org.bolabaden.outrider.support.files.AtomicFile;
 

@@ -1,7 +1,12 @@
 package org.bolabaden.outrider.apply.render;
 
 import java.util.Optional;
+import org.bolabaden.outrider.apply.render.store.OutputRecord;
+import org.bolabaden.outrider.apply.render.store.RenderedOutput;
+import org.bolabaden.outrider.apply.render.text.Diffs;
 import org.bolabaden.outrider.config.registry.NodeSettings.Template;
+import org.bolabaden.outrider.config.registry.Proxy;
+import org.bolabaden.outrider.support.files.FileContent;
 
 /**
  * A proxy's configuration file that holds the rendered text on disk, so that the proxy may load it.

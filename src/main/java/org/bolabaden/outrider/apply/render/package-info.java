@@ -1,9 +1,11 @@
 /**
  * Writes the proxies' configuration files. In come the plan and this node's settings; out go files that were rendered,
- * checked, written whole and made live, or an event that says why not.
+ * checked, written whole and made live, or an event that says why not. A file that a check refuses never replaces
+ * another one.
  *
- * <p>{@link org.bolabaden.outrider.apply.render.TemplateModel} is what templates see,
- * {@link org.bolabaden.outrider.apply.render.Renderer} fills them in. A file that a check refuses never replaces another one.
+ * The steps have a package each: {@code model} is what templates see, {@code engine} fills them in, {@code check}
+ * judges the result, and {@code store} keeps what was written. {@link org.bolabaden.outrider.apply.render.Outputs}
+ * takes each file through them.
  */
 @NullMarked
 package org.bolabaden.outrider.apply.render;

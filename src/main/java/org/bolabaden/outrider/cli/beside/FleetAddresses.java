@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.AddressRange;
-import org.bolabaden.outrider.config.registry.HostName;
 import org.bolabaden.outrider.fleet.traefik.model.EntryPoint;
+import org.bolabaden.outrider.support.names.HostName;
 
 /**
  * The nodes whose PROXY header a Traefik has to believe.

@@ -5,9 +5,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.config.registry.HostName;
 import org.bolabaden.outrider.fleet.docker.Container.Port;
 import org.bolabaden.outrider.fleet.traefik.model.EntryPoint;
+import org.bolabaden.outrider.support.names.HostName;
 
 /**
  * The entry points that visitors use, and the host's port at which the other nodes reach the first of them.

@@ -24,7 +24,7 @@ public record Import(String node, RunningRouters traefik) {
      */
     public List<Finding> ofFiles(List<SourceFile> sources, Map<String, String> environment, ComposeProgram compose)
             throws ConfigurationException {
-        ProxyFiles files = ProxyFiles.read(sources);
+        ImportSources files = ImportSources.read(sources);
         List<ComposeProject> projects = ComposeProject.read(files.others(), environment, compose);
         List<Finding> found = TraefikImport.read(
                 files,
@@ -39,6 +39,6 @@ public record Import(String node, RunningRouters traefik) {
 
     /** Imports the containers that Docker lists. */
     public List<Finding> ofContainers(List<Container> containers) {
-        return TraefikImport.read(ProxyFiles.NONE, containers, List.of(), traefik, node);
+        return TraefikImport.read(ImportSources.NONE, containers, List.of(), traefik, node);
     }
 }

@@ -25,7 +25,7 @@ final class TraefikImport {
      * @param unread the parts of the files that were not read and may hold further routers
      */
     static List<Finding> read(
-            ProxyFiles files, List<Container> containers, List<String> unread, RunningRouters running, String node) {
+            ImportSources files, List<Container> containers, List<String> unread, RunningRouters running, String node) {
         StaticSettings settings = StaticSettings.read(files.statics(), containers, running);
         List<TraefikSource> written = Stream.concat(
                         containers.stream().map(one -> ContainerLabels.read(one, node, settings, running)),

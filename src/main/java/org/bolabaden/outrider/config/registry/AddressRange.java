@@ -3,6 +3,7 @@ package org.bolabaden.outrider.config.registry;
 import java.net.InetAddress;
 import java.util.List;
 import java.util.Optional;
+import org.bolabaden.outrider.support.names.HostName;
 
 /**
  * A range of IP addresses, such as {@code 10.8.0.0/24}, or a single address.

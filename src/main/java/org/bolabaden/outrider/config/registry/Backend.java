@@ -2,6 +2,7 @@ package org.bolabaden.outrider.config.registry;
 
 import java.net.URI;
 import java.util.Optional;
+import org.bolabaden.outrider.support.names.Endpoint;
 
 /**
  * One backend of a service: a place where the service runs or is reached.

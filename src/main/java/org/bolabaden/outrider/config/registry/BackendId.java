@@ -1,5 +1,6 @@
 package org.bolabaden.outrider.config.registry;
 
+import org.bolabaden.outrider.support.names.Endpoint;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -3,6 +3,7 @@ package org.bolabaden.outrider.config.registry;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.Optional;
+import org.bolabaden.outrider.support.names.Endpoint;
 
 /**
  * Where the certificates of the fleet come from.

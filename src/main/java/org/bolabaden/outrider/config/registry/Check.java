@@ -7,7 +7,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import org.bolabaden.outrider.support.names.Endpoint;
+import org.bolabaden.outrider.support.names.HostName;
 import org.bolabaden.outrider.support.observe.Worded;
+import org.bolabaden.outrider.support.secret.Login;
+import org.bolabaden.outrider.support.tls.CheckTls;
 
 /** How a backend is checked, and how often. A new kind of check is one more permitted record. */
 public sealed interface Check {

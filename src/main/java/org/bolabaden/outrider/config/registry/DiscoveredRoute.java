@@ -3,6 +3,7 @@ package org.bolabaden.outrider.config.registry;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import org.bolabaden.outrider.support.names.HostName;
 
 /**
  * The route of a service that container labels define in the Traefik of some nodes, its owners. The owners are the

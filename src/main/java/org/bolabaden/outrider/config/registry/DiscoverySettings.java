@@ -3,6 +3,7 @@ package org.bolabaden.outrider.config.registry;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.Optional;
+import org.bolabaden.outrider.support.names.Endpoint;
 
 /**
  * The settings by which this node shares the routes of its Traefik with the other nodes.

@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.bolabaden.outrider.support.names.Endpoint;
 
 /**
  * The settings for this node's public DNS records.

@@ -7,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.bolabaden.outrider.support.names.Endpoint;
 
 /**
  * Makes the backend for a node whose Traefik serves a service from container labels. The backend is reached and checked

@@ -4,6 +4,7 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import org.bolabaden.outrider.support.names.Endpoint;
 
 /**
  * What this node's proxies need for discovered routes besides the routes themselves.

@@ -2,6 +2,7 @@ package org.bolabaden.outrider.config.registry;
 
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.bolabaden.outrider.support.names.HostName;
 
 /**
  * Normalises addresses as HAProxy and other programs write them, such as {@code unix@/run/haproxy/admin.sock} or

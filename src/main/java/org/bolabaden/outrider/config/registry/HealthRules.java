@@ -3,6 +3,7 @@ package org.bolabaden.outrider.config.registry;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import org.bolabaden.outrider.support.names.Endpoint;
 
 /**
  * How one backend is judged beyond rise and fall; each rule is on unless the settings turn it off.

@@ -4,6 +4,7 @@ import java.util.Comparator;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import org.bolabaden.outrider.support.names.HostName;
 
 /**
  * A host name, in which {@code *} stands for a label or a part of one, as in certificates. A lone {@code *} stands for

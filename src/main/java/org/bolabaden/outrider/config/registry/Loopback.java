@@ -4,6 +4,7 @@ import java.net.Inet6Address;
 import java.net.InetAddress;
 import java.util.Locale;
 import java.util.regex.Pattern;
+import org.bolabaden.outrider.support.names.HostName;
 
 /**
  * Recognises hosts that lead only to this machine: loopback in every spelling, and the link-local network, where cloud

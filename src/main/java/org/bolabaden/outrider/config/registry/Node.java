@@ -2,6 +2,7 @@ package org.bolabaden.outrider.config.registry;
 
 import java.util.List;
 import java.util.Optional;
+import org.bolabaden.outrider.support.names.HostName;
 
 /**
  * A node, as an entry of {@code nodes:} describes it.

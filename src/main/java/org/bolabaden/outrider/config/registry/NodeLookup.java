@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.bolabaden.outrider.support.names.HostName;
 
 /**
  * Answers which node a backend runs on, where that node is reached, and whether it is this one.

@@ -1,5 +1,7 @@
 package org.bolabaden.outrider.config.registry;
 
+import org.bolabaden.outrider.support.names.HostName;
+
 /**
  * The name of a Docker host, as the registry's {@code nodes:} or a backend's {@code host:} spells it.
  *

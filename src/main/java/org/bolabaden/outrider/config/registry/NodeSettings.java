@@ -7,6 +7,8 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.bolabaden.outrider.support.names.Endpoint;
+import org.bolabaden.outrider.support.tls.CheckTls;
 
 /**
  * This node's settings: watcher.yaml, overridden by the environment, with all defaults filled in.
@@ -81,9 +83,21 @@ public record NodeSettings(
      * @param reload a command that makes the proxy read the file, run without a shell; empty: none
      */
     public record Template(String input, Path output, List<String> validate, List<String> reload) {
+        /** What a built-in template's name begins with. */
+        public static final String BUILTIN = "builtin:";
+
         public Template {
             validate = List.copyOf(validate);
             reload = List.copyOf(reload);
+        }
+
+        public boolean isBuiltin() {
+            return input.startsWith(BUILTIN);
+        }
+
+        /** Returns the directory in that {@code state_dir} which holds earlier versions of the outputs. */
+        public static Path historyIn(Path stateDir) {
+            return stateDir.resolve("outputs");
         }
     }
 

@@ -1,6 +1,8 @@
 package org.bolabaden.outrider.config.registry;
 
 import java.util.Optional;
+import org.bolabaden.outrider.support.secret.Login;
+import org.bolabaden.outrider.support.tls.CheckTls;
 
 /** How the primary of a service is determined. The primary is the only backend that gets sessions. */
 public sealed interface PrimarySource {

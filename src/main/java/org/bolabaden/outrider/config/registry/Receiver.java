@@ -6,8 +6,10 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.observe.Event.Level;
 import org.bolabaden.outrider.support.observe.Worded;
+import org.bolabaden.outrider.support.secret.Login;
 
 /**
  * A receiver of notifications, which is told when a problem begins and when it ends.

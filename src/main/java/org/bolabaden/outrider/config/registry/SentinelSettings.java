@@ -3,6 +3,9 @@ package org.bolabaden.outrider.config.registry;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import org.bolabaden.outrider.support.names.Endpoint;
+import org.bolabaden.outrider.support.secret.Login;
+import org.bolabaden.outrider.support.tls.CheckTls;
 
 /**
  * The Sentinels that name the primary of a Redis service.

@@ -1,6 +1,7 @@
 package org.bolabaden.outrider.config.registry;
 
 import java.util.List;
+import org.bolabaden.outrider.support.names.Endpoint;
 
 /**
  * The settings of the public status page.

@@ -2,6 +2,7 @@ package org.bolabaden.outrider.config.registry;
 
 import java.nio.file.Path;
 import java.util.Optional;
+import org.bolabaden.outrider.support.names.HostName;
 
 /**
  * How the certificate of an {@code https} backend is verified, by the proxies and by the checks alike.

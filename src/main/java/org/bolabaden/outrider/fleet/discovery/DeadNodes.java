@@ -8,11 +8,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
-import org.bolabaden.outrider.config.registry.Endpoint;
 import org.bolabaden.outrider.config.registry.NodeName;
 import org.bolabaden.outrider.fleet.discovery.ways.EdgeFollower;
 import org.bolabaden.outrider.fleet.discovery.ways.EdgeState;
 import org.bolabaden.outrider.fleet.discovery.ways.EdgeWatcher;
+import org.bolabaden.outrider.support.names.Endpoint;
 
 /**
  * Finds out whether a silent node is dead, or only its Outrider has stopped. In the second case its proxies serve on,

@@ -10,12 +10,12 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.config.registry.AddressRange;
 import org.bolabaden.outrider.config.registry.EdgeScheme;
-import org.bolabaden.outrider.config.registry.HostName;
 import org.bolabaden.outrider.config.registry.NodeMark;
 import org.bolabaden.outrider.config.registry.NodeName;
 import org.bolabaden.outrider.fleet.discovery.ways.Links;
 import org.bolabaden.outrider.fleet.traefik.model.Protocol;
 import org.bolabaden.outrider.fleet.traefik.model.Rule;
+import org.bolabaden.outrider.support.names.HostName;
 
 /** Writes and reads {@link EdgeFacts} as JSON. Invalid entries are left out when reading. */
 final class EdgeFactsJson {

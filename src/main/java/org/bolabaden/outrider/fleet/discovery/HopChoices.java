@@ -9,7 +9,6 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.AddressRange;
 import org.bolabaden.outrider.config.registry.EdgeScheme;
-import org.bolabaden.outrider.config.registry.Endpoint;
 import org.bolabaden.outrider.config.registry.FleetMarks;
 import org.bolabaden.outrider.config.registry.Forwarding;
 import org.bolabaden.outrider.config.registry.NodeMark;
@@ -22,6 +21,7 @@ import org.bolabaden.outrider.fleet.discovery.ways.LinkWatch;
 import org.bolabaden.outrider.fleet.discovery.ways.ListenerProofs;
 import org.bolabaden.outrider.fleet.discovery.ways.NodeDoor;
 import org.bolabaden.outrider.fleet.discovery.ways.OwnerProofs;
+import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.names.HostResolver;
 import org.jspecify.annotations.Nullable;
 

@@ -7,11 +7,11 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.TreeMap;
-import org.bolabaden.outrider.config.registry.HostName;
 import org.bolabaden.outrider.config.registry.NodeName;
 import org.bolabaden.outrider.support.files.JsonFile;
 import org.bolabaden.outrider.support.json.JsonRecord;
 import org.bolabaden.outrider.support.json.JsonTrees;
+import org.bolabaden.outrider.support.names.HostName;
 
 /**
  * The file {@code discovered.json} in the state directory, which holds each node's last offers. They never expire,

@@ -4,9 +4,9 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import org.bolabaden.outrider.config.registry.Configuration;
-import org.bolabaden.outrider.config.registry.Endpoint;
 import org.bolabaden.outrider.config.registry.NodeName;
 import org.bolabaden.outrider.config.registry.PeerList;
+import org.bolabaden.outrider.support.names.Endpoint;
 
 /**
  * The address at which a connection shows that a node is alive. Pure.

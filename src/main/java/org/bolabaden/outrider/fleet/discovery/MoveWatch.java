@@ -10,7 +10,7 @@ import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.NodeName;
 import org.bolabaden.outrider.fleet.discovery.ways.KnownHops;
 import org.bolabaden.outrider.fleet.ownership.NodeStates;
-import org.bolabaden.outrider.report.overview.Cause;
+import org.bolabaden.outrider.support.cause.Cause;
 
 /**
  * Keeps the {@link NodeMoves} up to date, and reports the renamings and address changes that do not finish.

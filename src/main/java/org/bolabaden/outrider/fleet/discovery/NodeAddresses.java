@@ -9,13 +9,13 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.AddressRange;
-import org.bolabaden.outrider.config.registry.Endpoint;
-import org.bolabaden.outrider.config.registry.HostName;
 import org.bolabaden.outrider.config.registry.Node;
 import org.bolabaden.outrider.config.registry.NodeName;
 import org.bolabaden.outrider.config.registry.NodeSettings;
 import org.bolabaden.outrider.config.registry.PeerList;
 import org.bolabaden.outrider.config.registry.Registry;
+import org.bolabaden.outrider.support.names.Endpoint;
+import org.bolabaden.outrider.support.names.HostName;
 import org.bolabaden.outrider.support.names.HostResolver;
 
 /**

@@ -2,9 +2,9 @@ package org.bolabaden.outrider.fleet.discovery;
 
 import java.util.regex.Pattern;
 import org.bolabaden.outrider.config.registry.AddressRange;
-import org.bolabaden.outrider.config.registry.HostName;
 import org.bolabaden.outrider.fleet.traefik.model.Protocol;
 import org.bolabaden.outrider.fleet.traefik.model.Rule;
+import org.bolabaden.outrider.support.names.HostName;
 
 /** Validates offers, whose texts go into the proxies' files of every node. Pure. */
 final class OfferLimits {

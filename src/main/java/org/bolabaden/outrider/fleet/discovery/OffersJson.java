@@ -13,12 +13,12 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.EdgeScheme;
-import org.bolabaden.outrider.config.registry.Endpoint;
 import org.bolabaden.outrider.config.registry.EntryPoints;
-import org.bolabaden.outrider.config.registry.HostName;
 import org.bolabaden.outrider.config.registry.NodeName;
 import org.bolabaden.outrider.fleet.discovery.passthrough.PassedJson;
 import org.bolabaden.outrider.fleet.discovery.passthrough.PassedOffers;
+import org.bolabaden.outrider.support.names.Endpoint;
+import org.bolabaden.outrider.support.names.HostName;
 
 /**
  * Writes and reads {@link NodeOffers} as JSON, a part of a node's report to its peers. An invalid route is left out,

@@ -4,11 +4,11 @@ import java.net.URI;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.bolabaden.outrider.config.registry.Endpoint;
-import org.bolabaden.outrider.config.registry.HostName;
 import org.bolabaden.outrider.config.registry.RouteGuard;
 import org.bolabaden.outrider.fleet.traefik.model.Passage;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikService;
+import org.bolabaden.outrider.support.names.Endpoint;
+import org.bolabaden.outrider.support.names.HostName;
 
 /**
  * The container behind a route of this node, as its Traefik describes it.

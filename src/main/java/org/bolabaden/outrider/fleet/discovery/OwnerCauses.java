@@ -12,7 +12,7 @@ import org.bolabaden.outrider.config.registry.RouteLeg;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.fleet.ownership.Claim;
 import org.bolabaden.outrider.fleet.ownership.Refusal;
-import org.bolabaden.outrider.report.overview.Cause;
+import org.bolabaden.outrider.support.cause.Cause;
 
 /**
  * Finds the names whose visitors reach different containers depending on the node, against what labels or services.yaml

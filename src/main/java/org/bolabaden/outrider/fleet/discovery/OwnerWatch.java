@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.NodeName;
 import org.bolabaden.outrider.fleet.ownership.Refusal;
-import org.bolabaden.outrider.report.overview.Cause;
+import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.files.StateFile;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;

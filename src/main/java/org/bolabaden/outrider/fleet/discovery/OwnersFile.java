@@ -7,10 +7,10 @@ import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import org.bolabaden.outrider.config.registry.HostName;
 import org.bolabaden.outrider.config.registry.NodeName;
 import org.bolabaden.outrider.support.files.JsonFile;
 import org.bolabaden.outrider.support.json.JsonRecord;
+import org.bolabaden.outrider.support.names.HostName;
 
 /**
  * The content of {@code owners.json} in the state directory, with which this node remembers the owners of names.

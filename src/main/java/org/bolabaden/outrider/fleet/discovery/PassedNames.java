@@ -11,7 +11,6 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.EdgeScheme;
-import org.bolabaden.outrider.config.registry.Endpoint;
 import org.bolabaden.outrider.config.registry.NodeName;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.fleet.discovery.passthrough.OwnNames;
@@ -23,6 +22,7 @@ import org.bolabaden.outrider.fleet.ownership.NameOwners;
 import org.bolabaden.outrider.fleet.ownership.NodeStates;
 import org.bolabaden.outrider.fleet.traefik.HopRouters;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
+import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.names.HostResolver;
 import org.bolabaden.outrider.support.observe.LastResult;
 

@@ -9,11 +9,11 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.config.registry.Endpoint;
 import org.bolabaden.outrider.config.registry.NodeName;
 import org.bolabaden.outrider.fleet.discovery.ways.HopProof;
 import org.bolabaden.outrider.fleet.discovery.ways.KnownHops;
 import org.bolabaden.outrider.fleet.discovery.ways.NodeDoor;
+import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.names.HostResolver;
 
 /**

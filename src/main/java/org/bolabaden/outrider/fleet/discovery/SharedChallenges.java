@@ -5,10 +5,10 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.util.Collection;
 import java.util.Optional;
-import org.bolabaden.outrider.config.registry.Endpoint;
-import org.bolabaden.outrider.config.registry.HostName;
 import org.bolabaden.outrider.config.registry.NodeSettings;
 import org.bolabaden.outrider.fleet.traefik.ChallengeRouters;
+import org.bolabaden.outrider.support.names.Endpoint;
+import org.bolabaden.outrider.support.names.HostName;
 
 /** Keeps the HTTP-01 relay and Traefik's routers to it, as long as Traefik lets other routers answer its challenges. */
 final class SharedChallenges implements AutoCloseable {

@@ -10,7 +10,6 @@ import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.BackendId;
 import org.bolabaden.outrider.config.registry.Balance;
 import org.bolabaden.outrider.config.registry.Check;
-import org.bolabaden.outrider.config.registry.Endpoint;
 import org.bolabaden.outrider.config.registry.HttpVersion;
 import org.bolabaden.outrider.config.registry.Node;
 import org.bolabaden.outrider.config.registry.NodeName;
@@ -22,6 +21,7 @@ import org.bolabaden.outrider.config.registry.StatusRanges;
 import org.bolabaden.outrider.config.registry.UpstreamTls;
 import org.bolabaden.outrider.config.registry.Weight;
 import org.bolabaden.outrider.fleet.ownership.HeardClaims;
+import org.bolabaden.outrider.support.names.Endpoint;
 
 /**
  * Adds to the registry the services that containers publish by {@code outrider.tcp} or {@code outrider.http}, except

@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import org.bolabaden.outrider.config.registry.HostName;
 import org.bolabaden.outrider.config.registry.NodeName;
 import org.bolabaden.outrider.config.registry.NodeSettings;
 import org.bolabaden.outrider.config.registry.Registry;
@@ -19,6 +18,7 @@ import org.bolabaden.outrider.support.files.JsonFile;
 import org.bolabaden.outrider.support.json.JsonRecord;
 import org.bolabaden.outrider.support.json.JsonTrees;
 import org.bolabaden.outrider.support.json.SkippableRecord;
+import org.bolabaden.outrider.support.names.HostName;
 
 /**
  * The content of {@code containers.json} in the state directory: each node's last published containers, and the ports

@@ -3,8 +3,8 @@ package org.bolabaden.outrider.fleet.docker;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import org.bolabaden.outrider.config.registry.HostName;
 import org.bolabaden.outrider.config.registry.Section;
+import org.bolabaden.outrider.support.names.HostName;
 
 /**
  * A container of one node that the others reach at a published port, and not through its Traefik.

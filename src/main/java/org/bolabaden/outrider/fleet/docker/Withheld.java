@@ -9,8 +9,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.DiscoveryRules;
-import org.bolabaden.outrider.config.registry.HostName;
 import org.bolabaden.outrider.config.registry.Registry;
+import org.bolabaden.outrider.support.names.HostName;
 
 /**
  * The hosts and routers that Outrider's own labels keep from being shared. Traefik drops a stopped container's router

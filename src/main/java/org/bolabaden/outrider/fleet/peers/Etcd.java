@@ -20,12 +20,12 @@ import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.Map;
 import java.util.Optional;
-import org.bolabaden.outrider.config.registry.Login;
 import org.bolabaden.outrider.config.registry.PeerStore;
 import org.bolabaden.outrider.support.http.HttpCaller;
 import org.bolabaden.outrider.support.json.JsonTrees;
 import org.bolabaden.outrider.support.names.HostResolver;
 import org.bolabaden.outrider.support.observe.PrintableText;
+import org.bolabaden.outrider.support.secret.Login;
 import org.bolabaden.outrider.support.secret.SecretFile;
 import org.jspecify.annotations.Nullable;
 

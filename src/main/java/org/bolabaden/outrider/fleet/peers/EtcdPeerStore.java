@@ -12,7 +12,6 @@ import java.util.Optional;
 import java.util.Set;
 import org.bolabaden.outrider.config.registry.NodeName;
 import org.bolabaden.outrider.config.registry.PeerStore;
-import org.bolabaden.outrider.report.api.Listener;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -11,9 +11,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
-import org.bolabaden.outrider.config.registry.CheckTls;
 import org.bolabaden.outrider.config.registry.Configuration;
-import org.bolabaden.outrider.config.registry.Endpoint;
 import org.bolabaden.outrider.config.registry.NodeName;
 import org.bolabaden.outrider.config.registry.PeerList;
 import org.bolabaden.outrider.config.registry.ServiceName;
@@ -22,11 +20,13 @@ import org.bolabaden.outrider.fleet.peers.proof.PeerToken;
 import org.bolabaden.outrider.health.drain.Drains;
 import org.bolabaden.outrider.support.files.BackgroundWriter;
 import org.bolabaden.outrider.support.files.StateFile;
+import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.observe.Cadence;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
 import org.bolabaden.outrider.support.observe.SampledMeters;
 import org.bolabaden.outrider.support.tls.CertificateEvents;
+import org.bolabaden.outrider.support.tls.CheckTls;
 import org.bolabaden.outrider.support.tls.ReloadingTlsFiles;
 
 /**

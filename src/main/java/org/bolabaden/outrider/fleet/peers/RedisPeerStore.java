@@ -11,12 +11,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
-import org.bolabaden.outrider.config.registry.CheckTls;
-import org.bolabaden.outrider.config.registry.Endpoint;
-import org.bolabaden.outrider.config.registry.HostName;
 import org.bolabaden.outrider.config.registry.NodeName;
 import org.bolabaden.outrider.config.registry.PeerStore;
-import org.bolabaden.outrider.report.api.Listener;
+import org.bolabaden.outrider.support.names.Endpoint;
+import org.bolabaden.outrider.support.names.HostName;
 import org.bolabaden.outrider.support.names.HostResolver;
 import org.bolabaden.outrider.support.redis.ConnectionTarget;
 import org.bolabaden.outrider.support.redis.ConnectionTarget.LoginUse;
@@ -25,6 +23,7 @@ import org.bolabaden.outrider.support.redis.RedisConnector;
 import org.bolabaden.outrider.support.redis.RedisProtocolException;
 import org.bolabaden.outrider.support.redis.Reply;
 import org.bolabaden.outrider.support.time.Deadline;
+import org.bolabaden.outrider.support.tls.CheckTls;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,12 +1,25 @@
 package org.bolabaden.outrider.fleet.traefik;
 
+import java.time.Duration;
 import java.util.Optional;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
 import org.bolabaden.outrider.support.observe.Trouble;
 
 /** Counts the polls of Traefik's API that failed, and reports when it fails and recovers. One thread reports; any thread may ask. */
-final class ApiHealth {
+public final class ApiHealth {
+    /** The words that a fault message contains if Traefik has no API. */
+    public static final String API_OFF = "Traefik's API is switched off";
+
+    /**
+     * The words that a fault message contains if Outrider's own router to the API cannot be written into Traefik's
+     * directory.
+     */
+    public static final String ROUTER_NOT_WRITTEN = ApiRouterFile.NAME + " cannot be written";
+
+    /** How long the API's first answer may take, since Traefik needs some seconds to load Outrider's own router to it. */
+    public static final Duration FIRST_ANSWER = ApiRouter.PATIENCE.multipliedBy(4);
+
     private static final int REPORTED_AT = 3;
 
     private final EventSink events;
@@ -17,13 +30,13 @@ final class ApiHealth {
     private int unanswered;
     private boolean refusalReported;
 
-    ApiHealth(EventSink events) {
+    public ApiHealth(EventSink events) {
         this.events = events;
         this.downReport = new Trouble(events);
     }
 
     /** Returns why the last poll of Traefik's API failed; empty if it succeeded. */
-    Optional<String> lastFault() {
+    public Optional<String> lastFault() {
         return lastFault;
     }
 
@@ -33,7 +46,7 @@ final class ApiHealth {
     }
 
     /** Returns why Traefik counts as down; empty if it does not. */
-    Optional<String> silence() {
+    public Optional<String> silence() {
         return silence;
     }
 

@@ -66,7 +66,7 @@ final class ApiRouter {
             try {
                 RouterFile.API.write(rendered, next.text());
             } catch (IOException refused) {
-                throw new IOException(RunningTraefik.ROUTER_NOT_WRITTEN + " in " + file.getParent(), refused);
+                throw new IOException(ApiHealth.ROUTER_NOT_WRITTEN + " in " + file.getParent(), refused);
             }
             last = Optional.of(next);
         }

@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.fleet.traefik.model.FileAdapter;
+import org.bolabaden.outrider.fleet.traefik.model.Kind;
 
 /**
  * The text of {@code outrider-api.yaml}: a router to Traefik's API for this machine and this process alone. It holds no secret.

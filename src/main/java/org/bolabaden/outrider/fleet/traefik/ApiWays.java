@@ -7,9 +7,9 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.config.registry.HostName;
 import org.bolabaden.outrider.config.registry.MachineAddresses;
 import org.bolabaden.outrider.fleet.traefik.ApiConnection.Way;
+import org.bolabaden.outrider.support.names.HostName;
 
 /**
  * The source and destination addresses to try when connecting to the entry points of this machine's Traefik. None leads

@@ -3,9 +3,10 @@ package org.bolabaden.outrider.fleet.traefik;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
-import org.bolabaden.outrider.config.registry.Endpoint;
 import org.bolabaden.outrider.config.registry.Hops;
 import org.bolabaden.outrider.config.registry.NodeSettings;
+import org.bolabaden.outrider.fleet.traefik.model.Kind;
+import org.bolabaden.outrider.support.names.Endpoint;
 
 /**
  * Writes outrider-acme.yaml: the Traefik routers that let a node pass an ACME HTTP-01 challenge, whichever node the

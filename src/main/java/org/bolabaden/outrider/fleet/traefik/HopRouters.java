@@ -6,8 +6,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.config.registry.Endpoint;
 import org.bolabaden.outrider.config.registry.NodeSettings;
+import org.bolabaden.outrider.fleet.traefik.model.Kind;
+import org.bolabaden.outrider.support.names.Endpoint;
 
 /**
  * Writes the Traefik routers with which nodes test their connections to each other, in a file of their own.

@@ -5,10 +5,11 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
-import org.bolabaden.outrider.config.registry.Endpoint;
 import org.bolabaden.outrider.config.registry.NodeSettings;
+import org.bolabaden.outrider.fleet.traefik.model.Kind;
 import org.bolabaden.outrider.fleet.traefik.model.TlsEntryPoints;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
+import org.bolabaden.outrider.support.names.Endpoint;
 
 /**
  * The routers that lead an authority's HTTP-01 challenges to Outrider. They exist only while a node of the fleet orders, and only for the

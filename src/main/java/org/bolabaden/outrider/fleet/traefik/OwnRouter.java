@@ -3,6 +3,7 @@ package org.bolabaden.outrider.fleet.traefik;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.bolabaden.outrider.fleet.traefik.model.Kind;
 import org.bolabaden.outrider.fleet.traefik.model.Protocol;
 import org.bolabaden.outrider.fleet.traefik.model.Rule;
 

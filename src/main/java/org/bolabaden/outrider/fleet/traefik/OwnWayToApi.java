@@ -155,7 +155,7 @@ final class OwnWayToApi {
 
     private static String explain(List<Integer> statuses, IntFunction<String> refused) {
         if (statuses.contains(ApiRouterFile.API_OFF)) {
-            return RunningTraefik.API_OFF + ", expected 'api: {}' in its settings";
+            return ApiHealth.API_OFF + ", expected 'api: {}' in its settings";
         }
         return statuses.contains(ApiRouterFile.NOT_LOCAL)
                 ? "Traefik sees Outrider come from an address that is not this machine's"

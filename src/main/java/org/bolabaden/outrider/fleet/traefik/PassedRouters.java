@@ -8,8 +8,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.config.registry.Endpoint;
 import org.bolabaden.outrider.config.registry.NodeSettings;
+import org.bolabaden.outrider.fleet.traefik.model.Kind;
+import org.bolabaden.outrider.support.names.Endpoint;
 
 /**
  * The routers that pass connections through to other nodes, in a file of their own beside the rendered one. Every

@@ -10,21 +10,23 @@ import java.nio.file.NotDirectoryException;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.apply.render.OutputStore;
-import org.bolabaden.outrider.apply.render.Proxy;
-import org.bolabaden.outrider.apply.render.Renderer;
 import org.bolabaden.outrider.config.registry.CertificatePlaces;
 import org.bolabaden.outrider.config.registry.NodeSettings.Template;
+import org.bolabaden.outrider.config.registry.Proxy;
 import org.bolabaden.outrider.fleet.traefik.model.FileAdapter;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 
 /** Reads the user's files in the directories to which Outrider writes for Traefik. Not thread-safe. */
-final class ProviderFiles {
+public final class ProviderFiles {
+    /** Traefik descends into subdirectories without a limit, but no real directory of configurations is deeper. */
+    public static final int DEEPEST = 8;
+
     private static final Set<String> OWN_FILES = Stream.concat(
                     Stream.of(CertificatePlaces.TRAEFIK_FILE),
                     Stream.of(RouterFile.values()).map(RouterFile::fileName))
@@ -39,7 +41,7 @@ final class ProviderFiles {
      * @param stateDir holds earlier versions of Outrider's own files, and may lie below their directory
      */
     TraefikConfig read(List<Template> templates, Path stateDir) {
-        Path history = OutputStore.directoryIn(stateDir).toAbsolutePath().normalize();
+        Path history = Template.historyIn(stateDir).toAbsolutePath().normalize();
         Map<Path, Optional<String>> now = new LinkedHashMap<>();
         ofOthers(templates).stream()
                 .filter(file -> !file.startsWith(history))
@@ -73,7 +75,7 @@ final class ProviderFiles {
     static List<Path> rendered(List<Template> templates) {
         return templates.stream()
                 .filter(template -> Proxy.of(template) == Proxy.TRAEFIK)
-                .filter(template -> template.input().startsWith(Renderer.BUILTIN))
+                .filter(template -> template.isBuiltin())
                 .map(template -> template.output().toAbsolutePath().normalize())
                 .toList();
     }
@@ -90,14 +92,20 @@ final class ProviderFiles {
                 .toList();
     }
 
+    /** Returns true if Traefik's file provider reads a file of this name. */
+    public static boolean isProvided(Path path) {
+        String name = String.valueOf(path.getFileName()).toLowerCase(Locale.ROOT);
+        return name.endsWith(".yaml") || name.endsWith(".yml") || name.endsWith(".toml");
+    }
+
     /** A directory that cannot be listed is returned like a file, and so counts as unreadable. */
     private static Stream<Path> files(Path directory, int depth) {
         try (Stream<Path> entries = Files.list(directory)) {
             return entries.sorted().toList().stream().flatMap(entry -> {
                 if (Files.isDirectory(entry, LinkOption.NOFOLLOW_LINKS)) {
-                    return depth < ProviderDirectory.DEEPEST ? files(entry, depth + 1) : Stream.empty();
+                    return depth < DEEPEST ? files(entry, depth + 1) : Stream.empty();
                 }
-                return Stream.of(entry).filter(ProviderDirectory::isProvided).filter(Files::isRegularFile);
+                return Stream.of(entry).filter(ProviderFiles::isProvided).filter(Files::isRegularFile);
             });
         } catch (NoSuchFileException | NotDirectoryException absent) {
             return Stream.empty();

@@ -10,6 +10,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import org.bolabaden.outrider.apply.traefik.check.DynamicConfigurationCheck;
 import org.bolabaden.outrider.config.registry.NodeSettings.Template;
 import org.bolabaden.outrider.support.files.AtomicFile;
 import org.bolabaden.outrider.support.files.DraftDirectory;

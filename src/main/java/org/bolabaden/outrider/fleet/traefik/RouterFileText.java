@@ -6,7 +6,8 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import org.bolabaden.outrider.apply.render.Quoting;
+import org.bolabaden.outrider.fleet.traefik.model.Kind;
+import org.bolabaden.outrider.support.files.Quoting;
 
 /** Collects what one {@link RouterFile} defines, and prints it as YAML. Every text is quoted here, and nowhere else. */
 final class RouterFileText {

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads a running Traefik's configuration, at an address of its API or through Outrider's own router. */
 public final class TraefikApi {
-    static final String INTERNAL = "internal";
+    public static final String INTERNAL = "internal";
     static final String FILE = "file";
     // The most pages to read of one API list. No real Traefik has that many, so this only stops a server that never
     // ends its list.

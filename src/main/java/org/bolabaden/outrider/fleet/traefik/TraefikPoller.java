@@ -8,12 +8,12 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import org.bolabaden.outrider.apply.render.Proxy;
 import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.DiscoverySettings;
 import org.bolabaden.outrider.config.registry.Node;
 import org.bolabaden.outrider.config.registry.NodeName;
 import org.bolabaden.outrider.config.registry.NodeSettings;
+import org.bolabaden.outrider.config.registry.Proxy;
 import org.bolabaden.outrider.config.registry.Stage;
 import org.bolabaden.outrider.config.registry.TraefikVersion;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
@@ -41,7 +41,7 @@ public final class TraefikPoller implements Stage {
     private final ApiHealth health;
     private final TraefikReader reader;
     private final TlsChallengeCache tlsChallenge = new TlsChallengeCache();
-    private final HttpsDoorSearch door = new HttpsDoorSearch();
+    private final HttpsEntryPointSearch door = new HttpsEntryPointSearch();
     private final Worker worker;
     private final AllRouters allRouters = new AllRouters(this::wakeUp);
     private volatile Planning planner = (snapshot, pending) -> {};
@@ -52,7 +52,7 @@ public final class TraefikPoller implements Stage {
     private long paced = read;
 
     /** The router planner's listener. It is called after every reading, whether or not the API answered. */
-    interface Planning {
+    public interface Planning {
         /**
          * Takes the latest snapshot of Traefik.
          *
@@ -98,7 +98,7 @@ public final class TraefikPoller implements Stage {
                         .reason(bug.toString())));
     }
 
-    void planWith(Planning listener) {
+    public void planWith(Planning listener) {
         planner = listener;
     }
 
@@ -112,7 +112,7 @@ public final class TraefikPoller implements Stage {
         asker = everySecond;
     }
 
-    ApiHealth health() {
+    public ApiHealth health() {
         return health;
     }
 

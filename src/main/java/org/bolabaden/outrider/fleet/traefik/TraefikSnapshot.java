@@ -1,6 +1,7 @@
 package org.bolabaden.outrider.fleet.traefik;
 
 import java.util.Optional;
+import org.bolabaden.outrider.config.registry.NodeSettings;
 import org.bolabaden.outrider.config.registry.TraefikVersion;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 
@@ -11,6 +12,19 @@ import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
  * @param running what its API showed last, with the TLS options of the files; empty if it never answered
  * @param version its release; empty if not known
  */
-record TraefikSnapshot(TraefikConfig files, Optional<TraefikConfig> running, Optional<TraefikVersion> version) {
+public record TraefikSnapshot(TraefikConfig files, Optional<TraefikConfig> running, Optional<TraefikVersion> version) {
     static final TraefikSnapshot NOTHING = new TraefikSnapshot(TraefikConfig.EMPTY, Optional.empty(), Optional.empty());
+
+    /** Reads Traefik once, for a command. It writes no router to the API. */
+    public static TraefikSnapshot readOnce(NodeSettings settings, ApiHealth health) {
+        TraefikReader reader = new TraefikReader(health);
+        if (TraefikPoller.writesForTraefik(settings)) {
+            reader.read(
+                    settings,
+                    Optional.empty(),
+                    settings.discovery().isEmpty()
+                            || ApiSearch.configured(settings).isPresent());
+        }
+        return reader.snapshot();
+    }
 }

@@ -1,7 +1,7 @@
 /**
- * The Traefik on this node. The package polls its API and files for the planner and for discovery, and plans Outrider's routers beside
- * the user's. It checks rendered files, since Traefik has no command for that and drops all files of the provider when one cannot be read.
- * And it reads Traefik's metrics for the registry's services.
+ * Reads the Traefik on this node: its API, the user's files beside the rendered one, and its metrics. Out go a {@link
+ * org.bolabaden.outrider.fleet.traefik.TraefikSnapshot} for discovery and for the planner of routers, and the counters
+ * of the registry's services.
  */
 @NullMarked
 package org.bolabaden.outrider.fleet.traefik;

@@ -9,11 +9,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.config.registry.Backend;
-import org.bolabaden.outrider.config.registry.Endpoint;
 import org.bolabaden.outrider.fleet.discovery.WatchedBackend;
 import org.bolabaden.outrider.fleet.discovery.ways.CheckStreak;
 import org.bolabaden.outrider.fleet.discovery.ways.EdgeGreeting;
 import org.bolabaden.outrider.health.probe.FailureReason;
+import org.bolabaden.outrider.support.names.Endpoint;
 
 /**
  * Groups the discovered backends by the edge through which they are reached, and says what the state of an edge means

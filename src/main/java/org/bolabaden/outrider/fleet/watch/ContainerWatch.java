@@ -13,7 +13,6 @@ import java.util.stream.Collectors;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.BackendId;
 import org.bolabaden.outrider.config.registry.Configuration;
-import org.bolabaden.outrider.config.registry.Endpoint;
 import org.bolabaden.outrider.config.registry.NodeName;
 import org.bolabaden.outrider.config.registry.Stage;
 import org.bolabaden.outrider.fleet.discovery.DiscoveryStage;
@@ -29,6 +28,7 @@ import org.bolabaden.outrider.health.probe.ProbeMetrics;
 import org.bolabaden.outrider.health.probe.ProbeResult;
 import org.bolabaden.outrider.health.verdicts.BackendHealth;
 import org.bolabaden.outrider.health.verdicts.HealthTracker;
+import org.bolabaden.outrider.support.names.Endpoint;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -12,13 +12,13 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.BackendId;
 import org.bolabaden.outrider.config.registry.Check;
-import org.bolabaden.outrider.config.registry.Endpoint;
 import org.bolabaden.outrider.config.registry.ServiceName;
 import org.bolabaden.outrider.fleet.discovery.OwnContainer;
 import org.bolabaden.outrider.fleet.discovery.WatchedBackend;
 import org.bolabaden.outrider.fleet.discovery.ways.CheckStreak;
 import org.bolabaden.outrider.fleet.discovery.ways.UnlistedBackend;
 import org.bolabaden.outrider.health.probe.ProbeResult;
+import org.bolabaden.outrider.support.names.Endpoint;
 
 /** What connections to the ports of this node's own containers have shown. Not thread-safe. */
 final class OwnContainers {

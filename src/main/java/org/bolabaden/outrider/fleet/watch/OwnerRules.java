@@ -1,12 +1,12 @@
 package org.bolabaden.outrider.fleet.watch;
 
 import java.util.List;
-import org.bolabaden.outrider.config.registry.HostName;
 import org.bolabaden.outrider.fleet.discovery.OwnContainer;
 import org.bolabaden.outrider.fleet.discovery.ways.CheckStreak;
 import org.bolabaden.outrider.health.probe.FailureReason;
 import org.bolabaden.outrider.health.probe.FailureReason.Kind;
 import org.bolabaden.outrider.health.probe.ProbeResult;
+import org.bolabaden.outrider.support.names.HostName;
 
 /**
  * Judges the health of a container on this node without sending it a request. Pure.

@@ -9,11 +9,11 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Backend;
-import org.bolabaden.outrider.config.registry.HostName;
 import org.bolabaden.outrider.config.registry.NodeName;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.ServiceName;
 import org.bolabaden.outrider.config.registry.yaml.NearestName;
+import org.bolabaden.outrider.support.names.HostName;
 import org.bolabaden.outrider.support.observe.PrintableText;
 
 /**

@@ -15,9 +15,8 @@ import org.bolabaden.outrider.config.registry.BackendId;
 import org.bolabaden.outrider.config.registry.ServiceName;
 import org.bolabaden.outrider.health.outliers.Suspicion.Ejection;
 import org.bolabaden.outrider.health.outliers.Suspicion.Trial;
-import org.bolabaden.outrider.plan.Outliers;
-import org.bolabaden.outrider.report.overview.Cause;
-import org.bolabaden.outrider.report.overview.Condition;
+import org.bolabaden.outrider.support.cause.Cause;
+import org.bolabaden.outrider.support.cause.Condition;
 import org.bolabaden.outrider.support.observe.Event;
 
 /** The findings of outlier detection at one moment, and their form for plans, events and {@code status}. Pure. */

@@ -20,14 +20,10 @@ import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.Section;
 import org.bolabaden.outrider.config.registry.ServiceName;
 import org.bolabaden.outrider.config.registry.Stage;
-import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 import org.bolabaden.outrider.health.probe.ProbeResult;
 import org.bolabaden.outrider.health.verdicts.BackendHealth;
-import org.bolabaden.outrider.plan.Outliers;
-import org.bolabaden.outrider.plan.Plan;
-import org.bolabaden.outrider.plan.ServicePlan;
-import org.bolabaden.outrider.report.overview.Cause;
-import org.bolabaden.outrider.report.overview.CauseSource;
+import org.bolabaden.outrider.support.cause.Cause;
+import org.bolabaden.outrider.support.cause.CauseSource;
 import org.bolabaden.outrider.support.observe.Cadence;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
@@ -59,16 +55,16 @@ public final class OutlierStage implements Stage, CauseSource {
      *
      * @param haproxy the latest counters of HAProxy's servers; empty: there are none
      * @param traefik the latest counters of Traefik's services, by their full names
-     * @param routers Traefik's configuration from other providers
+     * @param routers the services under which Traefik counts the requests of each router of another provider
      * @param prober makes one check
      */
     public record Inputs(
-            Supplier<Plan> plan,
+            Supplier<Rotation> rotation,
             Function<BackendId, Optional<BackendHealth>> health,
             Supplier<Optional<Map<BackendId, ResponseCounts>>> haproxy,
             Supplier<Optional<Map<String, ResponseCounts>>> traefik,
             Runnable readTraefikSoon,
-            Supplier<Optional<TraefikConfig>> routers,
+            Supplier<Map<String, List<String>>> routers,
             Function<Backend, CompletionStage<ProbeResult>> prober) {}
 
     /** Creates the stage. It runs {@code replan} whenever {@link #outliers()} has changed. */
@@ -102,14 +98,15 @@ public final class OutlierStage implements Stage, CauseSource {
 
     private Duration turn() {
         Instant now = watchTime();
-        Plan plan = inputs.plan().get();
-        count(plan, now);
-        watches.keySet().removeIf(service -> !enabled || !isSite(plan.services().get(service)));
+        Rotation rotation = inputs.rotation().get();
+        count(rotation, now);
+        watches.keySet()
+                .removeIf(service -> !enabled || !isSite(rotation.services().get(service)));
         asking.keySet().retainAll(watches.keySet());
         watches.forEach((service, watch) ->
-                judge(watch, Twins.of(Objects.requireNonNull(plan.services().get(service)), inputs.health()), now));
+                judge(watch, Twins.of(Objects.requireNonNull(rotation.services().get(service)), inputs.health()), now));
         watches.values().removeIf(watch -> watch.isIdle(now));
-        publish(OutlierReport.of(watches, now), plan);
+        publish(OutlierReport.of(watches, now), rotation);
         if (watches.values().stream().anyMatch(watch -> watch.isInAHurry(now))) {
             inputs.readTraefikSoon().run();
             return PACE.dividedBy(2);
@@ -117,13 +114,13 @@ public final class OutlierStage implements Stage, CauseSource {
         return Cadence.pause(PACE);
     }
 
-    private static boolean isSite(@Nullable ServicePlan service) {
+    private static boolean isSite(Rotation.@Nullable Members service) {
         return service != null && service.service().section() == Section.HTTP && !service.exclusive();
     }
 
-    private void count(Plan plan, Instant now) {
+    private void count(Rotation rotation, Instant now) {
         haproxy.next(inputs.haproxy().get(), now).forEach((backend, outcomes) -> count(Set.of(backend), outcomes, now));
-        traefik.next(inputs.traefik().get(), plan, inputs.routers().get(), now)
+        traefik.next(inputs.traefik().get(), rotation, inputs.routers(), now)
                 .forEach(counted -> count(counted.backends(), counted.outcomes(), now));
     }
 
@@ -145,7 +142,7 @@ public final class OutlierStage implements Stage, CauseSource {
         }
     }
 
-    private void publish(OutlierReport next, Plan plan) {
+    private void publish(OutlierReport next, Rotation rotation) {
         OutlierReport before = report;
         report = next;
         if (!next.forPlan().equals(before.forPlan())) {
@@ -153,8 +150,8 @@ public final class OutlierStage implements Stage, CauseSource {
         }
         next.eventsSince(before)
                 .forEach(event -> events.emit(event.service()
-                        .map(service -> plan.services().get(new ServiceName(service)))
-                        .flatMap(ServicePlan::allMuted)
+                        .map(service -> rotation.services().get(new ServiceName(service)))
+                        .flatMap(Rotation.Members::allMuted)
                         .map(event::muted)
                         .orElse(event)));
     }

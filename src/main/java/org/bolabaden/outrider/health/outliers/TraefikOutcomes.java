@@ -8,10 +8,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.BackendId;
-import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
-import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.support.observe.ResponseCounts;
 
 /**
@@ -42,9 +41,12 @@ final class TraefikOutcomes {
      * @param reading the latest counters of Traefik's services, by their full names
      */
     List<Counted> next(
-            Optional<Map<String, ResponseCounts>> reading, Plan plan, Optional<TraefikConfig> traefik, Instant now) {
-        follow(plan, now);
-        TraefikServices services = new TraefikServices(plan, traefik, takenOut.keySet());
+            Optional<Map<String, ResponseCounts>> reading,
+            Rotation rotation,
+            Supplier<Map<String, List<String>>> traefik,
+            Instant now) {
+        follow(rotation, now);
+        TraefikServices services = new TraefikServices(rotation, traefik, takenOut.keySet());
         Map<String, Outcomes> grown = growth.next(reading, now);
         List<Counted> counted = new ArrayList<>();
         grown.forEach((name, outcomes) ->
@@ -53,18 +55,18 @@ final class TraefikOutcomes {
         return counted;
     }
 
-    private void follow(Plan plan, Instant now) {
-        if (plan.sequence() == sequence) {
+    private void follow(Rotation rotation, Instant now) {
+        if (rotation.sequence() == sequence) {
             return;
         }
         Map<BackendId, Backend> next = new HashMap<>();
-        plan.services().values().stream()
-                .flatMap(TraefikServices::ready)
+        rotation.services().values().stream()
+                .flatMap(Rotation.Members::ready)
                 .forEach(backend -> next.put(backend.id(), backend));
         ready.values().stream()
                 .filter(backend -> !next.containsKey(backend.id()))
                 .forEach(backend -> takenOut.put(backend, now));
         ready = next;
-        sequence = plan.sequence();
+        sequence = rotation.sequence();
     }
 }

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Backend;
@@ -13,10 +14,6 @@ import org.bolabaden.outrider.config.registry.BackendId;
 import org.bolabaden.outrider.config.registry.RouteLeg;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.ServiceName;
-import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
-import org.bolabaden.outrider.plan.Plan;
-import org.bolabaden.outrider.plan.ServerPlan;
-import org.bolabaden.outrider.plan.ServicePlan;
 import org.jspecify.annotations.Nullable;
 
 /** Tells which backends stand behind a service in Traefik's metrics. Pure. */
@@ -26,8 +23,8 @@ final class TraefikServices {
     private static final String PROVIDER = "@file";
     private static final String AT = ":at:";
 
-    private final Plan plan;
-    private final Optional<TraefikConfig> traefik;
+    private final Rotation rotation;
+    private final Supplier<Map<String, List<String>>> traefik;
     private final Map<ServiceName, List<Backend>> takenOut;
     private @Nullable Map<String, List<BackendId>> containers;
 
@@ -35,12 +32,13 @@ final class TraefikServices {
      * Creates the mapping from Traefik's service names to backends. The names for this node's own containers come from
      * Traefik's configuration.
      *
+     * @param traefik the services under which Traefik counts each router's requests
      * @param takenOut backends that the plan no longer has ready, and that may still have had requests
      */
-    TraefikServices(Plan plan, Optional<TraefikConfig> traefik, Set<Backend> takenOut) {
+    TraefikServices(Rotation rotation, Supplier<Map<String, List<String>>> traefik, Set<Backend> takenOut) {
         this.takenOut = takenOut.stream()
                 .collect(Collectors.groupingBy(backend -> backend.id().service()));
-        this.plan = plan;
+        this.rotation = rotation;
         this.traefik = traefik;
     }
 
@@ -75,20 +73,14 @@ final class TraefikServices {
                 .filter(backends -> !backends.isEmpty());
     }
 
-    private Stream<Backend> members(ServicePlan service) {
+    private Stream<Backend> members(Rotation.Members service) {
         return Stream.concat(
-                ready(service), takenOut.getOrDefault(service.service().name(), List.of()).stream());
+                service.ready(), takenOut.getOrDefault(service.service().name(), List.of()).stream());
     }
 
-    static Stream<Backend> ready(ServicePlan service) {
-        return service.servers().stream()
-                .filter(server -> server.admin() == ServerPlan.Admin.READY)
-                .map(ServerPlan::backend);
-    }
-
-    private Optional<ServicePlan> planned(String name) {
+    private Optional<Rotation.Members> planned(String name) {
         try {
-            return Optional.ofNullable(plan.services().get(new ServiceName(name)));
+            return Optional.ofNullable(rotation.services().get(new ServiceName(name)));
         } catch (IllegalArgumentException usersOwn) {
             return Optional.empty();
         }
@@ -113,37 +105,25 @@ final class TraefikServices {
 
     private Map<String, List<BackendId>> containers() {
         if (containers == null) {
-            Map<String, List<BackendId>> found = new HashMap<>();
-            traefik.ifPresent(config -> findContainers(config.http(), found));
-            containers = found;
+            containers = findContainers(traefik.get());
         }
         return containers;
     }
 
-    private void findContainers(TraefikConfig.Routing http, Map<String, List<BackendId>> found) {
-        Map<String, String> services = new HashMap<>();
-        http.routers().values().forEach(router -> services.put(router.shortName(), router.service()));
-        for (ServicePlan service : plan.services().values()) {
-            service.service()
+    private Map<String, List<BackendId>> findContainers(Map<String, List<String>> countedByRouter) {
+        Map<String, List<BackendId>> found = new HashMap<>();
+        for (Rotation.Members service : rotation.services().values()) {
+            List<String> counted = service.service()
                     .route()
-                    .map(route -> services.get(route.router()))
-                    .ifPresent(name -> service.service().backends().stream()
-                            .filter(Backend::local)
-                            .forEach(backend -> withChildren(http, name)
-                                    .forEach(counted -> found.computeIfAbsent(counted, _ -> new ArrayList<>())
-                                            .add(backend.id()))));
+                    .map(route -> countedByRouter.get(route.router()))
+                    .orElse(List.of());
+            for (String name : counted) {
+                service.service().backends().stream()
+                        .filter(Backend::local)
+                        .forEach(backend -> found.computeIfAbsent(name, _ -> new ArrayList<>())
+                                .add(backend.id()));
+            }
         }
-    }
-
-    /**
-     * Returns the service and its children, since Traefik counts only at load balancers. Mirrors are left out: their
-     * responses reach no visitor.
-     */
-    private static Stream<String> withChildren(TraefikConfig.Routing http, String name) {
-        return Stream.concat(
-                Stream.of(name),
-                Stream.ofNullable(http.services().get(name))
-                        .filter(service -> !service.type().equals("mirroring"))
-                        .flatMap(service -> service.children().stream()));
+        return found;
     }
 }

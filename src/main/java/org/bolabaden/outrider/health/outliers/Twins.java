@@ -11,8 +11,6 @@ import org.bolabaden.outrider.config.registry.Balance;
 import org.bolabaden.outrider.config.registry.DiscoveredRoute;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.health.verdicts.BackendHealth;
-import org.bolabaden.outrider.plan.ServerPlan;
-import org.bolabaden.outrider.plan.ServicePlan;
 
 /**
  * The backends of one service that may serve as far as checks and drains go.
@@ -25,11 +23,8 @@ record Twins(Service service, List<Backend> up, Set<BackendId> doubted) {
      * Finds the service's backends that pass their checks and may serve. That includes backends taken out for failing
      * visitors' requests, which the plan shows as held.
      */
-    static Twins of(ServicePlan plan, Function<BackendId, Optional<BackendHealth>> health) {
-        List<Backend> up = plan.servers().stream()
-                .filter(server -> server.admin() == ServerPlan.Admin.READY
-                        || server.caveats().contains(ServerPlan.Caveat.HELD))
-                .map(ServerPlan::backend)
+    static Twins of(Rotation.Members members, Function<BackendId, Optional<BackendHealth>> health) {
+        List<Backend> up = members.readyOrHeld()
                 .filter(backend -> backend.weight().value() > 0)
                 .filter(backend -> health.apply(backend.id())
                         .filter(known -> known.verdict().up())
@@ -42,7 +37,7 @@ record Twins(Service service, List<Backend> up, Set<BackendId> doubted) {
                         .filter(result -> !result.passed())
                         .isPresent())
                 .collect(Collectors.toSet());
-        return new Twins(plan.service(), up, doubted);
+        return new Twins(members.service(), up, doubted);
     }
 
     Set<BackendId> ids() {

@@ -12,9 +12,9 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.Check;
-import org.bolabaden.outrider.config.registry.CheckTls;
-import org.bolabaden.outrider.config.registry.Endpoint;
-import org.bolabaden.outrider.config.registry.HostName;
+import org.bolabaden.outrider.support.names.Endpoint;
+import org.bolabaden.outrider.support.names.HostName;
+import org.bolabaden.outrider.support.tls.CheckTls;
 import org.jspecify.annotations.Nullable;
 
 /** Everything about a backend's check that is the same every time, worked out once: the request's bytes above all. */

@@ -15,9 +15,9 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.TrustManager;
-import org.bolabaden.outrider.config.registry.CheckTls;
-import org.bolabaden.outrider.config.registry.HostName;
+import org.bolabaden.outrider.support.names.HostName;
 import org.bolabaden.outrider.support.tls.AnyCertificate;
+import org.bolabaden.outrider.support.tls.CheckTls;
 import org.bolabaden.outrider.support.tls.PemFiles;
 import org.bolabaden.outrider.support.tls.PemFiles.Stamp;
 

@@ -2,7 +2,7 @@ package org.bolabaden.outrider.health.probe;
 
 import java.nio.file.Path;
 import java.util.Optional;
-import org.bolabaden.outrider.config.registry.CheckTls;
+import org.bolabaden.outrider.support.tls.CheckTls;
 
 /**
  * The identity that a backend must prove in a check over TLS.

@@ -3,8 +3,8 @@ package org.bolabaden.outrider.health.sentinel;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.Set;
-import org.bolabaden.outrider.config.registry.Endpoint;
 import org.bolabaden.outrider.config.registry.ServiceName;
+import org.bolabaden.outrider.support.names.Endpoint;
 
 /**
  * The state of the connection to one Sentinel or Redis server.

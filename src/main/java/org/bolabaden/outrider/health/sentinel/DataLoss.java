@@ -1,8 +1,8 @@
 package org.bolabaden.outrider.health.sentinel;
 
 import java.time.Instant;
-import org.bolabaden.outrider.config.registry.Endpoint;
 import org.bolabaden.outrider.config.registry.ServiceName;
+import org.bolabaden.outrider.support.names.Endpoint;
 
 /** A primary came back from a restart without most of its keys. */
 public record DataLoss(ServiceName service, Endpoint primary, Instant at, long keysBefore, long keysAfter) {

@@ -6,8 +6,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
-import org.bolabaden.outrider.config.registry.Endpoint;
 import org.bolabaden.outrider.health.sentinel.Failover.Kind;
+import org.bolabaden.outrider.support.names.Endpoint;
 
 /**
  * The current and the recent failovers of one service. Pure. It only records; no decision depends on it.

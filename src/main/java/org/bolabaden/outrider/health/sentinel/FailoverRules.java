@@ -2,9 +2,9 @@ package org.bolabaden.outrider.health.sentinel;
 
 import java.util.Optional;
 import java.util.Set;
-import org.bolabaden.outrider.config.registry.Endpoint;
 import org.bolabaden.outrider.health.sentinel.FailoverInput.Named;
 import org.bolabaden.outrider.health.sentinel.FailoverInput.Voted;
+import org.bolabaden.outrider.support.names.Endpoint;
 
 /**
  * Decides which Redis server may get a service's sessions. Pure: the same input gives the same decision.

@@ -2,8 +2,8 @@ package org.bolabaden.outrider.health.sentinel;
 
 import java.time.Duration;
 import java.util.Optional;
-import org.bolabaden.outrider.config.registry.Endpoint;
 import org.bolabaden.outrider.health.sentinel.FailoverInput.Named;
+import org.bolabaden.outrider.support.names.Endpoint;
 
 /**
  * Decides whether to follow Sentinels that name another primary without a later epoch. Pure.

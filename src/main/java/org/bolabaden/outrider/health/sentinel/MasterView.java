@@ -1,7 +1,7 @@
 package org.bolabaden.outrider.health.sentinel;
 
 import java.util.Set;
-import org.bolabaden.outrider.config.registry.Endpoint;
+import org.bolabaden.outrider.support.names.Endpoint;
 
 /**
  * One Sentinel's view of a master, from its answer to {@code SENTINEL MASTER}.

@@ -3,7 +3,7 @@ package org.bolabaden.outrider.health.sentinel;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.function.Consumer;
-import org.bolabaden.outrider.config.registry.Endpoint;
+import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
 import org.bolabaden.outrider.support.redis.ConnectionTarget;

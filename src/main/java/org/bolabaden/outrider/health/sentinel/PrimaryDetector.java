@@ -4,7 +4,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.bolabaden.outrider.config.registry.BackendId;
-import org.bolabaden.outrider.config.registry.Endpoint;
+import org.bolabaden.outrider.support.names.Endpoint;
 
 /** Finds a service's primary through Sentinels, by {@code ROLE}, or from the registry. Immutable and pure. */
 sealed interface PrimaryDetector permits MasterTracker, RolePrimaryDetector, ConfiguredPrimary {

@@ -5,9 +5,9 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
-import org.bolabaden.outrider.config.registry.Endpoint;
 import org.bolabaden.outrider.config.registry.ServiceName;
 import org.bolabaden.outrider.support.files.JsonFile;
+import org.bolabaden.outrider.support.names.Endpoint;
 
 /** The content of {@code primaries.json}, which holds the saved decisions about all primaries. */
 public record PrimaryStateFile(Map<ServiceName, SavedPrimary> services) {

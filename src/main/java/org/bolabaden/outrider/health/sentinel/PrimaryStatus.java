@@ -9,8 +9,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.bolabaden.outrider.config.registry.BackendId;
-import org.bolabaden.outrider.config.registry.Endpoint;
 import org.bolabaden.outrider.config.registry.ServiceName;
+import org.bolabaden.outrider.support.names.Endpoint;
 
 /**
  * Everything that is known about one service's primary at one moment.

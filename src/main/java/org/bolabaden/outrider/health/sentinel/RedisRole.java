@@ -1,7 +1,7 @@
 package org.bolabaden.outrider.health.sentinel;
 
 import java.util.Optional;
-import org.bolabaden.outrider.config.registry.Endpoint;
+import org.bolabaden.outrider.support.names.Endpoint;
 
 /**
  * A Redis server's answer to {@code ROLE}. It proves nothing alone: a former primary that returns says master for 10 s.

@@ -9,8 +9,8 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.regex.Pattern;
-import org.bolabaden.outrider.config.registry.Endpoint;
 import org.bolabaden.outrider.health.sentinel.MasterView.Flag;
+import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.redis.Reply;
 
 /** Parses the answers of Sentinels and Redis servers. An answer of an unknown form gives an empty result. Pure. */

@@ -12,9 +12,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import org.bolabaden.outrider.config.registry.Endpoint;
 import org.bolabaden.outrider.config.registry.ServiceName;
 import org.bolabaden.outrider.support.json.JsonRecord;
+import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.observe.Worded;
 
 /** The format of {@code primaries.json}. An invalid value gives an {@link IllegalArgumentException} when it is converted. */

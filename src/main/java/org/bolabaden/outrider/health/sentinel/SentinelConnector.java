@@ -22,8 +22,8 @@ import java.util.concurrent.Flow;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.config.registry.AddressRule;
-import org.bolabaden.outrider.config.registry.Endpoint;
 import org.bolabaden.outrider.config.registry.ServiceName;
+import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.names.HostResolver;
 import org.bolabaden.outrider.support.observe.EventSink;
 import org.bolabaden.outrider.support.redis.ConnectionTarget;
@@ -80,8 +80,11 @@ public class SentinelConnector implements InboundConnector {
      */
     public void start(AddressRule addresses, EventSink events) {
         InstantSource clock = InstantSource.system();
-        HostResolver names =
-                new HostResolver(nameWorkers, HostResolver.Lookup.ofTheMachine().within(addresses), clock);
+        HostResolver names = new HostResolver(
+                nameWorkers,
+                host -> addresses.require(
+                        host, HostResolver.Lookup.ofTheMachine().of(host)),
+                clock);
         RedisConnector dialer =
                 new RedisConnector(loop.owner(), fileWorkers, names, LARGEST_ANSWER, new OpenServers(events));
         sessions = new Sessions(

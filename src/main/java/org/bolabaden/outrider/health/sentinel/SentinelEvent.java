@@ -1,6 +1,6 @@
 package org.bolabaden.outrider.health.sentinel;
 
-import org.bolabaden.outrider.config.registry.Endpoint;
+import org.bolabaden.outrider.support.names.Endpoint;
 
 /**
  * An event that a Sentinel publishes, as far as it matters here. The channel's name is the event's name. The payloads

@@ -1,7 +1,7 @@
 package org.bolabaden.outrider.health.sentinel;
 
 import java.util.Optional;
-import org.bolabaden.outrider.config.registry.Endpoint;
+import org.bolabaden.outrider.support.names.Endpoint;
 
 /** Parses the events that a Sentinel publishes. Unknown events are ignored: the Sentinel is asked again anyway. */
 final class SentinelEvents {

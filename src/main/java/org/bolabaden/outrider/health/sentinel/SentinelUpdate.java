@@ -2,7 +2,7 @@ package org.bolabaden.outrider.health.sentinel;
 
 import java.time.Instant;
 import java.util.Map;
-import org.bolabaden.outrider.config.registry.Endpoint;
+import org.bolabaden.outrider.support.names.Endpoint;
 
 /**
  * A signal for the tracker of a master; decisions depend on nothing else. The signals of one connection keep their

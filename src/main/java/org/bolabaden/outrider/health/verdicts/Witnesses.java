@@ -11,7 +11,6 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.BackendId;
 import org.bolabaden.outrider.config.registry.Check;
-import org.bolabaden.outrider.config.registry.Endpoint;
 import org.bolabaden.outrider.config.registry.HealthRules.IsolationGuard;
 import org.bolabaden.outrider.config.registry.NodeName;
 import org.bolabaden.outrider.config.registry.NodeSettings;
@@ -20,6 +19,7 @@ import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.ServiceName;
 import org.bolabaden.outrider.config.registry.UpstreamTls;
 import org.bolabaden.outrider.config.registry.Weight;
+import org.bolabaden.outrider.support.names.Endpoint;
 
 /**
  * The hosts that this node probes, besides other backends, to find out whether it is cut off: those in the settings,

@@ -8,9 +8,9 @@ import io.vertx.core.net.NetSocket;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.concurrent.TimeUnit;
-import org.bolabaden.outrider.config.registry.Endpoint;
 import org.bolabaden.outrider.health.drain.Drains;
 import org.bolabaden.outrider.report.stages.Stages;
+import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.observe.Event;
 
 /**

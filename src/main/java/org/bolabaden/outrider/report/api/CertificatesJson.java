@@ -7,12 +7,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.apply.certificates.CertificateFacts;
 import org.bolabaden.outrider.apply.certificates.CertificateOrderer;
 import org.bolabaden.outrider.apply.certificates.CertificateStage;
-import org.bolabaden.outrider.apply.certificates.NameSet;
 import org.bolabaden.outrider.apply.certificates.NewestValid;
-import org.bolabaden.outrider.apply.certificates.PeerCertificates;
+import org.bolabaden.outrider.fleet.certificates.CertificateFacts;
+import org.bolabaden.outrider.fleet.certificates.NameSet;
+import org.bolabaden.outrider.fleet.certificates.PeerCertificates;
 import org.bolabaden.outrider.report.stages.Stages;
 
 /** The certificates of the fleet and of this node's proxy, as JSON. It never contains a private key. */
@@ -131,7 +131,7 @@ public final class CertificatesJson {
                         one.notBefore(),
                         one.notAfter(),
                         NewestValid.isValid(one, now),
-                        one.origin().way().word(),
+                        one.origin().method().word(),
                         one.origin().node().value())),
                 holders,
                 byNode.keySet().stream()

@@ -15,12 +15,12 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import org.bolabaden.outrider.apply.certificates.CertificateFacts;
-import org.bolabaden.outrider.apply.certificates.CertificateOrigin;
 import org.bolabaden.outrider.apply.certificates.KeyedCertificate;
-import org.bolabaden.outrider.apply.certificates.NameSet;
 import org.bolabaden.outrider.config.registry.CertificateSettings;
 import org.bolabaden.outrider.config.registry.HostPattern;
+import org.bolabaden.outrider.fleet.certificates.CertificateFacts;
+import org.bolabaden.outrider.fleet.certificates.CertificateOrigin;
+import org.bolabaden.outrider.fleet.certificates.NameSet;
 import org.bolabaden.outrider.report.stages.Stages;
 import org.bolabaden.outrider.support.observe.PrintableText;
 import org.eclipse.microprofile.openapi.annotations.Operation;
@@ -75,7 +75,7 @@ public class CertificatesResource {
     private String whyNot(Optional<String> name) {
         Optional<CertificateFacts> imported = stages.certificates().held().stream()
                 .map(KeyedCertificate::facts)
-                .filter(one -> one.origin().way() == CertificateOrigin.Way.IMPORTED)
+                .filter(one -> one.origin().method() == CertificateOrigin.Method.IMPORTED)
                 .filter(one -> name.map(one.names()::covers).orElse(true))
                 .findFirst();
         if (imported.isPresent()) {

@@ -4,9 +4,9 @@ import io.quarkus.runtime.annotations.RegisterForReflection;
 import java.util.List;
 import org.bolabaden.outrider.report.history.Incident;
 import org.bolabaden.outrider.report.history.Uptime;
-import org.bolabaden.outrider.report.overview.Cause;
-import org.bolabaden.outrider.report.overview.Condition;
 import org.bolabaden.outrider.report.overview.Overview;
+import org.bolabaden.outrider.support.cause.Cause;
+import org.bolabaden.outrider.support.cause.Condition;
 import org.bolabaden.outrider.support.observe.Traffic;
 
 /**

@@ -21,9 +21,9 @@ import org.bolabaden.outrider.plan.Proxies;
 import org.bolabaden.outrider.plan.ServerPlan;
 import org.bolabaden.outrider.plan.ServicePlan;
 import org.bolabaden.outrider.report.history.Uptime;
-import org.bolabaden.outrider.report.overview.Condition;
 import org.bolabaden.outrider.report.overview.Overview;
 import org.bolabaden.outrider.report.stages.Stages;
+import org.bolabaden.outrider.support.cause.Condition;
 import org.bolabaden.outrider.support.observe.Traffic;
 import org.bolabaden.outrider.support.observe.Version;
 

@@ -6,7 +6,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.bolabaden.outrider.config.registry.BackendId;
-import org.bolabaden.outrider.config.registry.Endpoint;
 import org.bolabaden.outrider.health.sentinel.Epoch;
 import org.bolabaden.outrider.health.sentinel.MinReplicas;
 import org.bolabaden.outrider.health.sentinel.Primary.Offered;
@@ -14,6 +13,7 @@ import org.bolabaden.outrider.health.sentinel.Primary.Unknown;
 import org.bolabaden.outrider.health.sentinel.Primary.Withheld;
 import org.bolabaden.outrider.health.sentinel.PrimaryStatus;
 import org.bolabaden.outrider.health.sentinel.SentinelId;
+import org.bolabaden.outrider.support.names.Endpoint;
 
 /** Primaries and their failovers as JSON. This is public API: change it only on purpose. */
 @RegisterForReflection

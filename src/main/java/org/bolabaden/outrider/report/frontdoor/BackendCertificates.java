@@ -15,12 +15,12 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.BackendId;
 import org.bolabaden.outrider.config.registry.Check;
-import org.bolabaden.outrider.config.registry.Endpoint;
 import org.bolabaden.outrider.config.registry.ServiceName;
 import org.bolabaden.outrider.fleet.discovery.WatchedBackend;
 import org.bolabaden.outrider.health.probe.FailureReason;
 import org.bolabaden.outrider.health.probe.ProbeResult;
 import org.bolabaden.outrider.report.frontdoor.Handshakes.Target;
+import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.observe.LastResult;
 import org.bolabaden.outrider.support.time.Deadline;
 

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509TrustManager;
-import org.bolabaden.outrider.config.registry.HostName;
+import org.bolabaden.outrider.support.names.HostName;
 import org.bolabaden.outrider.support.observe.PrintableText;
 import org.bolabaden.outrider.support.tls.PemFiles;
 

@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.bolabaden.outrider.config.registry.Endpoint;
 import org.bolabaden.outrider.report.frontdoor.Handshakes.Target;
+import org.bolabaden.outrider.support.names.Endpoint;
 
 /**
  * The one watcher of the certificates that proxies show. A handshake with this node's proxy is made once, and its result

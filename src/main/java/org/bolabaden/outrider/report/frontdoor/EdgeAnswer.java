@@ -2,7 +2,7 @@ package org.bolabaden.outrider.report.frontdoor;
 
 import java.time.Instant;
 import java.util.Optional;
-import org.bolabaden.outrider.apply.certificates.NameSet;
+import org.bolabaden.outrider.fleet.certificates.NameSet;
 
 /** The result of a TLS handshake with this node's proxy for one name. */
 sealed interface EdgeAnswer {

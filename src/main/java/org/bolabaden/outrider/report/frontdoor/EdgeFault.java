@@ -6,7 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
-import org.bolabaden.outrider.report.overview.Cause;
+import org.bolabaden.outrider.support.cause.Cause;
 
 /**
  * The reason why visitors cannot reach a host name at this node's edge. Names with equal faults make one cause.

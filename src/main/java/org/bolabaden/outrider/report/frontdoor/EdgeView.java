@@ -11,8 +11,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.apply.certificates.CertificateFacts;
 import org.bolabaden.outrider.apply.certificates.NewestValid;
+import org.bolabaden.outrider.fleet.certificates.CertificateFacts;
 
 /**
  * The certificates that this node's proxy presents, compared with those that it could present.

@@ -10,13 +10,13 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.CertificateSettings;
 import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.DiscoverySettings;
-import org.bolabaden.outrider.config.registry.Endpoint;
 import org.bolabaden.outrider.config.registry.FrontDoorRules;
-import org.bolabaden.outrider.config.registry.HostName;
 import org.bolabaden.outrider.config.registry.NodeSettings;
 import org.bolabaden.outrider.fleet.traefik.TraefikApi;
 import org.bolabaden.outrider.fleet.traefik.TraefikPoller;
 import org.bolabaden.outrider.fleet.traefik.model.EntryPoint;
+import org.bolabaden.outrider.support.names.Endpoint;
+import org.bolabaden.outrider.support.names.HostName;
 
 /** Where this node's proxies take HTTPS, as far as its settings and Traefik say. Pure. */
 final class ProxyAddresses {

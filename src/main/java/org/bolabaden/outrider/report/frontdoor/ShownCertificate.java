@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
-import org.bolabaden.outrider.apply.certificates.NameSet;
+import org.bolabaden.outrider.fleet.certificates.NameSet;
 
 /** A certificate that this node's proxy presented in a handshake. */
 public record ShownCertificate(NameSet names, Instant notBefore, Instant notAfter) {

@@ -6,9 +6,9 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import org.bolabaden.outrider.report.overview.Cause;
-import org.bolabaden.outrider.report.overview.Condition;
 import org.bolabaden.outrider.report.overview.NotReadyCauses;
+import org.bolabaden.outrider.support.cause.Cause;
+import org.bolabaden.outrider.support.cause.Condition;
 
 /** Tracks the faults that last now, and since when. Pure; not thread-safe. */
 final class OpenIncidents {

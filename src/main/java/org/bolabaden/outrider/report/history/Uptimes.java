@@ -6,8 +6,8 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.ToIntFunction;
-import org.bolabaden.outrider.report.overview.Condition;
 import org.bolabaden.outrider.report.overview.Overview;
+import org.bolabaden.outrider.support.cause.Condition;
 
 /** Counts how long services and nodes are up. One thread counts, and writes without a lock; any thread may read. */
 final class Uptimes {

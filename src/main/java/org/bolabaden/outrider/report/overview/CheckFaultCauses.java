@@ -10,6 +10,8 @@ import java.util.Map;
 import java.util.Set;
 import org.bolabaden.outrider.report.overview.Facts.OfBackend;
 import org.bolabaden.outrider.report.overview.Facts.OfService;
+import org.bolabaden.outrider.support.cause.Cause;
+import org.bolabaden.outrider.support.cause.Condition;
 
 /** One cause for all backends of a node that are down by the same {@link CheckFault}. */
 final class CheckFaultCauses {

@@ -1,5 +1,6 @@
 package org.bolabaden.outrider.report.overview;
 
+import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.observe.Worded;
 
 /**

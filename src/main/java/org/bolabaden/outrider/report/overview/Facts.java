@@ -7,6 +7,7 @@ import java.util.Optional;
 import org.bolabaden.outrider.health.drain.Drain;
 import org.bolabaden.outrider.health.verdicts.Isolation;
 import org.bolabaden.outrider.health.verdicts.Verdict;
+import org.bolabaden.outrider.support.cause.Cause;
 
 /**
  * The inputs from which an overview is made.

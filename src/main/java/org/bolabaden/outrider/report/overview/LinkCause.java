@@ -1,6 +1,8 @@
 package org.bolabaden.outrider.report.overview;
 
 import java.util.List;
+import org.bolabaden.outrider.support.cause.Cause;
+import org.bolabaden.outrider.support.cause.Condition;
 
 /** Says that the link to a living node is missing, and what follows for visitors. */
 final class LinkCause {

@@ -18,6 +18,8 @@ import org.bolabaden.outrider.report.overview.Facts.Contact;
 import org.bolabaden.outrider.report.overview.Facts.OfBackend;
 import org.bolabaden.outrider.report.overview.Facts.OfNode;
 import org.bolabaden.outrider.report.overview.Facts.OfService;
+import org.bolabaden.outrider.support.cause.Cause;
+import org.bolabaden.outrider.support.cause.Condition;
 
 /** Works out the condition of each node, and the causes that concern a node as a whole. */
 final class NodeCauses {

@@ -13,6 +13,8 @@ import java.util.stream.Collectors;
 import org.bolabaden.outrider.health.verdicts.Verdict;
 import org.bolabaden.outrider.report.overview.Facts.OfBackend;
 import org.bolabaden.outrider.report.overview.Facts.OfService;
+import org.bolabaden.outrider.support.cause.Cause;
+import org.bolabaden.outrider.support.cause.Condition;
 
 /** Works out the condition of each service, and the causes that no failed node explains. */
 final class ServiceCauses {

@@ -12,10 +12,10 @@ import org.bolabaden.outrider.config.registry.load.OwnPortWarning;
 import org.bolabaden.outrider.config.registry.load.UnreadRegistry;
 import org.bolabaden.outrider.fleet.discovery.DiscoveryStatus;
 import org.bolabaden.outrider.fleet.discovery.NodeHop;
-import org.bolabaden.outrider.report.overview.Cause;
 import org.bolabaden.outrider.report.overview.DegradingFault;
 import org.bolabaden.outrider.report.overview.Facts;
 import org.bolabaden.outrider.report.overview.NotReadyCauses;
+import org.bolabaden.outrider.support.cause.Cause;
 
 /** Collects what is wrong with this node's files and with external services, each with its next step. */
 final class ConfigurationCauses {

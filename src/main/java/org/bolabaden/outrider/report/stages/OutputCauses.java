@@ -4,10 +4,10 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Optional;
 import org.bolabaden.outrider.apply.render.OutputStatus;
-import org.bolabaden.outrider.fleet.traefik.RunningTraefik;
-import org.bolabaden.outrider.report.overview.Cause;
+import org.bolabaden.outrider.fleet.traefik.ApiHealth;
 import org.bolabaden.outrider.report.overview.DegradingFault;
 import org.bolabaden.outrider.report.overview.NotReadyCauses;
+import org.bolabaden.outrider.support.cause.Cause;
 
 /**
  * Says why a rendered file is not in force, or why Traefik's routers are not read, with the step that mends just that.
@@ -65,9 +65,9 @@ final class OutputCauses {
     /** Returns the status entry, with its remedy, that says why discovery cannot read Traefik's API. */
     static Cause ofDiscovery(String fault, Instant now) {
         String next = "Set discovery.traefik in watcher.yaml to an address at which Traefik's API answers.";
-        if (fault.contains(RunningTraefik.ROUTER_NOT_WRITTEN)) {
+        if (fault.contains(ApiHealth.ROUTER_NOT_WRITTEN)) {
             next = writable("Traefik's dynamic directory");
-        } else if (fault.contains(RunningTraefik.API_OFF)) {
+        } else if (fault.contains(ApiHealth.API_OFF)) {
             next = "Switch Traefik's API on, or correct discovery.traefik in watcher.yaml.";
         }
         return Cause.ofConfiguration(

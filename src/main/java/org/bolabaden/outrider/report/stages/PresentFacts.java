@@ -28,9 +28,9 @@ import org.bolabaden.outrider.plan.Proxies;
 import org.bolabaden.outrider.plan.ServerPlan;
 import org.bolabaden.outrider.plan.ServicePlan;
 import org.bolabaden.outrider.report.history.HistoryStage;
-import org.bolabaden.outrider.report.overview.Cause;
 import org.bolabaden.outrider.report.overview.Facts;
 import org.bolabaden.outrider.report.overview.Overview;
+import org.bolabaden.outrider.support.cause.Cause;
 
 /** Collects the facts for an overview from the stages. It asks no proxy and no peer. */
 final class PresentFacts {

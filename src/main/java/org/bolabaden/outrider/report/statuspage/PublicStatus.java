@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.report.history.Uptime;
-import org.bolabaden.outrider.report.overview.Condition;
+import org.bolabaden.outrider.support.cause.Condition;
 import org.bolabaden.outrider.support.observe.Markup;
 
 /** The public status, rendered as a page, as JSON and as badges. */

@@ -20,9 +20,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.bolabaden.outrider.config.registry.AddressRule;
-import org.bolabaden.outrider.config.registry.Endpoint;
-import org.bolabaden.outrider.config.registry.HostName;
 
 /**
  * Resolves and caches host names. Lookups run on worker threads, one for each name at a time: Vert.x' clients would ask
@@ -53,11 +50,6 @@ public final class HostResolver {
          * @throws InterruptedException if the thread is to end
          */
         List<InetAddress> of(String host) throws IOException, InterruptedException;
-
-        /** Returns a lookup that leaves out the addresses that the rule forbids. */
-        default Lookup within(AddressRule rule) {
-            return host -> rule.require(host, of(host));
-        }
 
         /** Returns the machine's resolver (hosts file and DNS), which gives addresses in the JDK's order. */
         static Lookup ofTheMachine() {

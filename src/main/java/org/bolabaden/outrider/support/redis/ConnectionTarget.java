@@ -1,9 +1,9 @@
 package org.bolabaden.outrider.support.redis;
 
 import java.util.Optional;
-import org.bolabaden.outrider.config.registry.CheckTls;
-import org.bolabaden.outrider.config.registry.Endpoint;
-import org.bolabaden.outrider.config.registry.Login;
+import org.bolabaden.outrider.support.names.Endpoint;
+import org.bolabaden.outrider.support.secret.Login;
+import org.bolabaden.outrider.support.tls.CheckTls;
 
 /**
  * The address, login and TLS settings of a connection to Redis. Equal targets share one connection.

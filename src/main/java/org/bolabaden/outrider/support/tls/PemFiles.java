@@ -25,7 +25,6 @@ import javax.net.ssl.KeyManager;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
-import org.bolabaden.outrider.config.registry.CheckTls;
 import org.bolabaden.outrider.support.observe.QuotableText;
 import org.bolabaden.outrider.support.secret.PlainFile;
 import org.bolabaden.outrider.support.secret.SecretFile;
@@ -126,7 +125,7 @@ public final class PemFiles {
     }
 
     /** Returns the certificates in a file, the server's own first. */
-    static List<X509Certificate> chain(Path file) {
+    public static List<X509Certificate> chain(Path file) {
         try {
             return certificates(file).stream()
                     .filter(X509Certificate.class::isInstance)

@@ -13,7 +13,6 @@ import javax.net.ssl.TrustManager;
 import javax.net.ssl.X509ExtendedKeyManager;
 import javax.net.ssl.X509ExtendedTrustManager;
 import javax.net.ssl.X509KeyManager;
-import org.bolabaden.outrider.config.registry.CheckTls;
 
 /**
  * This sidecar's certificate and trusted CAs, reloaded when their files change. If new files are unusable, the previous

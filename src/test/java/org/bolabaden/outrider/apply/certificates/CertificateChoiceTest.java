@@ -7,6 +7,8 @@ import static org.bolabaden.outrider.apply.certificates.NewestValidTest.certific
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.bolabaden.outrider.fleet.certificates.CertificateFacts;
+import org.bolabaden.outrider.fleet.certificates.NameSet;
 import org.junit.jupiter.api.Test;
 
 class CertificateChoiceTest {

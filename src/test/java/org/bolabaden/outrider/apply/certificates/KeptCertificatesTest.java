@@ -17,6 +17,8 @@ import java.util.ArrayList;
 import java.util.List;
 import org.bolabaden.outrider.config.registry.CertificatePlaces;
 import org.bolabaden.outrider.fleet.Fleet;
+import org.bolabaden.outrider.fleet.certificates.CertificateReport;
+import org.bolabaden.outrider.fleet.certificates.CertificateReportJson;
 import org.bolabaden.outrider.support.files.DirectoryListing;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.process.FreePorts;

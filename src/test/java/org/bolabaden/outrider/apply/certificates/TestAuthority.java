@@ -12,6 +12,7 @@ import java.time.format.DateTimeFormatter;
 import java.util.Base64;
 import java.util.HexFormat;
 import org.bolabaden.outrider.blackbox.Pki;
+import org.bolabaden.outrider.fleet.certificates.UnusableCertificateException;
 import org.bolabaden.outrider.support.files.Sha256;
 
 /** A root and an intermediate, run by openssl, that issue certificates with any dates and any kind of key. */

@@ -14,7 +14,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.bolabaden.outrider.apply.render.Candidate;
+import org.bolabaden.outrider.apply.render.check.Candidate;
 import org.bolabaden.outrider.support.process.FreePorts;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

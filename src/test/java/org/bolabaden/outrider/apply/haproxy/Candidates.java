@@ -5,7 +5,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import org.bolabaden.outrider.apply.render.Candidate;
+import org.bolabaden.outrider.apply.render.check.Candidate;
 import org.bolabaden.outrider.config.registry.NodeSettings.Template;
 
 /** Candidates for outputs in a directory. */

@@ -8,7 +8,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import org.bolabaden.outrider.apply.render.Candidate;
+import org.bolabaden.outrider.apply.render.check.Candidate;
 import org.bolabaden.outrider.support.process.Commands;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

@@ -6,10 +6,10 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.bolabaden.outrider.apply.render.HaproxyModel;
-import org.bolabaden.outrider.apply.render.Ipv6Model;
-import org.bolabaden.outrider.apply.render.KeptModel;
-import org.bolabaden.outrider.apply.render.PreviousOutput;
+import org.bolabaden.outrider.apply.render.check.PreviousOutput;
+import org.bolabaden.outrider.apply.render.model.HaproxyModel;
+import org.bolabaden.outrider.apply.render.model.Ipv6Model;
+import org.bolabaden.outrider.apply.render.model.KeptModel;
 import org.junit.jupiter.api.Test;
 
 /** What of a user's haproxy.cfg lives on in the file that replaces it. */

@@ -7,8 +7,8 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import org.bolabaden.outrider.config.registry.BackendId;
-import org.bolabaden.outrider.config.registry.Endpoint;
 import org.bolabaden.outrider.config.registry.ServiceName;
+import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.observe.ResponseCounts;
 import org.junit.jupiter.api.Test;
 

@@ -15,7 +15,6 @@ import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.BackendId;
 import org.bolabaden.outrider.config.registry.Balance;
 import org.bolabaden.outrider.config.registry.Check;
-import org.bolabaden.outrider.config.registry.Endpoint;
 import org.bolabaden.outrider.config.registry.NodeName;
 import org.bolabaden.outrider.config.registry.Section;
 import org.bolabaden.outrider.config.registry.Service;
@@ -26,6 +25,7 @@ import org.bolabaden.outrider.plan.ServerPlan;
 import org.bolabaden.outrider.plan.ServerPlan.Admin;
 import org.bolabaden.outrider.plan.ServerPlan.Role;
 import org.bolabaden.outrider.plan.ServicePlan;
+import org.bolabaden.outrider.support.names.Endpoint;
 
 /** Builds plans for tests: a tcp service whose servers are ready, active, of weight 100, unless said otherwise. */
 final class Plans {

@@ -8,10 +8,10 @@ import java.util.Optional;
 import java.util.Set;
 import org.bolabaden.outrider.apply.haproxy.SinglePrimaryBackends.Pool;
 import org.bolabaden.outrider.config.registry.BackendId;
-import org.bolabaden.outrider.config.registry.Endpoint;
 import org.bolabaden.outrider.config.registry.ServiceName;
 import org.bolabaden.outrider.config.registry.Weight;
 import org.bolabaden.outrider.plan.ServerPlan.Admin;
+import org.bolabaden.outrider.support.names.Endpoint;
 import org.junit.jupiter.api.Test;
 
 class SinglePrimaryBackendsTest {

@@ -10,7 +10,15 @@ import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import org.bolabaden.outrider.apply.render.check.Candidate;
+import org.bolabaden.outrider.apply.render.check.OutputCheck;
+import org.bolabaden.outrider.apply.render.engine.RenderLimits;
+import org.bolabaden.outrider.apply.render.engine.Renderer;
+import org.bolabaden.outrider.apply.render.model.TemplateModel;
+import org.bolabaden.outrider.apply.render.model.TestModels;
+import org.bolabaden.outrider.apply.render.store.OutputStore;
 import org.bolabaden.outrider.config.registry.NodeSettings.Template;
+import org.bolabaden.outrider.config.registry.Proxy;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.process.Commands;
 

@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.List;
 import org.bolabaden.outrider.apply.render.OutputStatus.State;
 import org.bolabaden.outrider.apply.render.Reload.Outcome;
+import org.bolabaden.outrider.apply.render.model.TestModels;
 import org.bolabaden.outrider.config.registry.NodeSettings.Template;
 import org.bolabaden.outrider.support.process.Commands;
 import org.junit.jupiter.api.BeforeEach;

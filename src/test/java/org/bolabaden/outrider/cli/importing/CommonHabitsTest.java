@@ -23,7 +23,7 @@ class CommonHabitsTest {
             """;
 
     private static String imported(String text) throws Exception {
-        return ProxyFilesTest.imported(Path.of("a"), text.getBytes(StandardCharsets.UTF_8));
+        return ImportSourcesTest.imported(Path.of("a"), text.getBytes(StandardCharsets.UTF_8));
     }
 
     private static String router(String keys) {

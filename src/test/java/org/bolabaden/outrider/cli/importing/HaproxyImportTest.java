@@ -17,7 +17,7 @@ class HaproxyImportTest {
     private static final String BACKENDS = "backend shop\n server one shop:80\nbackend api\n server one api:80\n";
 
     private static String imported(String text) throws Exception {
-        return ProxyFilesTest.imported(Path.of("haproxy.cfg"), text.getBytes(StandardCharsets.UTF_8));
+        return ImportSourcesTest.imported(Path.of("haproxy.cfg"), text.getBytes(StandardCharsets.UTF_8));
     }
 
     private static String site(String... lines) throws Exception {

@@ -150,14 +150,14 @@ class HaproxyUnknownLinesTest {
                 Path.of("a.cfg"), "defaults\n retries 1\nbackend spare\n".getBytes(StandardCharsets.UTF_8));
         SourceFile second = SourceFile.of(
                 Path.of("b.cfg"), FILE.substring(FILE.indexOf("listen mail")).getBytes(StandardCharsets.UTF_8));
-        String text = ServicesText.of(ProxyFiles.read(List.of(first, second)).found(), Registry.EMPTY);
+        String text = ServicesText.of(ImportSources.read(List.of(first, second)).found(), Registry.EMPTY);
 
         assertThat(closed(text)).isEqualTo("mail");
         assertThat(text).contains("line 1 (defaults of another file)");
     }
 
     private static String imported(String text) throws Exception {
-        return ProxyFilesTest.imported(Path.of("haproxy.cfg"), text.getBytes(StandardCharsets.UTF_8));
+        return ImportSourcesTest.imported(Path.of("haproxy.cfg"), text.getBytes(StandardCharsets.UTF_8));
     }
 
     /** The servers whose services are closed. */

@@ -14,8 +14,8 @@ public final class HostileImports {
     public static List<Target> targets() {
         return List.of(Target.answering("import", input -> {
                     try {
-                        return Reading.of(
-                                ProxyFilesTest.imported(Path.of("file"), input).contains("backends:"));
+                        return Reading.of(ImportSourcesTest.imported(Path.of("file"), input)
+                                .contains("backends:"));
                     } catch (ConfigurationException refused) {
                         return Reading.refused(
                                 refused.errors().stream().map(Object::toString).toList());

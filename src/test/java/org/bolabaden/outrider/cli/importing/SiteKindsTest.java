@@ -13,15 +13,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.apply.render.Renderer;
-import org.bolabaden.outrider.apply.render.TemplateModelBuilder;
-import org.bolabaden.outrider.apply.render.TraefikRouters;
+import org.bolabaden.outrider.apply.render.engine.Renderer;
+import org.bolabaden.outrider.apply.render.model.TemplateModelBuilder;
+import org.bolabaden.outrider.apply.render.model.TraefikRouters;
+import org.bolabaden.outrider.apply.traefik.RunningTraefik;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.NodeSettings;
 import org.bolabaden.outrider.config.registry.PoolRules;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
-import org.bolabaden.outrider.fleet.traefik.RunningTraefik;
 import org.bolabaden.outrider.health.drain.Drains;
 import org.bolabaden.outrider.health.verdicts.Verdict;
 import org.bolabaden.outrider.plan.Plan;
@@ -111,6 +111,8 @@ class SiteKindsTest {
         TraefikRouters routers = RunningTraefik.asked(settings)
                 .routers(settings, "v", registry.services().values());
         return new Renderer()
-                .render(Renderer.BUILTIN + template, TemplateModelBuilder.of("1", "v", settings, plan, true, routers));
+                .render(
+                        NodeSettings.Template.BUILTIN + template,
+                        TemplateModelBuilder.of("1", "v", settings, plan, true, routers));
     }
 }

@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.stream.Stream;
+import org.bolabaden.outrider.support.names.Endpoint;
 
 /** Backends, services and registries with good defaults. */
 public final class TestBackends {

@@ -13,12 +13,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import org.bolabaden.outrider.config.registry.EdgeScheme;
-import org.bolabaden.outrider.config.registry.Endpoint;
 import org.bolabaden.outrider.config.registry.NodeName;
 import org.bolabaden.outrider.fleet.discovery.ways.HopProof;
 import org.bolabaden.outrider.fleet.discovery.ways.KnownHops;
 import org.bolabaden.outrider.fleet.discovery.ways.Links;
 import org.bolabaden.outrider.fleet.discovery.ways.NodeDoor;
+import org.bolabaden.outrider.support.names.Endpoint;
 
 /** Three nodes at 10.8.0.1 to 10.8.0.3 as node1 knows them. At first node1 has a HAProxy, and has heard no other node. */
 final class HopChoicesFleet {

@@ -17,7 +17,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.bolabaden.outrider.config.registry.EdgeScheme;
-import org.bolabaden.outrider.config.registry.Endpoint;
 import org.bolabaden.outrider.config.registry.EntryPoints;
 import org.bolabaden.outrider.fleet.discovery.ways.HopProof;
 import org.bolabaden.outrider.fleet.discovery.ways.LinkWatch;
@@ -25,6 +24,7 @@ import org.bolabaden.outrider.fleet.discovery.ways.Links;
 import org.bolabaden.outrider.fleet.discovery.ways.ListenerProofs;
 import org.bolabaden.outrider.fleet.discovery.ways.NodeDoor;
 import org.bolabaden.outrider.fleet.discovery.ways.OwnerProofs;
+import org.bolabaden.outrider.support.names.Endpoint;
 import org.junit.jupiter.api.Test;
 
 /** Which ways node1 has to prove and which links it watches, given the other nodes' offers. */

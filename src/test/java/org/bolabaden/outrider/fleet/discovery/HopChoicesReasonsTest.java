@@ -15,9 +15,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.bolabaden.outrider.config.registry.EdgeScheme;
-import org.bolabaden.outrider.config.registry.Endpoint;
 import org.bolabaden.outrider.fleet.discovery.ways.HopProof;
 import org.bolabaden.outrider.fleet.discovery.ways.Links;
+import org.bolabaden.outrider.support.names.Endpoint;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 

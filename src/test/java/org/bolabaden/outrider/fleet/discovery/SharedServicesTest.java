@@ -13,7 +13,6 @@ import java.util.Map;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.Balance;
 import org.bolabaden.outrider.config.registry.Check;
-import org.bolabaden.outrider.config.registry.Endpoint;
 import org.bolabaden.outrider.config.registry.Hops;
 import org.bolabaden.outrider.config.registry.NodeName;
 import org.bolabaden.outrider.config.registry.NodeSettings;
@@ -23,6 +22,7 @@ import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
 import org.bolabaden.outrider.fleet.discovery.ways.KnownHops;
 import org.bolabaden.outrider.fleet.ownership.NodeStates;
+import org.bolabaden.outrider.support.names.Endpoint;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 

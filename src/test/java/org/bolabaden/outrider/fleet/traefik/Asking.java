@@ -8,22 +8,22 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /** One request over a connection of its own, with any Host. */
-final class Asking {
+public final class Asking {
     /** An answer; status 0 is none at all. */
-    record Answer(int status, Map<String, String> headers, String body) {
+    public record Answer(int status, Map<String, String> headers, String body) {
         /** Who answered. */
-        String server() {
+        public String server() {
             return body.split(" ", 2)[0];
         }
 
-        String header(String name) {
+        public String header(String name) {
             return headers.getOrDefault(name, "");
         }
     }
 
     private Asking() {}
 
-    static Answer get(int port, String host, String path) {
+    public static Answer get(int port, String host, String path) {
         return send(port, "GET " + path, host, "");
     }
 
@@ -33,7 +33,7 @@ final class Asking {
      * @param what method and path
      * @param more further header lines, each with its end
      */
-    static Answer send(int port, String what, String host, String more) {
+    public static Answer send(int port, String what, String host, String more) {
         try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
             return over(socket, what, host, more);
         } catch (IOException none) {
@@ -41,7 +41,7 @@ final class Asking {
         }
     }
 
-    static Answer over(Socket socket, String host, String path) throws IOException {
+    public static Answer over(Socket socket, String host, String path) throws IOException {
         return over(socket, "GET " + path, host, "");
     }
 

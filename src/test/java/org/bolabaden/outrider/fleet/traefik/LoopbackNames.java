@@ -13,10 +13,10 @@ import java.nio.charset.StandardCharsets;
  * neither ask a DNS server nor change the machine's hosts file: a proxy that connects to the port of whatever it is
  * asked for. One request a connection.
  */
-final class LoopbackNames implements AutoCloseable {
+public final class LoopbackNames implements AutoCloseable {
     private final ServerSocket socket;
 
-    LoopbackNames() {
+    public LoopbackNames() {
         try {
             socket = new ServerSocket(0, 1024, InetAddress.getLoopbackAddress());
         } catch (IOException failed) {
@@ -26,7 +26,7 @@ final class LoopbackNames implements AutoCloseable {
     }
 
     /** The value of {@code HTTP_PROXY} and {@code HTTPS_PROXY}. */
-    String url() {
+    public String url() {
         return "http://127.0.0.1:" + socket.getLocalPort();
     }
 

@@ -10,11 +10,11 @@ import javax.net.ssl.TrustManagerFactory;
 import org.bolabaden.outrider.health.probe.Keytool;
 
 /** A certificate that signed itself, and its key, as the PEM files that Traefik takes. */
-record PemCertificates(Path certificate, Path key, KeyStore trust) {
+public record PemCertificates(Path certificate, Path key, KeyStore trust) {
     private static final char[] PASSWORD = "changeit".toCharArray();
 
     /** For that name, made by the JDK's keytool. */
-    static PemCertificates in(Path directory, String name) throws Exception {
+    public static PemCertificates in(Path directory, String name) throws Exception {
         Path store = directory.resolve(name + ".p12");
         Keytool.makeKeys(
                 store,
@@ -53,7 +53,7 @@ record PemCertificates(Path certificate, Path key, KeyStore trust) {
     }
 
     /** Trusts it and nothing else. */
-    SSLContext trusting() throws Exception {
+    public SSLContext trusting() throws Exception {
         TrustManagerFactory factory = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
         factory.init(trust);
         SSLContext context = SSLContext.getInstance("TLS");

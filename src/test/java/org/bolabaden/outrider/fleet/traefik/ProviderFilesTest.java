@@ -7,6 +7,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import org.bolabaden.outrider.apply.traefik.ForeignConfiguration;
+import org.bolabaden.outrider.apply.traefik.ForeignRouter;
 import org.bolabaden.outrider.config.registry.NodeSettings;
 import org.bolabaden.outrider.config.registry.NodeSettings.Template;
 import org.bolabaden.outrider.fleet.traefik.model.Reach;
@@ -18,17 +20,17 @@ class ProviderFilesTest {
     @TempDir
     Path directory;
 
-    private ExistingTraefik read() {
+    private ForeignConfiguration read() {
         return read(Optional.empty());
     }
 
-    private ExistingTraefik read(Optional<TraefikConfig> api) {
+    private ForeignConfiguration read(Optional<TraefikConfig> api) {
         TraefikConfig files = new ProviderFiles()
                 .read(
                         List.of(new Template(
                                 "builtin:traefik-http", directory.resolve("ours.yaml"), List.of(), List.of())),
                         directory.resolve("state"));
-        return ExistingTraefik.of(new TraefikSnapshot(files, api, Optional.empty()), NodeSettings.Traefik.DEFAULT);
+        return ForeignConfiguration.of(new TraefikSnapshot(files, api, Optional.empty()), NodeSettings.Traefik.DEFAULT);
     }
 
     private void write(String name, String text) throws IOException {
@@ -67,7 +69,7 @@ class ProviderFilesTest {
                 [http.middlewares.zip.compress]
                 """);
 
-        ExistingTraefik found = read();
+        ForeignConfiguration found = read();
 
         assertThat(found.routers())
                 .containsExactly(

@@ -3,7 +3,7 @@ package org.bolabaden.outrider.fleet.traefik;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import static org.bolabaden.outrider.fleet.traefik.Renderings.service;
+import static org.bolabaden.outrider.apply.traefik.Renderings.service;
 
 import java.io.ByteArrayOutputStream;
 import java.net.URI;
@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
+import org.bolabaden.outrider.apply.traefik.Renderings;
 import org.bolabaden.outrider.config.registry.ServiceName;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.PrometheusTextWriter;

@@ -23,9 +23,9 @@ import org.bolabaden.outrider.support.process.FreePorts;
  * A backend that answers with its name and the Host that it was asked for; {@code /_healthz} can be told to fail, and
  * {@code /broken} always does.
  */
-final class WebBackend implements AutoCloseable {
+public final class WebBackend implements AutoCloseable {
     /** One check as it arrived. */
-    record Check(String method, String target, String host) {}
+    public record Check(String method, String target, String host) {}
 
     // ESTABLISHED and CLOSE_WAIT, as the kernel numbers the states of TCP.
     private static final Set<String> OPEN = Set.of("01", "08");
@@ -43,28 +43,28 @@ final class WebBackend implements AutoCloseable {
         start();
     }
 
-    static WebBackend named(String name) {
+    public static WebBackend named(String name) {
         return new WebBackend(name, FreePorts.next());
     }
 
-    int port() {
+    public int port() {
         return port;
     }
 
     /** The status of {@code /_healthz…} from now on. */
-    void health(int status) {
+    public void health(int status) {
         health = status;
     }
 
     /** The checks so far. */
-    List<Check> checks() {
+    public List<Check> checks() {
         return List.copyOf(checks);
     }
 
     /**
      * Refuses new connections, and waits until clients have closed their kept ones, so that no request is in flight.
      */
-    void stop() {
+    public void stop() {
         server.stop(0);
         await().until(() -> Stream.of("tcp", "tcp6").noneMatch(this::isConnected));
     }
@@ -81,7 +81,7 @@ final class WebBackend implements AutoCloseable {
         }
     }
 
-    void start() {
+    public void start() {
         try {
             server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), 1024);
         } catch (IOException failed) {

@@ -5,13 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import org.bolabaden.outrider.config.registry.Endpoint;
 import org.bolabaden.outrider.config.registry.TestBackends;
 import org.bolabaden.outrider.fleet.discovery.OwnContainer;
 import org.bolabaden.outrider.fleet.discovery.WatchedBackend;
 import org.bolabaden.outrider.health.probe.FailureReason;
 import org.bolabaden.outrider.health.probe.FailureReason.Kind;
 import org.bolabaden.outrider.health.probe.ProbeResult;
+import org.bolabaden.outrider.support.names.Endpoint;
 import org.junit.jupiter.api.Test;
 
 /** What a node concludes from the ports of its own container. */

@@ -6,7 +6,7 @@ import java.time.Instant;
 import java.util.Random;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.TestBackends;
-import org.bolabaden.outrider.report.overview.Condition;
+import org.bolabaden.outrider.support.cause.Condition;
 import org.bolabaden.outrider.support.observe.Event;
 import org.junit.jupiter.api.Test;
 

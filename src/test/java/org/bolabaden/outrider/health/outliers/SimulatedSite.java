@@ -13,7 +13,6 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.BackendId;
 import org.bolabaden.outrider.config.registry.TestBackends;
-import org.bolabaden.outrider.plan.Outliers;
 
 /** One site behind a proxy that deals requests by weight and in turn, with a {@link ServiceWatch} that looks once a second. */
 final class SimulatedSite {

@@ -29,7 +29,7 @@ class TraefikOutcomesTest {
     private List<BackendId> blamed(int second, Plan plan, long failed) {
         Map<String, ResponseCounts> reading =
                 Map.of(DYING.id().service() + ":peers@file", new ResponseCounts(0, failed, 0, 0));
-        return outcomes.next(Optional.of(reading), plan, Optional.empty(), Instant.ofEpochSecond(second)).stream()
+        return outcomes.next(Optional.of(reading), plan, Map::of, Instant.ofEpochSecond(second)).stream()
                 .flatMap(counted -> counted.backends().stream())
                 .toList();
     }

@@ -10,8 +10,6 @@ import java.util.function.Function;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.BackendId;
 import org.bolabaden.outrider.config.registry.Check;
-import org.bolabaden.outrider.config.registry.CheckTls;
-import org.bolabaden.outrider.config.registry.Endpoint;
 import org.bolabaden.outrider.config.registry.EscapedBytes;
 import org.bolabaden.outrider.config.registry.HttpVersion;
 import org.bolabaden.outrider.config.registry.NodeName;
@@ -20,6 +18,8 @@ import org.bolabaden.outrider.config.registry.StatusRanges;
 import org.bolabaden.outrider.config.registry.TcpExpectation;
 import org.bolabaden.outrider.config.registry.UpstreamTls;
 import org.bolabaden.outrider.config.registry.Weight;
+import org.bolabaden.outrider.support.names.Endpoint;
+import org.bolabaden.outrider.support.tls.CheckTls;
 
 /** Backends for tests, with good defaults: {@code Backends.at(port).service("web").body("ok").build()}. */
 final class Backends {

@@ -13,7 +13,7 @@ import java.util.Optional;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.X509KeyManager;
 import org.bolabaden.outrider.config.registry.Check;
-import org.bolabaden.outrider.config.registry.CheckTls;
+import org.bolabaden.outrider.support.tls.CheckTls;
 import org.bolabaden.outrider.support.tls.PemFiles;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;

@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
-import org.bolabaden.outrider.config.registry.Endpoint;
+import org.bolabaden.outrider.support.names.Endpoint;
 
 /** Elections that each lack one rule: the model must catch every one. */
 enum BrokenElection implements BiFunction<FailoverInput, Set<Endpoint>, FailoverDecision> {

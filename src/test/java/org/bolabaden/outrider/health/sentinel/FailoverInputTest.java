@@ -13,8 +13,8 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.bolabaden.outrider.config.registry.Endpoint;
 import org.bolabaden.outrider.health.sentinel.FailoverInput.Named;
+import org.bolabaden.outrider.support.names.Endpoint;
 import org.junit.jupiter.api.Test;
 
 /** What three sentinels say together, ten minutes after the start. */

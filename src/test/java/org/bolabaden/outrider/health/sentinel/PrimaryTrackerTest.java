@@ -10,12 +10,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.bolabaden.outrider.config.registry.BackendId;
-import org.bolabaden.outrider.config.registry.CheckTls;
-import org.bolabaden.outrider.config.registry.Endpoint;
 import org.bolabaden.outrider.config.registry.PrimarySource;
 import org.bolabaden.outrider.config.registry.SentinelSettings;
 import org.bolabaden.outrider.config.registry.ServiceName;
+import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.observe.Event;
+import org.bolabaden.outrider.support.tls.CheckTls;
 import org.junit.jupiter.api.Test;
 
 /** Who is followed in which way, what is kept over changes of the registry, and what is told. */

@@ -39,7 +39,7 @@ class RogueSentinelTest {
 
     @Test
     void aRogueThatInventsAHundredSentinelsNeitherWinsNorBlocks() {
-        Map<SentinelId, org.bolabaden.outrider.config.registry.Endpoint> invented = FailoverFixture.others(0, 103);
+        Map<SentinelId, org.bolabaden.outrider.support.names.Endpoint> invented = FailoverFixture.others(0, 103);
         FailoverFixture scene = FailoverFixture.calm().says(3, OTHER, 1, invented);
         for (int fake = 4; fake <= 103; fake++) {
             scene.says(fake, OTHER, 9, invented);

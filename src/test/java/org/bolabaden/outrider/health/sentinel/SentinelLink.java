@@ -1,7 +1,7 @@
 package org.bolabaden.outrider.health.sentinel;
 
 import java.util.Optional;
-import org.bolabaden.outrider.config.registry.Endpoint;
+import org.bolabaden.outrider.support.names.Endpoint;
 
 /** An Outrider's connections to one address of a sentinel: one for questions, one for events. */
 final class SentinelLink {

@@ -15,10 +15,10 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.awaitility.core.ConditionTimeoutException;
 import org.bolabaden.outrider.config.registry.BackendId;
-import org.bolabaden.outrider.config.registry.CheckTls;
-import org.bolabaden.outrider.config.registry.Endpoint;
 import org.bolabaden.outrider.config.registry.PrimarySource;
 import org.bolabaden.outrider.config.registry.SentinelSettings;
+import org.bolabaden.outrider.support.names.Endpoint;
+import org.bolabaden.outrider.support.tls.CheckTls;
 
 /** A stage that follows a real fleet, and a watcher of all that it puts into force. */
 final class WatchedStage implements AutoCloseable {

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
-import org.bolabaden.outrider.config.registry.Endpoint;
+import org.bolabaden.outrider.support.names.Endpoint;
 
 /** The sentinels and the Redis of one run, and the wires between them. Nodes are numbered: sentinels, Redis, Outriders. */
 final class World {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import org.bolabaden.outrider.config.registry.MachineName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -12,7 +13,7 @@ class JdkNameCacheTest {
     /** A program that begins as Outrider does, and prints for how long the JDK keeps names. */
     static final class Program {
         public static void main(String... args) throws ReflectiveOperationException {
-            JdkNameCache.switchOff();
+            JdkNameCache.switchOff(MachineName.read().value());
             Class<?> policy = Class.forName("sun.net.InetAddressCachePolicy");
             System.out.print(policy.getMethod("get").invoke(null) + " "
                     + policy.getMethod("getNegative").invoke(null));

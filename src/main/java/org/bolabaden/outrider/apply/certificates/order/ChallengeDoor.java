@@ -8,13 +8,13 @@ import java.util.SortedMap;
 import java.util.function.Supplier;
 import org.bolabaden.outrider.config.registry.CertificateSettings;
 import org.bolabaden.outrider.config.registry.Configuration;
-import org.bolabaden.outrider.config.registry.Endpoint;
-import org.bolabaden.outrider.config.registry.HostName;
 import org.bolabaden.outrider.config.registry.Node;
 import org.bolabaden.outrider.config.registry.NodeSettings;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.fleet.traefik.OrderRouters;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
+import org.bolabaden.outrider.support.names.Endpoint;
+import org.bolabaden.outrider.support.names.HostName;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
 

@@ -13,9 +13,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.bolabaden.outrider.config.registry.Endpoint;
 import org.bolabaden.outrider.fleet.traefik.ChallengeRouters;
 import org.bolabaden.outrider.support.http.HttpCaller;
+import org.bolabaden.outrider.support.names.Endpoint;
 
 /**
  * Answers challenges of HTTP-01 for whichever node orders. The answer is the token and the thumbprint of that node's

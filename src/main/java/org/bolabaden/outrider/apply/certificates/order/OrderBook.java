@@ -13,8 +13,8 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.apply.certificates.CertificateFacts;
-import org.bolabaden.outrider.apply.certificates.NameSet;
+import org.bolabaden.outrider.fleet.certificates.CertificateFacts;
+import org.bolabaden.outrider.fleet.certificates.NameSet;
 
 /**
  * One node's state and decisions in ordering certificates. It does no I/O: the time and all facts come in as arguments.

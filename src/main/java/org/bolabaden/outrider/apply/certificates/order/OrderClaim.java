@@ -5,7 +5,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
-import org.bolabaden.outrider.apply.certificates.NameSet;
+import org.bolabaden.outrider.fleet.certificates.NameSet;
 
 /**
  * A node's announcement to its peers that it is ordering some certificates now. It is not a lock: it expires by itself,

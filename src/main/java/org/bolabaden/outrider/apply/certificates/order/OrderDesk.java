@@ -6,13 +6,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import org.bolabaden.outrider.apply.certificates.CertificateFacts;
-import org.bolabaden.outrider.apply.certificates.CertificateReport;
 import org.bolabaden.outrider.apply.certificates.FleetCertificates;
 import org.bolabaden.outrider.apply.certificates.KeyedCertificate;
-import org.bolabaden.outrider.apply.certificates.PeerCertificates;
 import org.bolabaden.outrider.config.registry.CertificateSettings;
 import org.bolabaden.outrider.config.registry.NodeName;
+import org.bolabaden.outrider.fleet.certificates.CertificateFacts;
+import org.bolabaden.outrider.fleet.certificates.CertificateReport;
+import org.bolabaden.outrider.fleet.certificates.PeerCertificates;
 
 /**
  * Does the I/O for the {@link OrderBook}, which decides on certificate orders at one ACME authority: feeds it the

@@ -5,9 +5,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.apply.certificates.CertificateFacts;
-import org.bolabaden.outrider.apply.certificates.NameSet;
 import org.bolabaden.outrider.apply.certificates.NewestValid;
+import org.bolabaden.outrider.fleet.certificates.CertificateFacts;
+import org.bolabaden.outrider.fleet.certificates.NameSet;
 
 /**
  * What a node knows when it decides which certificates to order, besides its own {@link OrderReport}.

@@ -7,8 +7,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
-import org.bolabaden.outrider.apply.certificates.CertificateFacts;
-import org.bolabaden.outrider.apply.certificates.NameSet;
+import org.bolabaden.outrider.fleet.certificates.CertificateFacts;
+import org.bolabaden.outrider.fleet.certificates.NameSet;
 
 /**
  * How long the whole fleet has to wait with an order, so that it hits no rate limit of the authority.

@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.apply.certificates.CertificateOrderer;
-import org.bolabaden.outrider.apply.certificates.NameSet;
+import org.bolabaden.outrider.fleet.certificates.NameSet;
 
 /** Lists the state of the orders for the operator. */
 final class OrderList {

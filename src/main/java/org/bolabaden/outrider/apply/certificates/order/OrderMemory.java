@@ -6,8 +6,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.bolabaden.outrider.apply.certificates.NameSet;
 import org.bolabaden.outrider.config.registry.NodeName;
+import org.bolabaden.outrider.fleet.certificates.NameSet;
 
 /** A node's memory of orders: the fleet's history, and its own failures. It does no I/O and is not thread-safe. */
 final class OrderMemory {

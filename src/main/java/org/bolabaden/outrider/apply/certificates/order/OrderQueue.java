@@ -5,8 +5,8 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import org.bolabaden.outrider.apply.certificates.CertificateOrigin;
-import org.bolabaden.outrider.apply.certificates.NameSet;
+import org.bolabaden.outrider.fleet.certificates.CertificateOrigin;
+import org.bolabaden.outrider.fleet.certificates.NameSet;
 import org.bolabaden.outrider.support.time.Backoff;
 
 /**

@@ -5,12 +5,12 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.bolabaden.outrider.apply.certificates.CertificateOrigin;
 import org.bolabaden.outrider.apply.certificates.FleetCertificates;
 import org.bolabaden.outrider.apply.certificates.KeyedCertificate;
-import org.bolabaden.outrider.apply.certificates.NameSet;
 import org.bolabaden.outrider.config.registry.NodeName;
 import org.bolabaden.outrider.config.registry.NodeSettings;
+import org.bolabaden.outrider.fleet.certificates.CertificateOrigin;
+import org.bolabaden.outrider.fleet.certificates.NameSet;
 import org.bolabaden.outrider.support.time.Deadline;
 
 /**
@@ -175,7 +175,7 @@ final class OrderRounds {
     private List<KeyedCertificate> ordered(OrderDesk desk) {
         Set<NameSet> able = desk.book().report().able();
         return fleet.held().stream()
-                .filter(one -> one.facts().origin().way() == CertificateOrigin.Way.ORDERED)
+                .filter(one -> one.facts().origin().method() == CertificateOrigin.Method.ORDERED)
                 .filter(one -> able.contains(one.facts().names()))
                 .toList();
     }

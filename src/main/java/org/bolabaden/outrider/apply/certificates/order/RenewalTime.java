@@ -4,8 +4,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.HexFormat;
 import java.util.Optional;
-import org.bolabaden.outrider.apply.certificates.CertificateFacts;
-import org.bolabaden.outrider.apply.certificates.CertificateOrigin;
+import org.bolabaden.outrider.fleet.certificates.CertificateFacts;
+import org.bolabaden.outrider.fleet.certificates.CertificateOrigin;
 
 /** Computes when a certificate is due for renewal, in the same way on every node. */
 final class RenewalTime {
@@ -21,7 +21,7 @@ final class RenewalTime {
      * which leaves the second half to the nodes whose turn comes later.
      */
     static Instant of(CertificateFacts certificate, Optional<RenewalWindow> window) {
-        if (certificate.origin().way() == CertificateOrigin.Way.IMPORTED) {
+        if (certificate.origin().method() == CertificateOrigin.Method.IMPORTED) {
             return lastCall(certificate);
         }
         Duration life = life(certificate);

@@ -5,15 +5,15 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.apply.certificates.NameSet;
 import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.EdgeScheme;
-import org.bolabaden.outrider.config.registry.Endpoint;
 import org.bolabaden.outrider.config.registry.NodeName;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.Section;
 import org.bolabaden.outrider.config.registry.Service;
+import org.bolabaden.outrider.fleet.certificates.NameSet;
 import org.bolabaden.outrider.fleet.discovery.NodeOffers;
+import org.bolabaden.outrider.support.names.Endpoint;
 
 /** Lists the host names for which this node's proxy needs a certificate. */
 final class ServedNames {

@@ -1,6 +1,6 @@
 package org.bolabaden.outrider.apply.certificates.order;
 
-import org.bolabaden.outrider.apply.certificates.NameSet;
+import org.bolabaden.outrider.fleet.certificates.NameSet;
 
 /**
  * A certificate that the fleet needs.

@@ -7,9 +7,9 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.apply.certificates.NameSet;
 import org.bolabaden.outrider.config.registry.DnsSettings;
 import org.bolabaden.outrider.config.registry.NodeName;
+import org.bolabaden.outrider.fleet.certificates.NameSet;
 
 /**
  * Decides which certificates are needed to cover the served names.

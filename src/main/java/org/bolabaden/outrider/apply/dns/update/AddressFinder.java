@@ -19,8 +19,8 @@ import org.bolabaden.outrider.apply.dns.DesiredRecord;
 import org.bolabaden.outrider.apply.dns.PublicAddress;
 import org.bolabaden.outrider.config.registry.DnsSettings.AddressSource;
 import org.bolabaden.outrider.config.registry.DnsSettings.RecordType;
-import org.bolabaden.outrider.config.registry.HostName;
 import org.bolabaden.outrider.support.http.HttpCaller;
+import org.bolabaden.outrider.support.names.HostName;
 import org.bolabaden.outrider.support.observe.PrintableText;
 
 /** Finds this node's public addresses. */

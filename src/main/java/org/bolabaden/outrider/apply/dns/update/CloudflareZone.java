@@ -19,9 +19,9 @@ import org.bolabaden.outrider.apply.dns.Change;
 import org.bolabaden.outrider.apply.dns.OwnerTag;
 import org.bolabaden.outrider.apply.dns.ZoneRecord;
 import org.bolabaden.outrider.config.registry.DnsSettings.Cloudflare;
-import org.bolabaden.outrider.config.registry.HostName;
 import org.bolabaden.outrider.support.http.HttpCaller;
 import org.bolabaden.outrider.support.json.JsonTrees;
+import org.bolabaden.outrider.support.names.HostName;
 
 /**
  * A zone at Cloudflare, accessed through version 4 of its API. A record's owner mark is its comment, which is set in

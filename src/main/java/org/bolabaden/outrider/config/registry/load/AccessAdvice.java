@@ -12,10 +12,10 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.bolabaden.outrider.config.registry.DistributionSettings;
-import org.bolabaden.outrider.config.registry.HostName;
 import org.bolabaden.outrider.config.registry.Loopback;
 import org.bolabaden.outrider.config.registry.NodeSettings;
 import org.bolabaden.outrider.config.registry.Registry;
+import org.bolabaden.outrider.support.names.HostName;
 import org.bolabaden.outrider.support.secret.Writers;
 
 /**
@@ -139,7 +139,7 @@ public final class AccessAdvice {
         files.forEach(file -> look.at("configuration", file, "decide what this node serves and runs"));
         settings.templates().stream()
                 .map(NodeSettings.Template::input)
-                .filter(Predicate.not(input -> input.startsWith(TemplateSchema.BUILTIN)))
+                .filter(Predicate.not(input -> input.startsWith(NodeSettings.Template.BUILTIN)))
                 .forEach(input -> look.at("templates", Path.of(input), "write the proxies' configuration"));
         for (Map.Entry<String, Path> secret : SecretPaths.of(settings, registry).entrySet()) {
             // Only the directory is checked here. A secret file that others can write is refused and reported

@@ -9,7 +9,6 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.bolabaden.outrider.config.registry.AddressRange;
-import org.bolabaden.outrider.config.registry.Endpoint;
 import org.bolabaden.outrider.config.registry.NodeLookup;
 import org.bolabaden.outrider.config.registry.Site;
 import org.bolabaden.outrider.config.registry.yaml.DurationText;
@@ -20,6 +19,7 @@ import org.bolabaden.outrider.config.registry.yaml.MappingSchema;
 import org.bolabaden.outrider.config.registry.yaml.ScalarSchema;
 import org.bolabaden.outrider.config.registry.yaml.Schema;
 import org.bolabaden.outrider.config.registry.yaml.Values;
+import org.bolabaden.outrider.support.names.Endpoint;
 
 /** Describes the keys of a service that set its access rules and limits. */
 final class AccessSchema {

@@ -5,9 +5,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.bolabaden.outrider.config.registry.CheckTls;
 import org.bolabaden.outrider.config.registry.CommandSocket;
-import org.bolabaden.outrider.config.registry.Endpoint;
 import org.bolabaden.outrider.config.registry.NodeSettings.Api;
 import org.bolabaden.outrider.config.registry.NodeSettings.ApiTls;
 import org.bolabaden.outrider.config.registry.yaml.CommonMistakes;
@@ -17,6 +15,8 @@ import org.bolabaden.outrider.config.registry.yaml.MappingSchema;
 import org.bolabaden.outrider.config.registry.yaml.ScalarSchema;
 import org.bolabaden.outrider.config.registry.yaml.Schema;
 import org.bolabaden.outrider.config.registry.yaml.Yaml.Scalar;
+import org.bolabaden.outrider.support.names.Endpoint;
+import org.bolabaden.outrider.support.tls.CheckTls;
 
 /** Describes {@code api:}. */
 final class ApiSchema {

@@ -7,8 +7,6 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.bolabaden.outrider.config.registry.Endpoint;
-import org.bolabaden.outrider.config.registry.HostName;
 import org.bolabaden.outrider.config.registry.Weight;
 import org.bolabaden.outrider.config.registry.yaml.EitherSchema;
 import org.bolabaden.outrider.config.registry.yaml.Fields;
@@ -18,6 +16,8 @@ import org.bolabaden.outrider.config.registry.yaml.ScalarSchema;
 import org.bolabaden.outrider.config.registry.yaml.Schema;
 import org.bolabaden.outrider.config.registry.yaml.SourcePosition;
 import org.bolabaden.outrider.config.registry.yaml.Yaml;
+import org.bolabaden.outrider.support.names.Endpoint;
+import org.bolabaden.outrider.support.names.HostName;
 
 /** Describes an entry of {@code backends:}. */
 final class BackendSchema {

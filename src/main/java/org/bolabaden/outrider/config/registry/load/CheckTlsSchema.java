@@ -3,12 +3,12 @@ package org.bolabaden.outrider.config.registry.load;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import org.bolabaden.outrider.config.registry.CheckTls;
 import org.bolabaden.outrider.config.registry.yaml.EitherSchema;
 import org.bolabaden.outrider.config.registry.yaml.Fields;
 import org.bolabaden.outrider.config.registry.yaml.Key;
 import org.bolabaden.outrider.config.registry.yaml.MappingSchema;
 import org.bolabaden.outrider.config.registry.yaml.Schema;
+import org.bolabaden.outrider.support.tls.CheckTls;
 
 /** Describes {@code tls:} of a check, which is either true or false, or a mapping of settings. */
 final class CheckTlsSchema {

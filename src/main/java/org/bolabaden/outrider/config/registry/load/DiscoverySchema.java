@@ -5,12 +5,12 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import org.bolabaden.outrider.config.registry.DiscoverySettings;
-import org.bolabaden.outrider.config.registry.Endpoint;
 import org.bolabaden.outrider.config.registry.yaml.Key;
 import org.bolabaden.outrider.config.registry.yaml.ListSchema;
 import org.bolabaden.outrider.config.registry.yaml.MappingSchema;
 import org.bolabaden.outrider.config.registry.yaml.ScalarSchema;
 import org.bolabaden.outrider.config.registry.yaml.Schema;
+import org.bolabaden.outrider.support.names.Endpoint;
 
 /** Describes {@code discovery:} in watcher.yaml and in services.yaml. */
 final class DiscoverySchema {

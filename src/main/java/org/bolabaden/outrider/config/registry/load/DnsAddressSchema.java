@@ -8,7 +8,6 @@ import java.util.Optional;
 import java.util.Set;
 import org.bolabaden.outrider.config.registry.DnsSettings.AddressSource;
 import org.bolabaden.outrider.config.registry.DnsSettings.RecordType;
-import org.bolabaden.outrider.config.registry.HostName;
 import org.bolabaden.outrider.config.registry.yaml.EitherSchema;
 import org.bolabaden.outrider.config.registry.yaml.Fields;
 import org.bolabaden.outrider.config.registry.yaml.Key;
@@ -16,6 +15,7 @@ import org.bolabaden.outrider.config.registry.yaml.ListSchema;
 import org.bolabaden.outrider.config.registry.yaml.MappingSchema;
 import org.bolabaden.outrider.config.registry.yaml.ScalarSchema;
 import org.bolabaden.outrider.config.registry.yaml.Schema;
+import org.bolabaden.outrider.support.names.HostName;
 
 /** Describes {@code dns.address}. */
 final class DnsAddressSchema {

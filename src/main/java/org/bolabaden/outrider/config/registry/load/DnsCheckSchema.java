@@ -3,10 +3,10 @@ package org.bolabaden.outrider.config.registry.load;
 import java.util.List;
 import org.bolabaden.outrider.config.registry.Check;
 import org.bolabaden.outrider.config.registry.Check.Dns.RecordType;
-import org.bolabaden.outrider.config.registry.HostName;
 import org.bolabaden.outrider.config.registry.yaml.Key;
 import org.bolabaden.outrider.config.registry.yaml.Problems;
 import org.bolabaden.outrider.config.registry.yaml.Values;
+import org.bolabaden.outrider.support.names.HostName;
 
 /** Describes the keys of a DNS check. */
 final class DnsCheckSchema implements CheckKind {

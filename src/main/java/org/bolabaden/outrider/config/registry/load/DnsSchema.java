@@ -16,7 +16,6 @@ import org.bolabaden.outrider.config.registry.DnsSettings.EdgeCheck;
 import org.bolabaden.outrider.config.registry.DnsSettings.RecordType;
 import org.bolabaden.outrider.config.registry.DnsSettings.Rfc2136;
 import org.bolabaden.outrider.config.registry.DnsSettings.Withdrawal;
-import org.bolabaden.outrider.config.registry.Endpoint;
 import org.bolabaden.outrider.config.registry.StatusRanges;
 import org.bolabaden.outrider.config.registry.yaml.Fields;
 import org.bolabaden.outrider.config.registry.yaml.Key;
@@ -25,6 +24,7 @@ import org.bolabaden.outrider.config.registry.yaml.Located;
 import org.bolabaden.outrider.config.registry.yaml.MappingSchema;
 import org.bolabaden.outrider.config.registry.yaml.Problems;
 import org.bolabaden.outrider.config.registry.yaml.ScalarSchema;
+import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.observe.QuotableText;
 
 /** Describes {@code dns:}. */

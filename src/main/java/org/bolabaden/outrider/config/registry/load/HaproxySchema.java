@@ -5,13 +5,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import org.bolabaden.outrider.config.registry.HaproxyAddress;
-import org.bolabaden.outrider.config.registry.HostName;
 import org.bolabaden.outrider.config.registry.NodeSettings.Haproxy;
 import org.bolabaden.outrider.config.registry.yaml.Key;
 import org.bolabaden.outrider.config.registry.yaml.ListSchema;
 import org.bolabaden.outrider.config.registry.yaml.MappingSchema;
 import org.bolabaden.outrider.config.registry.yaml.ScalarSchema;
 import org.bolabaden.outrider.config.registry.yaml.Schema;
+import org.bolabaden.outrider.support.names.HostName;
 
 /** Describes {@code haproxy:}. */
 final class HaproxySchema {

@@ -3,7 +3,6 @@ package org.bolabaden.outrider.config.registry.load;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import org.bolabaden.outrider.config.registry.Endpoint;
 import org.bolabaden.outrider.config.registry.HealthRules;
 import org.bolabaden.outrider.config.registry.HealthRules.FlapDamping;
 import org.bolabaden.outrider.config.registry.HealthRules.IsolationGuard;
@@ -15,6 +14,7 @@ import org.bolabaden.outrider.config.registry.yaml.Key;
 import org.bolabaden.outrider.config.registry.yaml.ListSchema;
 import org.bolabaden.outrider.config.registry.yaml.MappingSchema;
 import org.bolabaden.outrider.config.registry.yaml.ScalarSchema;
+import org.bolabaden.outrider.support.names.Endpoint;
 
 /** Describes the keys of {@code health_checks:} that judge one backend. */
 final class HealthRulesSchema {

@@ -2,13 +2,13 @@ package org.bolabaden.outrider.config.registry.load;
 
 import java.net.InetAddress;
 import java.util.Optional;
-import org.bolabaden.outrider.config.registry.Endpoint;
-import org.bolabaden.outrider.config.registry.HostName;
 import org.bolabaden.outrider.config.registry.Loopback;
 import org.bolabaden.outrider.config.registry.Node;
 import org.bolabaden.outrider.config.registry.NodeSettings;
 import org.bolabaden.outrider.config.registry.PeerList;
 import org.bolabaden.outrider.config.registry.Registry;
+import org.bolabaden.outrider.support.names.Endpoint;
+import org.bolabaden.outrider.support.names.HostName;
 
 /** Warns if the other nodes poll this one at an address where its API does not listen. */
 public final class ListenAdvice {

@@ -13,12 +13,12 @@ import java.util.function.Predicate;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.BackendId;
 import org.bolabaden.outrider.config.registry.CertificatePlaces;
-import org.bolabaden.outrider.config.registry.Endpoint;
-import org.bolabaden.outrider.config.registry.HostName;
 import org.bolabaden.outrider.config.registry.NodeSettings;
 import org.bolabaden.outrider.config.registry.NodeSettings.Haproxy;
 import org.bolabaden.outrider.config.registry.Section;
 import org.bolabaden.outrider.support.files.DirectoryListing;
+import org.bolabaden.outrider.support.names.Endpoint;
+import org.bolabaden.outrider.support.names.HostName;
 
 /**
  * Finds backends on whose port the local HAProxy would listen. HAProxy would then connect to itself in a loop until

@@ -4,8 +4,6 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import org.bolabaden.outrider.config.registry.Endpoint;
-import org.bolabaden.outrider.config.registry.Login;
 import org.bolabaden.outrider.config.registry.PeerStore;
 import org.bolabaden.outrider.config.registry.ServiceName;
 import org.bolabaden.outrider.config.registry.yaml.Fields;
@@ -13,6 +11,8 @@ import org.bolabaden.outrider.config.registry.yaml.Key;
 import org.bolabaden.outrider.config.registry.yaml.ListSchema;
 import org.bolabaden.outrider.config.registry.yaml.MappingSchema;
 import org.bolabaden.outrider.config.registry.yaml.ScalarSchema;
+import org.bolabaden.outrider.support.names.Endpoint;
+import org.bolabaden.outrider.support.secret.Login;
 
 /** Describes {@code peers.redis} and {@code peers.etcd}. */
 public final class PeerStoreSchema {

@@ -7,8 +7,6 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.BackendId;
 import org.bolabaden.outrider.config.registry.Check;
-import org.bolabaden.outrider.config.registry.CheckTls;
-import org.bolabaden.outrider.config.registry.Login;
 import org.bolabaden.outrider.config.registry.NodeLookup;
 import org.bolabaden.outrider.config.registry.PrimarySource;
 import org.bolabaden.outrider.config.registry.Service;
@@ -18,6 +16,8 @@ import org.bolabaden.outrider.config.registry.yaml.Located;
 import org.bolabaden.outrider.config.registry.yaml.Problems;
 import org.bolabaden.outrider.config.registry.yaml.Values;
 import org.bolabaden.outrider.support.observe.QuotableText;
+import org.bolabaden.outrider.support.secret.Login;
+import org.bolabaden.outrider.support.tls.CheckTls;
 
 /**
  * Resolves the keys about a service's primary, once its backends and checks are known.

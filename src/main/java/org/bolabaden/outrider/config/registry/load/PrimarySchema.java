@@ -3,14 +3,14 @@ package org.bolabaden.outrider.config.registry.load;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import org.bolabaden.outrider.config.registry.Endpoint;
-import org.bolabaden.outrider.config.registry.HostName;
 import org.bolabaden.outrider.config.registry.NodeLookup;
 import org.bolabaden.outrider.config.registry.yaml.Fields;
 import org.bolabaden.outrider.config.registry.yaml.Key;
 import org.bolabaden.outrider.config.registry.yaml.MappingSchema;
 import org.bolabaden.outrider.config.registry.yaml.ScalarSchema;
 import org.bolabaden.outrider.config.registry.yaml.Values;
+import org.bolabaden.outrider.support.names.Endpoint;
+import org.bolabaden.outrider.support.names.HostName;
 
 /**
  * Describes the keys of a tcp service about its primary: how the primary is determined, and whether the replicas form a

@@ -11,7 +11,6 @@ import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.BackendId;
 import org.bolabaden.outrider.config.registry.Check;
 import org.bolabaden.outrider.config.registry.DiscoveryRules;
-import org.bolabaden.outrider.config.registry.Endpoint;
 import org.bolabaden.outrider.config.registry.Forwarding;
 import org.bolabaden.outrider.config.registry.MachineAddresses;
 import org.bolabaden.outrider.config.registry.Node;
@@ -30,6 +29,7 @@ import org.bolabaden.outrider.config.registry.yaml.Located;
 import org.bolabaden.outrider.config.registry.yaml.Problems;
 import org.bolabaden.outrider.config.registry.yaml.UniqueNames;
 import org.bolabaden.outrider.config.registry.yaml.Values;
+import org.bolabaden.outrider.support.names.Endpoint;
 
 /** Combines the files of a registry. It checks that names are unique, and fills in inherited values. */
 final class RegistryAssembly {

@@ -6,9 +6,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.bolabaden.outrider.config.registry.CheckTls;
-import org.bolabaden.outrider.config.registry.Endpoint;
-import org.bolabaden.outrider.config.registry.Login;
 import org.bolabaden.outrider.config.registry.NodeLookup;
 import org.bolabaden.outrider.config.registry.SentinelSettings;
 import org.bolabaden.outrider.config.registry.yaml.Fields;
@@ -19,6 +16,9 @@ import org.bolabaden.outrider.config.registry.yaml.MappingSchema;
 import org.bolabaden.outrider.config.registry.yaml.Problems;
 import org.bolabaden.outrider.config.registry.yaml.UniqueNames;
 import org.bolabaden.outrider.config.registry.yaml.Values;
+import org.bolabaden.outrider.support.names.Endpoint;
+import org.bolabaden.outrider.support.secret.Login;
+import org.bolabaden.outrider.support.tls.CheckTls;
 
 /** Describes {@code sentinel:} of a tcp service. */
 final class SentinelSchema {

@@ -1,12 +1,12 @@
 package org.bolabaden.outrider.config.registry.load;
 
 import java.util.List;
-import org.bolabaden.outrider.config.registry.Endpoint;
 import org.bolabaden.outrider.config.registry.ServiceName;
 import org.bolabaden.outrider.config.registry.StatusPageSettings;
 import org.bolabaden.outrider.config.registry.yaml.Key;
 import org.bolabaden.outrider.config.registry.yaml.MappingSchema;
 import org.bolabaden.outrider.config.registry.yaml.Schema;
+import org.bolabaden.outrider.support.names.Endpoint;
 
 /** Describes {@code status_page:}. */
 final class StatusPageSchema {

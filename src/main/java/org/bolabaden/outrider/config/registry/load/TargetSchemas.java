@@ -8,8 +8,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.config.registry.Endpoint;
-import org.bolabaden.outrider.config.registry.Login;
 import org.bolabaden.outrider.config.registry.Receiver;
 import org.bolabaden.outrider.config.registry.Receiver.Address;
 import org.bolabaden.outrider.config.registry.Receiver.Discord;
@@ -27,6 +25,8 @@ import org.bolabaden.outrider.config.registry.yaml.MappingSchema;
 import org.bolabaden.outrider.config.registry.yaml.ScalarSchema;
 import org.bolabaden.outrider.config.registry.yaml.Schema;
 import org.bolabaden.outrider.config.registry.yaml.Yaml.Scalar;
+import org.bolabaden.outrider.support.names.Endpoint;
+import org.bolabaden.outrider.support.secret.Login;
 
 /** Describes the targets of {@code notify:}, with one schema for each kind. */
 final class TargetSchemas {

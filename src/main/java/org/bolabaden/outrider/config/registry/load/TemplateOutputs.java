@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.NodeSettings;
 import org.bolabaden.outrider.config.registry.yaml.Located;
 import org.bolabaden.outrider.config.registry.yaml.Problems;
 import org.bolabaden.outrider.config.registry.yaml.UniqueNames;
@@ -55,7 +56,7 @@ final class TemplateOutputs {
         Stream<Path> inputs = templates.stream()
                 .flatMap(template -> path(template, "input").stream())
                 .map(Located::value)
-                .filter(input -> !input.toString().startsWith(TemplateSchema.BUILTIN));
+                .filter(input -> !input.toString().startsWith(NodeSettings.Template.BUILTIN));
         return Stream.concat(Stream.of(Path.of("watcher.yaml"), source), inputs)
                 .map(file -> absolute(directory, file))
                 .collect(Collectors.toSet());

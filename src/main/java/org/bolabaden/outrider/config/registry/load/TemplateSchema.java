@@ -13,7 +13,6 @@ import org.bolabaden.outrider.config.registry.yaml.Schema;
 
 /** Describes an entry of {@code templates:}. */
 final class TemplateSchema {
-    static final String BUILTIN = "builtin:";
     private static final List<String> BUILTINS = List.of("traefik-http", "haproxy-tcp", "haproxy-http");
     private static final Schema<List<String>> COMMAND = CommandSchema.such("[\"systemctl\", \"reload\", \"haproxy\"]");
     private static final Key<String> INPUT = Key.required(
@@ -26,7 +25,7 @@ final class TemplateSchema {
                                     "pattern", "^(?!builtin:).+|^builtin:(" + String.join("|", BUILTINS) + ")$"))
                     .hinting(CommonMistakes::path)
                     .then((input, where) -> Optional.of(
-                            input.value().startsWith(BUILTIN)
+                            input.value().startsWith(Template.BUILTIN)
                                     ? input.value()
                                     : where.file()
                                             .resolve(Path.of(input.value()))
@@ -49,8 +48,8 @@ final class TemplateSchema {
     private TemplateSchema() {}
 
     private static boolean isTemplate(String text) {
-        return text.startsWith(BUILTIN)
-                ? BUILTINS.contains(text.substring(BUILTIN.length()))
+        return text.startsWith(Template.BUILTIN)
+                ? BUILTINS.contains(text.substring(Template.BUILTIN.length()))
                 : FilePaths.WRITTEN.parse(text).isPresent();
     }
 }

@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Check;
-import org.bolabaden.outrider.config.registry.CheckTls;
 import org.bolabaden.outrider.config.registry.HostPattern;
 import org.bolabaden.outrider.config.registry.Section;
 import org.bolabaden.outrider.config.registry.UpstreamTls;
@@ -13,6 +12,7 @@ import org.bolabaden.outrider.config.registry.WireProtocol;
 import org.bolabaden.outrider.config.registry.yaml.Key;
 import org.bolabaden.outrider.config.registry.yaml.MappingSchema;
 import org.bolabaden.outrider.config.registry.yaml.Values;
+import org.bolabaden.outrider.support.tls.CheckTls;
 
 /**
  * Describes the protocol for a service's backends. Traffic and checks use the same protocol, whichever of them it is

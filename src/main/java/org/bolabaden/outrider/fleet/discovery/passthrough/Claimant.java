@@ -2,9 +2,9 @@ package org.bolabaden.outrider.fleet.discovery.passthrough;
 
 import java.util.Comparator;
 import java.util.Optional;
-import org.bolabaden.outrider.config.registry.Endpoint;
 import org.bolabaden.outrider.config.registry.NodeName;
 import org.bolabaden.outrider.fleet.discovery.ways.PortProofs;
+import org.bolabaden.outrider.support.names.Endpoint;
 
 /** Another node that has routers for a name. */
 record Claimant(NodeName node, PassFleet.Peer peer, NameClaim claim) {

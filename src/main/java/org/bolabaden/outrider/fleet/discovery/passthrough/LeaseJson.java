@@ -2,9 +2,9 @@ package org.bolabaden.outrider.fleet.discovery.passthrough;
 
 import io.quarkus.runtime.annotations.RegisterForReflection;
 import java.util.List;
-import org.bolabaden.outrider.config.registry.HostName;
 import org.bolabaden.outrider.config.registry.NodeName;
 import org.bolabaden.outrider.support.json.SkippableRecord;
+import org.bolabaden.outrider.support.names.HostName;
 
 /** A {@link Lease} as JSON. A lease with an invalid name, port or node is left out of its list. */
 @RegisterForReflection

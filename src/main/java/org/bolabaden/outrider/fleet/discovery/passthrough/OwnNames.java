@@ -13,13 +13,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.config.registry.Endpoint;
 import org.bolabaden.outrider.fleet.traefik.model.ChainResolver;
 import org.bolabaden.outrider.fleet.traefik.model.EntryPoint;
 import org.bolabaden.outrider.fleet.traefik.model.Protocol;
 import org.bolabaden.outrider.fleet.traefik.model.Router;
 import org.bolabaden.outrider.fleet.traefik.model.Rule;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
+import org.bolabaden.outrider.support.names.Endpoint;
 
 /** Sorts this node's TCP routers, and its hosts with client certificates, into claims and unshared routers. Pure. */
 public final class OwnNames {

@@ -8,11 +8,11 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.AddressRange;
-import org.bolabaden.outrider.config.registry.HostName;
 import org.bolabaden.outrider.fleet.traefik.model.EntryPoint;
 import org.bolabaden.outrider.fleet.traefik.model.Router;
 import org.bolabaden.outrider.fleet.traefik.model.Rule;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
+import org.bolabaden.outrider.support.names.HostName;
 
 /**
  * An entry point of this node at which connections can be passed through, in either direction. Pure.

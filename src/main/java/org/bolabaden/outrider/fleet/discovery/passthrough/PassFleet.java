@@ -6,8 +6,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import org.bolabaden.outrider.config.registry.Endpoint;
 import org.bolabaden.outrider.config.registry.NodeName;
+import org.bolabaden.outrider.support.names.Endpoint;
 
 /**
  * This node's knowledge of the other nodes, as far as passing connections through needs it.

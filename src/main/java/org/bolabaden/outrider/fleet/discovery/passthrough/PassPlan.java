@@ -9,10 +9,10 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.config.registry.Endpoint;
 import org.bolabaden.outrider.config.registry.NodeName;
 import org.bolabaden.outrider.fleet.discovery.ways.PortProofs;
 import org.bolabaden.outrider.fleet.traefik.PassedRouters;
+import org.bolabaden.outrider.support.names.Endpoint;
 
 /**
  * Decides where this node passes the connections for each TLS server name, and makes the Traefik routers for that.

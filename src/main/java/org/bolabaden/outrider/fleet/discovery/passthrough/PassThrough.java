@@ -7,11 +7,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.config.registry.Endpoint;
 import org.bolabaden.outrider.config.registry.NodeSettings;
 import org.bolabaden.outrider.fleet.discovery.ways.EdgeWatcher;
 import org.bolabaden.outrider.fleet.traefik.PassedRouters;
 import org.bolabaden.outrider.fleet.traefik.TraefikApi;
+import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.observe.EventSink;
 import org.bolabaden.outrider.support.observe.Worker;
 

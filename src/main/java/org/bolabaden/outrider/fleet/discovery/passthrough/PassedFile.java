@@ -6,10 +6,10 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.bolabaden.outrider.config.registry.Endpoint;
 import org.bolabaden.outrider.fleet.discovery.ways.PortProofs;
 import org.bolabaden.outrider.support.files.JsonFile;
 import org.bolabaden.outrider.support.json.JsonRecord;
+import org.bolabaden.outrider.support.names.Endpoint;
 
 /**
  * The file {@code passed.json} in the state directory. It holds the pass-through leases and the peers' entry points

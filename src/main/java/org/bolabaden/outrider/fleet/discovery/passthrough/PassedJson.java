@@ -9,8 +9,8 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.config.registry.HostName;
 import org.bolabaden.outrider.config.registry.NodeName;
+import org.bolabaden.outrider.support.names.HostName;
 
 /**
  * Writes and reads {@link PassedOffers} as JSON. An invalid entry is left out, and a claim that is not understood

@@ -5,8 +5,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.config.registry.Endpoint;
-import org.bolabaden.outrider.config.registry.HostName;
 import org.bolabaden.outrider.fleet.traefik.model.ChainResolver;
 import org.bolabaden.outrider.fleet.traefik.model.Element;
 import org.bolabaden.outrider.fleet.traefik.model.KeyTree;
@@ -16,6 +14,8 @@ import org.bolabaden.outrider.fleet.traefik.model.Protocol;
 import org.bolabaden.outrider.fleet.traefik.model.Router;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikService;
+import org.bolabaden.outrider.support.names.Endpoint;
+import org.bolabaden.outrider.support.names.HostName;
 
 /** Says what keeps a router from being passed through, whichever of its names is asked for. Pure. */
 record RouterFaults(TraefikConfig config, ChainResolver chains, Optional<String> visitors) {

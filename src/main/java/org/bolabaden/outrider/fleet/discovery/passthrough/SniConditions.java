@@ -4,10 +4,10 @@ import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import org.bolabaden.outrider.config.registry.HostName;
 import org.bolabaden.outrider.fleet.traefik.model.Protocol;
 import org.bolabaden.outrider.fleet.traefik.model.Router;
 import org.bolabaden.outrider.fleet.traefik.model.Rule;
+import org.bolabaden.outrider.support.names.HostName;
 
 /**
  * Extracts and validates the conditions that TCP rules have besides the server name. These texts go into every node's

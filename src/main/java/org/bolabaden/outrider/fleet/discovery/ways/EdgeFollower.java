@@ -1,7 +1,7 @@
 package org.bolabaden.outrider.fleet.discovery.ways;
 
 import java.time.Duration;
-import org.bolabaden.outrider.config.registry.Endpoint;
+import org.bolabaden.outrider.support.names.Endpoint;
 
 /** A rule that the {@link EdgeWatcher} feeds. It is called on the probe engine's thread, and must not block. */
 @FunctionalInterface

@@ -15,10 +15,10 @@ import java.util.concurrent.ThreadLocalRandom;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.BackendId;
 import org.bolabaden.outrider.config.registry.Check;
-import org.bolabaden.outrider.config.registry.Endpoint;
 import org.bolabaden.outrider.config.registry.ServiceName;
 import org.bolabaden.outrider.health.probe.ProbeEngine;
 import org.bolabaden.outrider.health.probe.ProbeResult;
+import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.time.Deadline;
 import org.jspecify.annotations.Nullable;
 

@@ -1,6 +1,6 @@
 package org.bolabaden.outrider.fleet.discovery.ways;
 
-import org.bolabaden.outrider.config.registry.Endpoint;
+import org.bolabaden.outrider.support.names.Endpoint;
 
 /**
  * The result of test connections from this node to one entry point of another node, whose {@link HopRouters} take them.

@@ -1,9 +1,9 @@
 package org.bolabaden.outrider.fleet.discovery.ways;
 
 import java.util.Optional;
-import org.bolabaden.outrider.config.registry.Endpoint;
 import org.bolabaden.outrider.fleet.traefik.HopRouters;
 import org.bolabaden.outrider.fleet.traefik.PassedRouters;
+import org.bolabaden.outrider.support.names.Endpoint;
 
 /**
  * Tests whether another node's entry point carries the visitor's address. It blocks.

@@ -12,10 +12,10 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import org.bolabaden.outrider.config.registry.EdgeScheme;
-import org.bolabaden.outrider.config.registry.Endpoint;
 import org.bolabaden.outrider.config.registry.NodeName;
 import org.bolabaden.outrider.support.files.JsonFile;
 import org.bolabaden.outrider.support.json.JsonRecord;
+import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.names.HostResolver;
 
 /** {@link KnownHops} on the disk: {@code hops.json} in the state directory. With it a restart changes no proxy's file. */

@@ -11,10 +11,10 @@ import java.time.Duration;
 import java.util.HexFormat;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import org.bolabaden.outrider.config.registry.Endpoint;
 import org.bolabaden.outrider.config.registry.HopNames;
 import org.bolabaden.outrider.config.registry.Hops;
 import org.bolabaden.outrider.fleet.traefik.HopRouters;
+import org.bolabaden.outrider.support.names.Endpoint;
 
 /**
  * Sends one probe to a proxy on a connection of its own, and judges only the first bytes of the answer. Blocks for 4 s

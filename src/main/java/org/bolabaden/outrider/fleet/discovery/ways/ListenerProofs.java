@@ -8,8 +8,8 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.config.registry.Endpoint;
 import org.bolabaden.outrider.config.registry.HopNames;
+import org.bolabaden.outrider.support.names.Endpoint;
 
 /**
  * Finds out which entry points this node's Traefik really reaches through its HAProxy: HAProxy has the backend, Traefik

@@ -3,9 +3,9 @@ package org.bolabaden.outrider.fleet.discovery.ways;
 import java.util.Iterator;
 import java.util.List;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.config.registry.Endpoint;
 import org.bolabaden.outrider.config.registry.MachineAddresses;
 import org.bolabaden.outrider.fleet.traefik.HopRouters;
+import org.bolabaden.outrider.support.names.Endpoint;
 
 /**
  * Tests whether this node's Traefik hands a connection to HAProxy. Only the entry points for visitors have the router

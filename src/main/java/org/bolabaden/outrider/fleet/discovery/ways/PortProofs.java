@@ -9,8 +9,8 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import org.bolabaden.outrider.config.registry.Endpoint;
 import org.bolabaden.outrider.fleet.traefik.PassedRouters;
+import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.time.Deadline;
 
 /**

@@ -1,6 +1,7 @@
 package org.bolabaden.outrider.fleet.traefik.model;
 
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -31,6 +32,26 @@ public record TraefikConfig(
     public record Routing(
             Map<String, Router> routers, Map<String, TraefikService> services, Map<String, Middleware> middlewares) {
         static final Routing EMPTY = new Routing(Map.of(), Map.of(), Map.of());
+
+        /** Returns the services under which Traefik counts each router's requests, by the router's short name. */
+        public Map<String, List<String>> countedServices() {
+            Map<String, List<String>> counted = new HashMap<>();
+            routers.values().forEach(router -> counted.put(router.shortName(), withChildren(router.service())));
+            return counted;
+        }
+
+        /**
+         * Returns the service and its children, since Traefik counts only at load balancers. Mirrors are left out: their
+         * responses reach no visitor.
+         */
+        private List<String> withChildren(String name) {
+            return Stream.concat(
+                            Stream.of(name),
+                            Stream.ofNullable(services.get(name))
+                                    .filter(service -> !service.type().equals("mirroring"))
+                                    .flatMap(service -> service.children().stream()))
+                    .toList();
+        }
 
         private Routing with(Routing other) {
             return new Routing(

@@ -14,10 +14,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import org.bolabaden.outrider.config.registry.Login;
 import org.bolabaden.outrider.config.registry.Receiver.Email;
 import org.bolabaden.outrider.report.notify.MailText;
 import org.bolabaden.outrider.support.names.HostResolver;
+import org.bolabaden.outrider.support.secret.Login;
 import org.bolabaden.outrider.support.tls.HostnameVerification;
 
 /** Sends one mail in a session of its own. */

@@ -13,11 +13,11 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.function.Predicate;
-import org.bolabaden.outrider.apply.certificates.CertificateFacts;
-import org.bolabaden.outrider.apply.certificates.CertificateOrigin;
-import org.bolabaden.outrider.apply.certificates.NameSet;
 import org.bolabaden.outrider.config.registry.CertificateSettings;
 import org.bolabaden.outrider.config.registry.NodeName;
+import org.bolabaden.outrider.fleet.certificates.CertificateFacts;
+import org.bolabaden.outrider.fleet.certificates.CertificateOrigin;
+import org.bolabaden.outrider.fleet.certificates.NameSet;
 
 /** Let's Encrypt as its page on rate limits describes it: each limit is a bucket that refills evenly. */
 final class LetsEncryptModel {

@@ -7,10 +7,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BinaryOperator;
-import org.bolabaden.outrider.apply.certificates.CertificateFacts;
-import org.bolabaden.outrider.apply.certificates.NameSet;
 import org.bolabaden.outrider.apply.certificates.NewestValid;
 import org.bolabaden.outrider.config.registry.NodeName;
+import org.bolabaden.outrider.fleet.certificates.CertificateFacts;
+import org.bolabaden.outrider.fleet.certificates.NameSet;
 
 /** A node of the {@link OrderingFleet}: the real {@link OrderBook}, with a disk, a clock and what {@link OrderRounds} does in between. */
 final class SimulatedOrderer {

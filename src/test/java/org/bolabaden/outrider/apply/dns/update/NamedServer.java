@@ -10,7 +10,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.bolabaden.outrider.blackbox.Pki;
-import org.bolabaden.outrider.config.registry.Endpoint;
+import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.process.FreePorts;
 import org.bolabaden.outrider.support.process.RunningServer;
 

@@ -22,7 +22,7 @@ import org.bolabaden.outrider.apply.dns.ZonePlanner;
 import org.bolabaden.outrider.apply.dns.ZoneRecord;
 import org.bolabaden.outrider.config.registry.DnsSettings.RecordType;
 import org.bolabaden.outrider.config.registry.DnsSettings.Rfc2136;
-import org.bolabaden.outrider.config.registry.Endpoint;
+import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.process.FreePorts;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

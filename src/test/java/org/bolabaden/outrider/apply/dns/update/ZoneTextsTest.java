@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.bolabaden.outrider.config.registry.DnsSettings;
-import org.bolabaden.outrider.config.registry.Endpoint;
+import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.process.FreePorts;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

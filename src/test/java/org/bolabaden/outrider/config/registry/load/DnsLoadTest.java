@@ -15,7 +15,7 @@ import org.bolabaden.outrider.config.registry.DnsSettings;
 import org.bolabaden.outrider.config.registry.DnsSettings.AddressSource;
 import org.bolabaden.outrider.config.registry.DnsSettings.RecordType;
 import org.bolabaden.outrider.config.registry.DnsSettings.Withdrawal;
-import org.bolabaden.outrider.config.registry.Endpoint;
+import org.bolabaden.outrider.support.names.Endpoint;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 

@@ -7,11 +7,11 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.bolabaden.outrider.config.registry.Backend;
-import org.bolabaden.outrider.config.registry.Endpoint;
 import org.bolabaden.outrider.config.registry.MachineName;
 import org.bolabaden.outrider.config.registry.NodeName;
 import org.bolabaden.outrider.config.registry.PeerList;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
+import org.bolabaden.outrider.support.names.Endpoint;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 

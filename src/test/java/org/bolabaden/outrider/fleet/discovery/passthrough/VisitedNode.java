@@ -14,12 +14,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import org.bolabaden.outrider.config.registry.Endpoint;
 import org.bolabaden.outrider.config.registry.NodeName;
 import org.bolabaden.outrider.fleet.discovery.passthrough.NameClaim.Kind;
 import org.bolabaden.outrider.fleet.discovery.passthrough.NameClaim.Standing;
 import org.bolabaden.outrider.fleet.discovery.ways.PortProofs;
 import org.bolabaden.outrider.fleet.traefik.PassedRouters;
+import org.bolabaden.outrider.support.names.Endpoint;
 
 /**
  * Builds the node that a visitor connects to, in a fleet with three other nodes. By default each way is proven and answers, and each

@@ -7,7 +7,7 @@ import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.bolabaden.outrider.config.registry.Endpoint;
+import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.process.FreePorts;
 
 /** A port on the loopback that answers a ClientHello as an entry point without TLS does, and can be closed. */

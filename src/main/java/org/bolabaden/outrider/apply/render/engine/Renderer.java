@@ -1,0 +1,184 @@
+package org.bolabaden.outrider.apply.render.engine;
+
+import io.quarkus.qute.Engine;
+import io.quarkus.qute.EngineBuilder;
+import io.quarkus.qute.EvalContext;
+import io.quarkus.qute.EvalSectionHelper;
+import io.quarkus.qute.LoopSectionHelper;
+import io.quarkus.qute.ReflectionValueResolver;
+import io.quarkus.qute.Template;
+import io.quarkus.qute.ValueResolver;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import org.bolabaden.outrider.apply.render.model.TemplateModel;
+import org.bolabaden.outrider.apply.render.text.ErrorText;
+import org.bolabaden.outrider.config.registry.NodeSettings;
+import org.bolabaden.outrider.support.files.FileContent;
+import org.bolabaden.outrider.support.files.Quoting;
+import org.bolabaden.outrider.support.observe.ProgramOutput;
+import org.bolabaden.outrider.support.observe.QuotableText;
+
+/**
+ * Renders the built-in templates and the user's own, which are read anew each time.
+ *
+ * <p>Qute runs in strict mode: a name that does not exist is an error with its line and column, never an empty text.
+ * Nothing is escaped by itself; {@code {text.haproxy}} and {@code {text.yaml}} quote. A template that exceeds its time
+ * or size is an error too.
+ *
+ * <p>Qute is used without Quarkus' extension, so that commands render without starting Quarkus, and templates come from
+ * the disk in the native executable too.
+ */
+public final class Renderer {
+    // A template's source may be as long as a rendered text. It is limited because the path may name a device.
+    private static final int LONGEST_SOURCE = 16 << 20;
+
+    private final RenderLimits limits;
+    private final Map<String, Set<Path>> included = new ConcurrentHashMap<>();
+
+    /** Creates a renderer with the limits that docs/own-templates.md names. */
+    public Renderer() {
+        this(RenderLimits.DEFAULT);
+    }
+
+    public Renderer(RenderLimits limits) {
+        this.limits = limits;
+    }
+
+    /**
+     * Renders a template with the model.
+     *
+     * @param input a file, or {@code builtin:…}
+     * @throws TemplateException when the template cannot be read, parsed or filled in, or takes more than 10 s or 16
+     *     MiB
+     */
+    public String render(String input, TemplateModel model) throws TemplateException {
+        return render(input, model, Optional.empty());
+    }
+
+    /** Renders a template. A built-in one reuses the texts of unchanged services from its last rendering. */
+    public String render(String input, TemplateModel model, ServiceTexts kept) throws TemplateException {
+        if (!input.startsWith(NodeSettings.Template.BUILTIN)) {
+            return render(input, model);
+        }
+        kept.begin(model);
+        try {
+            return render(input, model, Optional.of(kept));
+        } finally {
+            kept.end();
+        }
+    }
+
+    private String render(String input, TemplateModel model, Optional<ServiceTexts> kept) throws TemplateException {
+        String source = source(input);
+        TemplateFiles files = new TemplateFiles(input);
+        MissingNames misses = new MissingNames();
+        RenderBudget budget = new RenderBudget(limits);
+        try {
+            // Each template gets an engine of its own, so that one template's definitions do not reach another.
+            Template template = engine(files, misses, budget, kept).parse(source, null, input);
+            RenderedText text = budget.whole(template.getRootNode().getOrigin());
+            RenderBudget.now(template.data(model).consume(text::append));
+            return text.text();
+        } catch (RuntimeException | OutOfMemoryError | StackOverflowError mistake) {
+            throw new TemplateErrorText(files, misses, ProgramOutput.about(source)).of(input, mistake);
+        } finally {
+            included.put(input, files.looked());
+        }
+    }
+
+    /** The files that a template included when it was last rendered, and those that it did not find. */
+    public Set<Path> included(String input) {
+        return included.getOrDefault(input, Set.of());
+    }
+
+    /** A fingerprint of the template as it is now, and of the files that it included when it was last rendered. */
+    public String sources(String input) {
+        StringBuilder sources = new StringBuilder(fingerprint(input));
+        included(input).stream().sorted().forEach(file -> sources.append(' ').append(fingerprint(file.toString())));
+        return sources.toString();
+    }
+
+    private static String fingerprint(String input) {
+        try {
+            return FileContent.of(source(input)).fingerprint();
+        } catch (TemplateException unreadable) {
+            return "none";
+        }
+    }
+
+    /** The source of a template, as a user may copy it. */
+    public static String source(String input) throws TemplateException {
+        try {
+            byte[] source = input.startsWith(NodeSettings.Template.BUILTIN) ? builtin(input) : file(input);
+            if (source.length > LONGEST_SOURCE) {
+                throw new TemplateException(input + ": exceeds 16 MiB, expected a template");
+            }
+            return StandardCharsets.UTF_8
+                    .newDecoder()
+                    .decode(ByteBuffer.wrap(source))
+                    .toString();
+        } catch (NoSuchFileException missing) {
+            throw new TemplateException(QuotableText.missing(Path.of(input))
+                    + ": no such file, expected a template, or one of Outrider's own"
+                    + " such as builtin:haproxy-tcp and builtin:traefik-http");
+        } catch (CharacterCodingException binary) {
+            throw new TemplateException(input + ": is not text in UTF-8, expected a template");
+        } catch (IOException unreadable) {
+            throw new TemplateException(input + ": cannot be read: " + ErrorText.words(unreadable));
+        }
+    }
+
+    private static byte[] file(String input) throws IOException {
+        try (InputStream in = Files.newInputStream(Path.of(input))) {
+            return in.readNBytes(LONGEST_SOURCE + 1);
+        }
+    }
+
+    private static byte[] builtin(String input) throws IOException {
+        String name = input.substring(NodeSettings.Template.BUILTIN.length());
+        try (InputStream in = Renderer.class.getResourceAsStream("/templates/" + name + ".qute")) {
+            if (in == null) {
+                throw new NoSuchFileException(input);
+            }
+            return in.readAllBytes();
+        }
+    }
+
+    private static Engine engine(
+            TemplateFiles files, MissingNames misses, RenderBudget budget, Optional<ServiceTexts> kept) {
+        EngineBuilder builder = Engine.builder().addDefaults();
+        builder.addSectionHelper(
+                new BudgetedSection(new LoopSectionHelper.Factory(), context -> LoopSection.of(budget, kept, context)));
+        builder.addSectionHelper(BudgetedSection.nested(new IncludeSyntax(files), budget));
+        builder.addSectionHelper(BudgetedSection.nested(new EvalSectionHelper.Factory(), budget));
+        builder.addLocator(files);
+        builder.addValueResolver(new ScopeLookup());
+        builder.addValueResolver(new ReflectionValueResolver());
+        builder.addValueResolver(quoting("haproxy", Quoting::haproxy));
+        builder.addValueResolver(quoting("yaml", Quoting::yaml));
+        builder.addValueResolver(misses);
+        return builder.strictRendering(true)
+                .removeStandaloneLines(true)
+                .useAsyncTimeout(false)
+                .build();
+    }
+
+    private static ValueResolver quoting(String name, Function<String, String> quote) {
+        return ValueResolver.builder()
+                .applyToBaseClass(String.class)
+                .applyToName(name)
+                .resolveSync((EvalContext context) -> quote.apply((String) context.getBase()))
+                .build();
+    }
+}

@@ -1,0 +1,25 @@
+package org.bolabaden.outrider.apply.render.model;
+
+import java.util.Optional;
+import org.bolabaden.outrider.config.registry.EdgeScheme;
+import org.bolabaden.outrider.config.registry.EntryPoints;
+import org.bolabaden.outrider.config.registry.NodeSettings;
+
+/**
+ * The entry point at which this node's routers for other nodes' routes listen.
+ *
+ * @param entryPoint its name
+ * @param tls whether a router has to ask for TLS itself
+ */
+record EdgeEntryPoint(String entryPoint, boolean tls) {
+
+    /** Finds the entry point for that scheme; empty if this node has none. Until Traefik was read, it has the usual name. */
+    static Optional<EdgeEntryPoint> of(EdgeScheme scheme, EntryPoints here, NodeSettings.Traefik settings) {
+        boolean secure = scheme == EdgeScheme.HTTPS;
+        Optional<String> usual = here.isKnown() ? Optional.empty() : Optional.of(secure ? "websecure" : "web");
+        return here.of(scheme)
+                .or(secure ? settings::httpsEntryPoint : settings::httpEntryPoint)
+                .or(() -> usual)
+                .map(name -> new EdgeEntryPoint(name, secure && !here.certified()));
+    }
+}

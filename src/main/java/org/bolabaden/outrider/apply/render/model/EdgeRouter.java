@@ -1,0 +1,163 @@
+package org.bolabaden.outrider.apply.render.model;
+
+import io.quarkus.runtime.annotations.RegisterForReflection;
+import java.util.List;
+import org.bolabaden.outrider.config.registry.Hops;
+import org.bolabaden.outrider.config.registry.RouteLeg;
+
+/**
+ * How this node's Traefik passes on the requests of a discovered route, at one entry point. There are three routers for
+ * it, by the number of hops that a request has made, and a fourth where this node's own label depends on the visitor's
+ * address.
+ *
+ * <p>The built-in template takes their rules from {@link #rules}. {@link #first}, {@link #second}, {@link #last} and
+ * {@link #unlisted} are for users' copies of its earlier form, whose middlewares do not name the host of a hop.
+ *
+ * @param name the service's name, with {@code :http} appended for the plain routers of a service that has HTTPS too
+ * @param priority the priority of the two routers that pass requests on: below every label, or above this node's own
+ *     while its container is sick, drained or away
+ * @param lowest the priority of the router that passes nothing on: below every label
+ * @param entryPoint where the requests arrive
+ * @param tls whether the routers have to ask for TLS
+ * @param options the name of their TLS options; empty: the default
+ * @param serverName the name to ask the other nodes for by TLS; empty: Traefik sends the requests on without TLS
+ * @param ca the file with the authorities of the nodes' certificates; empty: the system's
+ * @param to the destination that Traefik names to HAProxy on the PROXY hop; empty: the hop is by headers
+ * @param http2 whether it is HTTP/2 all the way
+ * @param balance how requests are spread: {@code leastconn}, for example
+ * @param sticky whether Traefik keeps a visitor with one node
+ * @param places where Traefik sends the requests; empty: no other node has the container
+ */
+@RegisterForReflection(ignoreNested = false)
+public record EdgeRouter(
+        String name,
+        HopRules rules,
+        int priority,
+        int lowest,
+        String entryPoint,
+        boolean tls,
+        String options,
+        String serverName,
+        String ca,
+        String to,
+        boolean http2,
+        String balance,
+        boolean sticky,
+        List<Place> places) {
+
+    public EdgeRouter {
+        places = List.copyOf(places);
+    }
+
+    /**
+     * A server to which Traefik sends a route's requests, and its weight: another node's Traefik, or this node's
+     * HAProxy. It has a name only while Traefik counts its requests separately.
+     */
+    public record Place(String url, int weight, String name) {}
+
+    /** Whether each destination has a service of its own in Traefik, so that its requests are counted separately. */
+    public boolean apart() {
+        return places.size() > 1 && !places.getFirst().name().isEmpty();
+    }
+
+    /**
+     * Groups the route's servers into Traefik load balancers: one for each if their requests are counted separately,
+     * else one for all.
+     */
+    public List<List<Place>> balancers() {
+        return apart() ? places.stream().map(List::of).toList() : List.of(places);
+    }
+
+    /** Returns a copy of this router with another name, rule, hosts and TLS server name, and the same destinations. */
+    EdgeRouter as(String otherName, String otherRule, List<String> hosts, String asked) {
+        HopRules other = new HopRules(
+                otherRule, rules.except(), hosts, rules.terms(), rules.guard(), rules.peers(), rules.marks());
+        return new EdgeRouter(
+                otherName,
+                other,
+                priority,
+                lowest,
+                entryPoint,
+                tls,
+                options,
+                asked,
+                ca,
+                to,
+                http2,
+                balance,
+                sticky,
+                places);
+    }
+
+    /** The rule of the route's requests. It is free text, so a template must quote it. */
+    public String rule() {
+        return rules.taken();
+    }
+
+    /** The owner's list of allowed address ranges, if this node has to enforce it before the hop; otherwise empty. */
+    public List<String> allowed() {
+        return to.isEmpty() ? rules.terms().allowed() : List.of();
+    }
+
+    /** The header value that tells the next node how the visitor's address was handled; empty if none is sent. */
+    public String list() {
+        return to.isEmpty() ? Hops.list(allowed()) : Hops.OF_VISITOR;
+    }
+
+    /**
+     * The priority of the router that keeps other nodes' requests from the local container if it would mistake the
+     * node's address for the visitor's; 0 if there is no such router.
+     */
+    public int guard() {
+        return rules.guard().map(RouteLeg.Guard::priority).orElse(0);
+    }
+
+    /**
+     * The rule of the router that keeps a forged last hop from this node's container while that is passed over; empty
+     * if there is no such router. It is free text, so a template must quote it.
+     */
+    public String forged() {
+        return priority == lowest ? "" : rules.forged();
+    }
+
+    /** The address ranges that the labels of this node's own container let in. */
+    public List<String> guarded() {
+        return rules.guard().map(own -> own.terms().allowed()).orElse(List.of());
+    }
+
+    /** The name of the cookie that keeps a visitor with one node. Each route of a host has its own. */
+    public String cookie() {
+        return cookieOf(name);
+    }
+
+    static String cookieOf(String router) {
+        return "outrider_" + Integer.toHexString(router.hashCode());
+    }
+
+    public String first() {
+        return "(" + rule() + ") && !" + HopRules.ONCE + " && !" + HopRules.TWICE;
+    }
+
+    public String second() {
+        return "(" + rule() + ") && " + HopRules.ONCE + (allowed().isEmpty() ? "" : " && " + by(list()));
+    }
+
+    public String last() {
+        String unlisted = "(" + HopRules.TWICE + " || (" + HopRules.ONCE + " && !" + by(list()) + "))";
+        return "(" + rule() + ") && " + (allowed().isEmpty() ? HopRules.TWICE : unlisted);
+    }
+
+    public String unlisted() {
+        return rules.refused();
+    }
+
+    /** Describes the router without {@link #to}, which contains the secret key of the PROXY hop. */
+    @Override
+    public String toString() {
+        return name + " to " + places;
+    }
+
+    private static String by(String ticket) {
+        return HopRules.header(Hops.LIST, ticket);
+    }
+}

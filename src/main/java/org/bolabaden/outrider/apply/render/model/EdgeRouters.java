@@ -1,0 +1,245 @@
+package org.bolabaden.outrider.apply.render.model;
+
+import java.net.URI;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Gatherers;
+import org.bolabaden.outrider.config.registry.DiscoveredRoute;
+import org.bolabaden.outrider.config.registry.Forwarding;
+import org.bolabaden.outrider.config.registry.HopNames;
+import org.bolabaden.outrider.config.registry.NodeName;
+import org.bolabaden.outrider.config.registry.NodeSettings;
+import org.bolabaden.outrider.config.registry.RouteLeg;
+import org.bolabaden.outrider.config.registry.Service;
+import org.bolabaden.outrider.plan.Plan;
+import org.bolabaden.outrider.plan.ServerPlan;
+import org.bolabaden.outrider.plan.ServerPlan.Caveat;
+import org.bolabaden.outrider.plan.ServicePlan;
+
+/** Derives from a plan the Traefik routers that forward the requests of discovered routes to other nodes. Pure. */
+final class EdgeRouters {
+    private static final int FEW = 100;
+    private static final int NAMES_IN_A_ROUTER = 50;
+
+    private final Forwarding forwarding;
+    private final NodeSettings.Traefik settings;
+    private final Set<String> takenNames;
+
+    private EdgeRouters(Forwarding forwarding, NodeSettings.Traefik settings, Set<String> takenNames) {
+        this.forwarding = forwarding;
+        this.settings = settings;
+        this.takenNames = takenNames;
+    }
+
+    /**
+     * Makes the routers of all discovered services.
+     *
+     * <p>Traefik builds every router anew at each change. With three routers for each of a thousand names that takes
+     * more than a second, and with fifty names in a router a tenth of that. So if there are many names, those that go
+     * the same way share their routers. On the hop by headers they also share the connections, which are made with the
+     * first one's server name.
+     *
+     * @param takenNames names that the user's files have, and that these routers must therefore avoid
+     */
+    static List<EdgeRouter> of(Plan plan, NodeSettings.Traefik settings, Set<String> takenNames) {
+        EdgeRouters maker = new EdgeRouters(plan.forwarding(), settings, takenNames);
+        List<ServicePlan> discovered = plan.services().values().stream()
+                .filter(service -> service.service().route().isPresent())
+                .toList();
+        // With a certificate resolver, hosts do not share routers: it would order one certificate for all hosts of a
+        // router.
+        boolean many = settings.certificateResolver().isEmpty() && discovered.size() > FEW;
+        List<EdgeRouter> all = new ArrayList<>();
+        Map<EdgeRouter, List<EdgeRouter>> alike = new LinkedHashMap<>();
+        for (ServicePlan service : discovered) {
+            DiscoveredRoute route = service.service().route().orElseThrow();
+            route.legs()
+                    .forEach(leg -> maker.router(service, route, leg)
+                            .ifPresent(router -> (many && isOrdinary(service, route, leg)
+                                            ? alike.computeIfAbsent(
+                                                    router.as("", "", List.of(), ""), way -> new ArrayList<>())
+                                            : all)
+                                    .add(router)));
+        }
+        alike.values()
+                .forEach(routers -> routers.stream()
+                        .gather(Gatherers.windowFixed(NAMES_IN_A_ROUTER))
+                        .map(EdgeRouters::joined)
+                        .forEach(all::add));
+        return all;
+    }
+
+    /**
+     * Returns true if a route may share its routers with others: it takes a whole host and lets in every visitor. A
+     * drained route keeps its own router, since Outrider looks that up by name to confirm the drain.
+     */
+    private static boolean isOrdinary(ServicePlan plan, DiscoveredRoute route, RouteLeg leg) {
+        return route.rule().equals("Host(`" + route.host() + "`)")
+                && !leg.terms().matter()
+                && leg.guard().isEmpty()
+                && leg.except().isEmpty()
+                && !route.sticky()
+                && !plan.countedApart()
+                && !(plan.service().hasLocal() && isPassedOver(plan))
+                && (leg.way() != RouteLeg.Way.HEADERS || hasProvenCertificates(others(plan, leg)));
+    }
+
+    /**
+     * Returns true if health checks have verified the other owners' certificates for a route. On the hop by headers,
+     * routes may share a router only then, because its connections verify only the first route's host name.
+     */
+    private static boolean hasProvenCertificates(List<ServerPlan> others) {
+        return (others.isEmpty() || others.stream().anyMatch(EdgeRouters::isUp))
+                && others.stream()
+                        .noneMatch(server -> server.caveats().contains(Caveat.AS_IF_UP)
+                                || server.caveats().contains(Caveat.NEVER_PASSED));
+    }
+
+    private static EdgeRouter joined(List<EdgeRouter> routers) {
+        EdgeRouter first = routers.getFirst();
+        return routers.size() == 1
+                ? first
+                : first.as(
+                        ":with:" + first.name(),
+                        routers.stream().map(EdgeRouter::rule).collect(Collectors.joining(" || ")),
+                        routers.stream().map(router -> router.rules().host()).toList(),
+                        first.serverName());
+    }
+
+    /**
+     * Returns the name of the route's Traefik service for one scheme (HTTP or HTTPS), which its router for visitors has
+     * too.
+     */
+    static String name(Service service, DiscoveredRoute route, RouteLeg leg) {
+        return service.name().value() + (leg.equals(route.legs().getFirst()) ? "" : ":http");
+    }
+
+    private String untaken(String name) {
+        return takenNames.contains(name) ? name + DiscoveredRoute.BESIDE_THE_USERS : name;
+    }
+
+    private Optional<EdgeRouter> router(ServicePlan plan, DiscoveredRoute route, RouteLeg leg) {
+        List<ServerPlan> others = others(plan, leg);
+        Optional<Forwarding.Listener> listener =
+                leg.way() == RouteLeg.Way.HEADERS || hasLostAllCopies(plan) ? Optional.empty() : forwarding.listener();
+        List<EdgeRouter.Place> places = listener.map(
+                        own -> List.of(new EdgeRouter.Place(written(own.url(), route.http2()), 1, "")))
+                .orElseGet(() -> places(others, route, leg));
+        boolean raised = isPassedOver(plan) && others.stream().anyMatch(EdgeRouters::isUp);
+        return EdgeEntryPoint.of(leg.scheme(), route.here(), settings)
+                .map(entryPoint -> new EdgeRouter(
+                        untaken(name(plan.service(), route, leg)),
+                        new HopRules(
+                                route.rule(),
+                                leg.except(),
+                                List.of(route.host()),
+                                leg.terms(),
+                                leg.guard(),
+                                forwarding.peers(),
+                                forwarding.marks()),
+                        raised ? leg.above().orElse(leg.priority()) : leg.priority(),
+                        leg.priority(),
+                        entryPoint.entryPoint(),
+                        entryPoint.tls() || leg.tlsOptions().isPresent(),
+                        leg.tlsOptions().orElse(""),
+                        places.stream().anyMatch(place -> place.url().startsWith("https:")) ? route.host() : "",
+                        caFile(plan.service()),
+                        listener.map(own -> request(own, plan.service(), route, leg))
+                                .orElse(""),
+                        route.http2(),
+                        plan.service().balance().key(),
+                        route.sticky() && listener.isEmpty(),
+                        places));
+    }
+
+    /**
+     * Returns the value of X-Outrider-To, by which Traefik tells this node's HAProxy where to forward a request. If the
+     * service is named after its host, the value leaves the name out and HAProxy appends the request's host. Several
+     * routes can then share one router and one value.
+     */
+    private static String request(Forwarding.Listener listener, Service service, DiscoveredRoute route, RouteLeg leg) {
+        String pool = service.name().value().equals(route.host())
+                ? HopNames.byHost(leg.scheme())
+                : HopNames.ofPool(service.name(), leg.scheme());
+        NodeName first = leg.edges().keySet().iterator().next();
+        return HopNames.request(listener.key(), HopNames.ofNode(first, leg.scheme(), route.http2()), pool);
+    }
+
+    private static String caFile(Service service) {
+        return service.backends().stream()
+                .flatMap(backend -> backend.upstreamTls().ca().stream())
+                .findFirst()
+                .map(Object::toString)
+                .orElse("");
+    }
+
+    private static List<ServerPlan> others(ServicePlan plan, RouteLeg leg) {
+        return plan.servers().stream()
+                .filter(server -> leg.edges().containsKey(server.backend().node()))
+                .filter(server -> !server.caveats().contains(Caveat.FORBIDDEN))
+                .toList();
+    }
+
+    /**
+     * Returns true if this node had a container of the route, and no node has one now. Its router then gets no server,
+     * and answers 503. Former twins would otherwise pass a request to each other until the limit of hops refuses it.
+     */
+    private static boolean hasLostAllCopies(ServicePlan plan) {
+        return plan.service().hasLocal()
+                && plan.servers().stream().allMatch(server -> server.caveats().contains(Caveat.ABSENT));
+    }
+
+    /** Returns true if this node's container must get no visitors now, or there is none. */
+    private static boolean isPassedOver(ServicePlan plan) {
+        return plan.servers().stream()
+                .filter(server -> server.backend().local())
+                .allMatch(server -> server.caveats().contains(Caveat.PASSED_OVER)
+                        || server.caveats().contains(Caveat.ABSENT));
+    }
+
+    /**
+     * Returns the other nodes that may serve the route. If none may, returns those that are not known to have lost the
+     * container.
+     */
+    private static List<EdgeRouter.Place> places(List<ServerPlan> others, DiscoveredRoute route, RouteLeg leg) {
+        List<ServerPlan> up = others.stream().filter(EdgeRouters::isUp).toList();
+        List<ServerPlan> asked = up.isEmpty()
+                ? others.stream()
+                        .filter(server -> !server.caveats().contains(Caveat.ABSENT))
+                        .toList()
+                : up;
+        // Divide the weights by their greatest common divisor. A single owner then has weight 1 before and after its
+        // first check, so that check changes no file.
+        int unit = up.stream().mapToInt(server -> server.weight().value()).reduce(0, EdgeRouters::commonDivisor);
+        return asked.stream()
+                .map(server -> new EdgeRouter.Place(
+                        written(
+                                Objects.requireNonNull(
+                                        leg.edges().get(server.backend().node())),
+                                route.http2()),
+                        up.isEmpty() ? 1 : server.weight().value() / unit,
+                        server.caveats().contains(Caveat.COUNTED_APART)
+                                ? server.backend().id().serverName()
+                                : ""))
+                .toList();
+    }
+
+    private static int commonDivisor(int one, int other) {
+        return other == 0 ? one : commonDivisor(other, one % other);
+    }
+
+    private static boolean isUp(ServerPlan server) {
+        return server.admin() == ServerPlan.Admin.READY && server.weight().value() > 0;
+    }
+
+    /** Returns the URL in the form in which Traefik's file has it. */
+    static String written(URI url, boolean http2) {
+        return http2 ? url.toString().replaceFirst("^http:", "h2c:") : url.toString();
+    }
+}

@@ -1,0 +1,46 @@
+package org.bolabaden.outrider.apply.render.model;
+
+import io.quarkus.runtime.annotations.RegisterForReflection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.HostClaim;
+import org.bolabaden.outrider.config.registry.HostPattern;
+import org.bolabaden.outrider.support.files.Quoting;
+
+/** Requests or connections that a frontend of HAProxy sends to a service. */
+@RegisterForReflection
+public record HaproxyRoute(ServiceModel service, SiteModel.Claim claim) {
+    /**
+     * Returns the routes of these services in the order in which HAProxy tries them, which {@link HostClaim} defines.
+     */
+    static Stream<HaproxyRoute> of(List<ServiceModel> services) {
+        return services.stream()
+                .flatMap(service -> service.site().claims().stream().map(claim -> new HaproxyRoute(service, claim)))
+                .sorted(Comparator.comparing((HaproxyRoute route) -> route.claim.pattern(), HostPattern.CLOSEST_FIRST)
+                        .thenComparing(route -> -route.claim.path().length()));
+    }
+
+    /** The ACL condition that matches this route's HTTP requests. */
+    public String condition() {
+        return "{ var(txn.host) " + claim.match() + " }"
+                + (claim.path().isEmpty() ? "" : " { var(txn.path) " + path() + " }");
+    }
+
+    private String path() {
+        return HostClaim.isExact(claim.path())
+                ? "-m reg " + Quoting.haproxy("^" + Quoting.regex(HostClaim.stem(claim.path())) + "/+$")
+                : "-m beg " + claim.path() + "/";
+    }
+
+    /**
+     * The ACL condition for requests that spell this route's path in another case, which many backends read as the same
+     * path; empty if the path has no guard.
+     */
+    public String disguised() {
+        return claim.guarded() && !claim.path().isEmpty()
+                ? "{ var(txn.host) " + claim.match() + " } { var(txn.path) -i " + path() + " } !{ var(txn.path) "
+                        + path() + " }"
+                : "";
+    }
+}

@@ -1,0 +1,141 @@
+package org.bolabaden.outrider.apply.render.model;
+
+import io.quarkus.runtime.annotations.RegisterForReflection;
+import java.util.List;
+import org.bolabaden.outrider.config.registry.AddressRange;
+import org.bolabaden.outrider.support.files.FileContent;
+
+/**
+ * What the built-in templates need for discovered routes besides the forwarding routers. For HAProxy that is the
+ * listener and the backends of the PROXY hop. For Traefik it is the trusted CAs and the routers that refuse requests. A
+ * text is empty if it does not apply.
+ *
+ * @param bind where HAProxy listens for this node's Traefik
+ * @param key the secret that Traefik must send to that listener
+ * @param mark the value of the header that marks this node's requests on the PROXY hop
+ * @param tag the value of the header that does so on the hop by headers
+ * @param ca the file with the authorities of the nodes' certificates, for HAProxy; empty: the system's
+ * @param authorities these authorities as PEM text, for Traefik, which may see no other file than the rendered one
+ * @param nodes the addresses of all nodes
+ * @param direct the backends that lead to one node each
+ * @param pools the backends that choose among the owners of one service
+ * @param watched the entry points of other nodes that HAProxy checks for the pools
+ * @param closed the routers for routes that this node may not pass on
+ */
+@RegisterForReflection(ignoreNested = false)
+public record HopModel(
+        String bind,
+        String key,
+        String mark,
+        String tag,
+        String ca,
+        String authorities,
+        List<String> nodes,
+        List<Backend> direct,
+        List<Backend> pools,
+        List<Server> watched,
+        List<Refusal> closed) {
+
+    /** The empty hop configuration, for a node without discovery. */
+    public static final HopModel NONE =
+            new HopModel("", "", "", "", "", "", List.of(), List.of(), List.of(), List.of(), List.of());
+
+    public HopModel {
+        nodes = List.copyOf(nodes);
+        direct = List.copyOf(direct);
+        pools = List.copyOf(pools);
+        watched = List.copyOf(watched);
+        closed = List.copyOf(closed);
+    }
+
+    /**
+     * Returns only the parts whose change requires a reload of HAProxy. That leaves out the weights, which are set
+     * through its runtime socket, and Traefik's routers.
+     */
+    HopModel structure() {
+        return new HopModel(
+                bind,
+                key,
+                mark,
+                tag,
+                ca,
+                authorities,
+                nodes,
+                direct,
+                pools.stream().map(Backend::structure).toList(),
+                watched,
+                List.of());
+    }
+
+    /** The ranges of private addresses, separated by spaces. */
+    public String privateRanges() {
+        return String.join(" ", AddressRange.PRIVATE);
+    }
+
+    /** A short hash of the authorities. It changes HAProxy's file, so that HAProxy is reloaded for new authorities. */
+    public String authoritiesMark() {
+        return FileContent.of(authorities).fingerprint().substring(0, 8);
+    }
+
+    /** Describes the hop without the secret that Traefik sends to HAProxy. */
+    @Override
+    public String toString() {
+        return "hop at " + bind;
+    }
+
+    /**
+     * A backend of HAProxy.
+     *
+     * @param tls whether its servers are asked by TLS
+     * @param http2 whether they are asked by HTTP/2
+     * @param cookie the name of the cookie that keeps a visitor with one node; empty: visitors are spread
+     * @param connectMillis how long HAProxy waits for a connection, TLS included
+     */
+    public record Backend(
+            String name,
+            boolean tls,
+            boolean http2,
+            String balance,
+            String cookie,
+            long connectMillis,
+            List<Server> servers) {
+        public Backend {
+            servers = List.copyOf(servers);
+        }
+
+        private Backend structure() {
+            return new Backend(
+                    name,
+                    tls,
+                    http2,
+                    balance,
+                    cookie,
+                    connectMillis,
+                    servers.stream().map(server -> server.weighing(1)).toList());
+        }
+    }
+
+    /**
+     * A {@code server} line in HAProxy that leads to an entry point of another node's Traefik.
+     *
+     * @param name the node's name
+     * @param address IP address and port
+     * @param watch the server in the backend {@code outrider:hop:watch} whose health check this one tracks
+     * @param cookie the node's value in the sticky cookie; Traefik uses the same on the hop by headers, so that a
+     *     visitor stays with the node on either kind of hop
+     */
+    public record Server(String name, String address, String watch, String cookie, int weight) {
+        Server weighing(int other) {
+            return new Server(name, address, watch, cookie, other);
+        }
+    }
+
+    /**
+     * A router of Traefik that refuses all its requests.
+     *
+     * @param rule free text, which a template must quote
+     * @param entryPoint where its requests arrive
+     * @param tls whether it has to ask for TLS
+     */
+    public record Refusal(String name, String rule, int priority, String entryPoint, boolean tls) {}
+}

@@ -1,0 +1,130 @@
+package org.bolabaden.outrider.apply.render.model;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.DiscoveredRoute;
+import org.bolabaden.outrider.config.registry.EdgeScheme;
+import org.bolabaden.outrider.config.registry.Forwarding;
+import org.bolabaden.outrider.config.registry.HopNames;
+import org.bolabaden.outrider.config.registry.NodeMark;
+import org.bolabaden.outrider.config.registry.NodeSettings;
+import org.bolabaden.outrider.config.registry.RouteLeg;
+import org.bolabaden.outrider.config.registry.Service;
+import org.bolabaden.outrider.plan.HopShare;
+import org.bolabaden.outrider.plan.Plan;
+import org.bolabaden.outrider.plan.ServicePlan;
+import org.bolabaden.outrider.support.files.FileContent;
+import org.bolabaden.outrider.support.files.Quoting;
+
+/** Derives from a plan what templates need for hops between nodes, such as HAProxy's listener and backends. Pure. */
+final class HopModels {
+    // A backend for a single node waits longer: there is no other node to try, so a slow handshake is better than none.
+    private static final long DIRECT_CONNECT_MILLIS = 3_000;
+    // The connect timeout includes the TLS handshake: two or three round trips, which may take 300 ms each.
+    private static final long LEAST_CONNECT_MILLIS = 1_000;
+
+    private HopModels() {}
+
+    static HopModel of(Plan plan, NodeSettings.Traefik settings) {
+        Forwarding forwarding = plan.forwarding();
+        Optional<Forwarding.Listener> listener = forwarding.listener();
+        List<Forwarding.Target> targets =
+                listener.map(Forwarding.Listener::targets).orElse(List.of());
+        List<HopModel.Backend> pools = plan.services().values().stream()
+                .flatMap(service -> pools(service, targets))
+                .toList();
+        return new HopModel(
+                listener.map(own -> own.bind().toString()).orElse(""),
+                listener.map(Forwarding.Listener::key).orElse(""),
+                forwarding.marks().own().map(NodeMark::header).orElse(""),
+                forwarding.marks().own().map(NodeMark::tag).orElse(""),
+                listener.flatMap(Forwarding.Listener::ca).map(Object::toString).orElse(""),
+                forwarding.authorities(),
+                listener.map(Forwarding.Listener::nodes).orElse(List.of()),
+                targets.stream()
+                        .flatMap(target -> Stream.of(direct(target, false), direct(target, true)))
+                        .toList(),
+                pools,
+                pools.isEmpty()
+                        ? List.of()
+                        : targets.stream().map(target -> server(target, false)).toList(),
+                refusals(forwarding, settings));
+    }
+
+    private static HopModel.Backend direct(Forwarding.Target target, boolean http2) {
+        return new HopModel.Backend(
+                HopNames.ofNode(target.node(), target.scheme(), http2),
+                target.scheme() == EdgeScheme.HTTPS,
+                http2,
+                "",
+                "",
+                DIRECT_CONNECT_MILLIS,
+                List.of(server(target, http2)));
+    }
+
+    private static Stream<HopModel.Backend> pools(ServicePlan plan, List<Forwarding.Target> targets) {
+        return plan.service().route().stream()
+                .flatMap(route -> route.legs().stream()
+                        .filter(leg -> leg.way() == RouteLeg.Way.PROXY_POOL)
+                        .map(leg -> pool(plan, route, leg, targets)));
+    }
+
+    private static HopModel.Backend pool(
+            ServicePlan plan, DiscoveredRoute route, RouteLeg leg, List<Forwarding.Target> targets) {
+        Service service = plan.service();
+        long checkMillis =
+                service.backends().getFirst().check().schedule().timeout().toMillis();
+        return new HopModel.Backend(
+                HopNames.ofPool(service.name(), leg.scheme()),
+                leg.scheme() == EdgeScheme.HTTPS,
+                route.http2(),
+                service.balance().key(),
+                route.sticky() ? EdgeRouter.cookieOf(EdgeRouters.name(service, route, leg)) : "",
+                Math.clamp(checkMillis, LEAST_CONNECT_MILLIS, DIRECT_CONNECT_MILLIS),
+                targets.stream()
+                        .filter(target -> target.scheme() == leg.scheme())
+                        .map(target -> server(target, route.http2())
+                                .weighing(HopShare.of(target.node(), plan, leg)
+                                        .weight()
+                                        .value()))
+                        .toList());
+    }
+
+    private static HopModel.Server server(Forwarding.Target target, boolean http2) {
+        return new HopModel.Server(
+                target.node().value(),
+                target.address().toString(),
+                target.node().value() + ":" + target.scheme().word(),
+                FileContent.of(EdgeRouters.written(target.edge(), http2))
+                        .fingerprint()
+                        .substring(0, 16),
+                1);
+    }
+
+    private static List<HopModel.Refusal> refusals(Forwarding forwarding, NodeSettings.Traefik settings) {
+        return forwarding.closed().stream()
+                .flatMap(closed -> EdgeEntryPoint.of(closed.scheme(), forwarding.here(), settings)
+                        .map(entryPoint -> refusal(closed, entryPoint))
+                        .stream())
+                .toList();
+    }
+
+    /**
+     * Makes a refusing router. Its rule uses HostRegexp, so that Traefik orders no certificate for it and its TLS
+     * options cannot conflict with a label's.
+     */
+    private static HopModel.Refusal refusal(Forwarding.Closed closed, EdgeEntryPoint entryPoint) {
+        String mark =
+                FileContent.of(closed.rule() + closed.scheme()).fingerprint().substring(0, 8);
+        return new HopModel.Refusal(
+                ":closed:" + closed.host() + ":" + mark,
+                closed.rule()
+                        .replace(
+                                "Host(`" + closed.host() + "`)",
+                                "HostRegexp(`(?i)^" + Quoting.regex(closed.host()) + "[.]?$`)"),
+                closed.priority(),
+                entryPoint.entryPoint(),
+                entryPoint.tls());
+    }
+}

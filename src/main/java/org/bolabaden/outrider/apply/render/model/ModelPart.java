@@ -1,0 +1,16 @@
+package org.bolabaden.outrider.apply.render.model;
+
+/** A record whose names the authors of templates use. docs/own-templates.md lists these names, and every release keeps them. */
+public sealed interface ModelPart
+        permits TemplateModel,
+                HaproxyModel,
+                Ipv6Model,
+                KeptModel,
+                TraefikModel,
+                ServiceModel,
+                RoutersModel,
+                PoolModel,
+                ServerModel,
+                CacheModel,
+                CheckModel,
+                TlsModel {}

@@ -1,0 +1,78 @@
+package org.bolabaden.outrider.apply.render.model;
+
+import io.quarkus.runtime.annotations.RegisterForReflection;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The settings of a service's routers in Traefik, beside the routers that Traefik has from other sources.
+ *
+ * @param open whether the service has routers at its own names
+ * @param direct whether it has a router at {@code directHost}
+ * @param cached whether static files may be marked for caches
+ * @param priority the priority of its routers; 0 for the length of their rules
+ * @param rule the rule of its requests
+ * @param middlewares the middlewares that each request passes first
+ * @param own its individual routers, if it has site settings or shares a host
+ * @param tlsOptions the entry point's TLS options, which its routers repeat; empty if there are none
+ * @param layers parent and child routers that replace {@code own} to share one rate limit; null if there are none
+ * @param refusal the routers that keep requests for its guarded paths from a container's router; null if it has none
+ * @param twinEntryPoint the entry point at which each router has a copy with TLS; empty if there are no copies
+ */
+@RegisterForReflection
+public record RoutersModel(
+        boolean open,
+        boolean direct,
+        boolean cached,
+        int priority,
+        String rule,
+        List<String> middlewares,
+        List<ServiceRouter> own,
+        String tlsOptions,
+        @Nullable RateLayer layers,
+        @Nullable PathRefusal refusal,
+        String twinEntryPoint)
+        implements ModelPart {
+    public RoutersModel {
+        middlewares = List.copyOf(middlewares);
+    }
+
+    /**
+     * Returns the service's routers that listen at Traefik's entry points: the parent routers that apply its rate limit
+     * if it has such, or else {@link #own}.
+     */
+    public List<ServiceRouter> outer() {
+        return layers == null ? own : layers.parents();
+    }
+
+    /**
+     * The suffixes of a router's names: an empty one for the router itself, and another for its copy with TLS, if it
+     * has one.
+     */
+    public List<String> suffixes() {
+        return twinEntryPoint.isEmpty() ? List.of("") : List.of("", ":https");
+    }
+
+    /**
+     * Returns true if the parent router that applies the service's rate limit also matches its per-node host name,
+     * {@code directHost}.
+     */
+    public boolean countsDirect() {
+        return layers != null && !layers.directRule().isEmpty();
+    }
+
+    static RoutersModel alone(List<String> hosts) {
+        return new RoutersModel(
+                true,
+                true,
+                true,
+                0,
+                TraefikRouters.OfService.ALONE.rule(hosts),
+                List.of(),
+                List.of(),
+                "",
+                null,
+                null,
+                "");
+    }
+}

@@ -1,0 +1,137 @@
+package org.bolabaden.outrider.apply.render.model;
+
+import io.quarkus.runtime.annotations.RegisterForReflection;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.NodeSettings;
+import org.bolabaden.outrider.config.registry.Service;
+
+/**
+ * One router of a service in Traefik.
+ *
+ * @param rule which requests it takes: free text, quote it
+ * @param priority 0 for the length of its rule
+ * @param middlewares the middlewares that its requests pass, in order
+ * @param plain whether it is the one for plain HTTP beside one for HTTPS
+ * @param newRule whether its rule needs the syntax of Traefik 3
+ */
+@RegisterForReflection
+public record ServiceRouter(
+        String name, String rule, int priority, List<String> middlewares, boolean plain, boolean newRule) {
+    // The priority of routers for host patterns: above the router for unknown hosts, and below every router that names
+    // a host.
+    static final int OF_PATTERNS = 2;
+    private static final String STATIC =
+            "(Method(`GET`) || Method(`HEAD`)) && !HeaderRegexp(`Authorization`, `.`) && PathRegexp(`(?i)\\.(avif|bmp|css|eot|gif|ico|jpe?g|js|mjs|otf|png|svg|ttf|webp|woff2?)$`)";
+
+    /**
+     * Makes the Traefik routers of a service that has site settings, such as paths or limits, or that shares a host
+     * name with another service.
+     */
+    static List<ServiceRouter> of(
+            Service service,
+            SiteModel site,
+            TraefikRouters.OfService planned,
+            TraefikRules rules,
+            NodeSettings.Traefik settings) {
+        boolean two = settings.httpEntryPoint().isPresent()
+                && settings.httpsEntryPoint().isPresent();
+        // Do not split a rate-limited router for buffering or caching: Traefik would allow each part the full rate.
+        // RateLayer makes that split in child routers, behind one shared limit.
+        boolean limited = service.site().access().rate().isPresent();
+        return byHost(service, passed(site, planned), planned, rules).stream()
+                .flatMap(router -> limited ? Stream.of(router) : router.byRequest(service, planned))
+                .flatMap(router -> two ? Stream.of(router, router.overHttp()) : Stream.of(router))
+                .toList();
+    }
+
+    private static List<ServiceRouter> byHost(
+            Service service, List<String> passed, TraefikRouters.OfService planned, TraefikRules rules) {
+        String name = service.name().value();
+        String names = rules.ofNames(service);
+        String patterns = planned.patterns() == TraefikRouters.Patterns.REFUSED ? "" : rules.ofPatterns(service);
+        if (planned.patterns() == TraefikRouters.Patterns.WITH_NAMES) {
+            return List.of(
+                    new ServiceRouter(name, planned.rule(names + " || " + patterns), OF_PATTERNS, passed, false, true));
+        }
+        List<ServiceRouter> all = new ArrayList<>();
+        if (!names.isEmpty()) {
+            String rule = planned.rule(names);
+            all.add(new ServiceRouter(name, rule, planned.priority(), passed, false, rule.contains("Regexp(")));
+        }
+        if (!patterns.isEmpty()) {
+            all.add(new ServiceRouter(
+                    names.isEmpty() ? name : name + ":patterns",
+                    planned.rule(patterns),
+                    OF_PATTERNS,
+                    passed,
+                    false,
+                    true));
+        }
+        return all;
+    }
+
+    /**
+     * Splits this router so that only possibly oversized requests pass the buffering middleware, and only static files
+     * the cache middleware. Returns it alone if the service needs neither.
+     */
+    Stream<ServiceRouter> byRequest(Service service, TraefikRouters.OfService planned) {
+        return bySize(service)
+                .flatMap(router -> service.cache().isPresent() && planned.cached()
+                        ? router.split(":static", STATIC, router.middlewares, service.name() + ":cache")
+                        : Stream.of(router));
+    }
+
+    /** The router's effective priority: the one that is set, or else the length of its rule. */
+    int rank() {
+        return priority == 0 ? rule.length() : priority;
+    }
+
+    /**
+     * Returns the middlewares that the service's requests pass. HTTP/2 gets no retry, which loses answers in Traefik
+     * 3.6.
+     */
+    private static List<String> passed(SiteModel site, TraefikRouters.OfService planned) {
+        return Stream.of(
+                        planned.middlewares().stream(),
+                        site.traefik().middlewares().stream().map(SiteModel.Middleware::name),
+                        Stream.of(site.http2() ? ":once" : ":retry"))
+                .flatMap(names -> names)
+                .toList();
+    }
+
+    private Stream<ServiceRouter> bySize(Service service) {
+        return service.site()
+                .access()
+                .largestBody()
+                .map(bytes -> split(
+                        TraefikSite.SIZED,
+                        TraefikRules.longerThan(bytes),
+                        middlewares.stream()
+                                .filter(one -> !one.endsWith(TraefikSite.SIZED))
+                                .toList()))
+                .orElseGet(() -> Stream.of(this));
+    }
+
+    /**
+     * Splits this router into two of the same rank: one for the requests that meet a condition, which pass more
+     * middlewares, and one for the others.
+     */
+    private Stream<ServiceRouter> split(String suffix, String condition, List<String> ofOthers, String... more) {
+        int rank = rank();
+        return Stream.of(
+                new ServiceRouter(name, "(" + rule + ") && !(" + condition + ")", rank, ofOthers, plain, true),
+                new ServiceRouter(
+                        name + suffix,
+                        "(" + rule + ") && (" + condition + ")",
+                        rank,
+                        Stream.concat(middlewares.stream(), Stream.of(more)).toList(),
+                        plain,
+                        true));
+    }
+
+    private ServiceRouter overHttp() {
+        return new ServiceRouter(name + ":http", rule, priority, middlewares, true, newRule);
+    }
+}

@@ -1,0 +1,365 @@
+package org.bolabaden.outrider.apply.render.model;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import org.bolabaden.outrider.config.registry.CertificatePlaces;
+import org.bolabaden.outrider.config.registry.CertificateSettings;
+import org.bolabaden.outrider.config.registry.Check;
+import org.bolabaden.outrider.config.registry.HostPattern;
+import org.bolabaden.outrider.config.registry.NodeSettings;
+import org.bolabaden.outrider.config.registry.NodeSettings.Template;
+import org.bolabaden.outrider.config.registry.Proxy;
+import org.bolabaden.outrider.config.registry.Section;
+import org.bolabaden.outrider.config.registry.Service;
+import org.bolabaden.outrider.config.registry.Site;
+import org.bolabaden.outrider.config.registry.StatusRanges;
+import org.bolabaden.outrider.config.registry.TraefikVersion;
+import org.bolabaden.outrider.plan.Plan;
+import org.bolabaden.outrider.plan.ServerPlan.Caveat;
+import org.bolabaden.outrider.plan.ServicePlan;
+import org.bolabaden.outrider.support.names.Endpoint;
+import org.bolabaden.outrider.support.names.HostName;
+import org.bolabaden.outrider.support.observe.LastResult;
+import org.bolabaden.outrider.support.observe.Version;
+
+/** Makes the templates' {@link TemplateModel} of a plan. */
+public final class TemplateModelBuilder {
+    private static final TraefikVersion STRATEGIES = new TraefikVersion(3, 4, 0);
+    private static final TraefikVersion PASSIVE_CHECKS = new TraefikVersion(3, 6, 0);
+    private final NodeSettings settings;
+    private final TraefikRouters routers;
+    private final Set<String> claimedHosts = new HashSet<>();
+
+    private final TraefikRules rules;
+    private final Map<Path, LoginFile> logins;
+
+    private TemplateModelBuilder(
+            NodeSettings settings, TraefikRouters routers, TraefikRules rules, Map<Path, LoginFile> logins) {
+        this.rules = rules;
+        this.logins = logins;
+        this.routers = routers;
+        this.settings = settings;
+    }
+
+    /**
+     * Returns the model without what HAProxy takes over its runtime socket. The method stands here because templates can
+     * call every public method of the model.
+     */
+    public static TemplateModel structureOf(TemplateModel model) {
+        return model.structure();
+    }
+
+    /**
+     * Returns a function that builds a template's model from the plan and the present login files. Only the first
+     * HAProxy template gets the {@code global} section.
+     */
+    public static Function<Template, TemplateModel> of(
+            NodeSettings settings, String registryVersion, Plan plan, TraefikBeside traefik) {
+        return of(settings, registryVersion, plan, traefik, new Kept());
+    }
+
+    /**
+     * Caches the template models of the last plan. The rendered files are checked every ten seconds, mostly with the
+     * same plan.
+     */
+    public static final class Kept {
+        private final LastResult<Map<List<Object>, TemplateModel>> made = new LastResult<>();
+    }
+
+    public static Function<Template, TemplateModel> of(
+            NodeSettings settings, String registryVersion, Plan plan, TraefikBeside traefik, Kept kept) {
+        List<Service> services =
+                plan.services().values().stream().map(ServicePlan::service).toList();
+        TraefikRouters routers = traefik.routers(settings, registryVersion, services);
+        Optional<Template> first = settings.templates().stream()
+                .filter(template -> Proxy.of(template) == Proxy.HAPROXY)
+                .findFirst();
+        Map<List<Object>, TemplateModel> made =
+                kept.made.of(List.of(settings, registryVersion, plan, routers), ConcurrentHashMap::new);
+        if (made.size() > settings.templates().size()) {
+            // Empty the cache once it has more models than templates: some were made from outdated login files.
+            made.clear();
+        }
+        return template -> {
+            boolean global = first.equals(Optional.of(template));
+            Map<Path, LoginFile> logins = LoginFile.readAll(services, Proxy.of(template));
+            return made.computeIfAbsent(
+                    List.of(global, logins),
+                    unmade -> of(Version.number(), registryVersion, settings, plan, global, routers, logins));
+        };
+    }
+
+    /**
+     * The model of a plan.
+     *
+     * @param version Outrider's version
+     * @param registryVersion the version of the registry that the plan is for
+     * @param global whether the file shall have HAProxy's {@code global} section
+     */
+    public static TemplateModel of(
+            String version, String registryVersion, NodeSettings settings, Plan plan, boolean global) {
+        return of(version, registryVersion, settings, plan, global, TraefikRouters.ALONE);
+    }
+
+    /**
+     * Makes the model of a plan for a Traefik that has routers from other sources.
+     *
+     * @param routers the planned routers of Outrider in that Traefik
+     */
+    public static TemplateModel of(
+            String version,
+            String registryVersion,
+            NodeSettings settings,
+            Plan plan,
+            boolean global,
+            TraefikRouters routers) {
+        return of(version, registryVersion, settings, plan, global, routers, Map.of());
+    }
+
+    private static TemplateModel of(
+            String version,
+            String registryVersion,
+            NodeSettings settings,
+            Plan plan,
+            boolean global,
+            TraefikRouters routers,
+            Map<Path, LoginFile> logins) {
+        TemplateModelBuilder models = new TemplateModelBuilder(
+                settings,
+                routers,
+                new TraefikRules(plan.services().values().stream()
+                        .map(ServicePlan::service)
+                        .toList()),
+                logins);
+        plan.services().values().forEach(service -> models.claimedHosts.addAll(hosts(service.service())));
+        List<ServiceModel> http = new ArrayList<>();
+        List<ServiceModel> tcp = new ArrayList<>();
+        List<EdgeRouter> edges = EdgeRouters.of(plan, settings.traefik(), routers.takenNames());
+        for (ServicePlan service : plan.services().values()) {
+            if (service.service().route().isEmpty()) {
+                (service.service().section() == Section.HTTP ? http : tcp).add(models.service(service));
+            }
+        }
+        return new TemplateModel(
+                version,
+                registryVersion,
+                settings.node().value(),
+                haproxy(settings, global),
+                traefik(settings, routers, plan),
+                http,
+                tcp,
+                edges,
+                HopModels.of(plan, settings.traefik()));
+    }
+
+    private static HaproxyModel haproxy(NodeSettings settings, boolean global) {
+        NodeSettings.Haproxy haproxy = settings.haproxy();
+        Optional<String> ofFleet = CertificatePlaces.haproxyDirectory(settings).map(Object::toString);
+        return new HaproxyModel(
+                global,
+                haproxy.socket().map(TemplateModelBuilder::statsSocket).orElse(""),
+                haproxy.masterSocket().orElse(""),
+                haproxy.httpBind(),
+                haproxy.httpsBind(),
+                haproxy.certificate().map(Object::toString).or(() -> ofFleet).orElse(""),
+                haproxy.tcpBind(),
+                haproxy.log().map(TemplateModelBuilder::logTarget).orElse(""),
+                Ipv6Model.NONE,
+                KeptModel.NOTHING,
+                haproxy.proxies(),
+                haproxy.trustedProxies().isPresent(),
+                haproxy.trustedProxies().orElse(List.of()),
+                haproxy.certificate().flatMap(own -> ofFleet).orElse(""),
+                CertificateSettings.challengeListener(settings)
+                        .map(Endpoint::toString)
+                        .orElse(""));
+    }
+
+    /**
+     * Returns HAProxy's log target. Standard output and error get bare lines, since the log collector adds the time and
+     * the container.
+     */
+    private static String logTarget(String log) {
+        return log.equals("stdout") || log.equals("stderr") ? log + " format raw" : log;
+    }
+
+    /**
+     * Returns the address for {@code stats socket}. HAProxy would take a bare {@code host:port} for a path, so it gets
+     * a prefix.
+     */
+    private static String statsSocket(String socket) {
+        boolean path = socket.indexOf('/') >= 0 || socket.indexOf(':') < 0;
+        if (path || socket.indexOf('@') >= 0) {
+            return socket;
+        }
+        return (socket.startsWith("[") ? "ipv6@" : "ipv4@") + socket;
+    }
+
+    private static TraefikModel traefik(NodeSettings settings, TraefikRouters routers, Plan plan) {
+        Optional<TraefikVersion> version = settings.traefik().version().or(routers::version);
+        NodeSettings.Traefik traefik = settings.traefik();
+        return new TraefikModel(
+                traefik.httpEntryPoint().orElse(""),
+                traefik.httpsEntryPoint().orElse(""),
+                traefik.certificateResolver().orElse(""),
+                traefik.passiveChecks() && knows(version, PASSIVE_CHECKS),
+                knows(version, STRATEGIES),
+                version.map(Object::toString).orElse(""),
+                routers.catchAll(),
+                CatchAllPriority.of(routers, plan),
+                routers.newRules(),
+                !settings.rights().useLoopback(),
+                TraefikRouters.OFFERED_MIDDLEWARES.stream()
+                        .filter(name -> !routers.takenNames().contains(name))
+                        .toList());
+    }
+
+    /** Returns true if Traefik has a feature of that release. A Traefik of unknown release is taken for 3.6. */
+    private static boolean knows(Optional<TraefikVersion> version, TraefikVersion since) {
+        return version.map(release -> release.isAtLeast(since)).orElse(true);
+    }
+
+    private static List<String> hosts(Service service) {
+        return service.section() == Section.TCP
+                ? List.of()
+                : service.hosts().stream()
+                        .filter(host -> !host.isWild())
+                        .map(HostPattern::text)
+                        .toList();
+    }
+
+    private ServiceModel service(ServicePlan plan) {
+        Service service = plan.service();
+        boolean primary = service.primary().isPresent();
+        boolean localFirst = service.hasLocal() && !primary;
+        String directHost = localFirst && service.section() == Section.HTTP && mayBeAskedDirectly(service)
+                ? directHost(service)
+                : "";
+        List<ServerModel> servers = plan.servers().stream()
+                .map(server -> ServerModels.server(server, localFirst))
+                .toList();
+        List<PoolModel> pools = ServerModels.pools(service, servers).stream()
+                .map(pool -> plan.countedApart() ? pool.countedApart() : pool)
+                .toList();
+        SiteModel site = SiteModel.of(service, settings, logins);
+        return new ServiceModel(
+                service.name().value(),
+                service.aliases(),
+                hosts(service),
+                service.port().orElse(0),
+                service.balance().key(),
+                service.cache()
+                        .map(policy -> new CacheModel(
+                                policy.scope().key(), policy.time().toSeconds()))
+                        .orElse(null),
+                directHost,
+                primary,
+                localFirst,
+                check(plan),
+                new TlsModel(service.backends().stream()
+                        .flatMap(backend -> backend.upstreamTls().ca().stream())
+                        .map(Object::toString)
+                        .findFirst()
+                        .orElse("")),
+                servers,
+                pools.getFirst(),
+                pools.size() < 2 ? null : pools.getLast(),
+                unbound(service),
+                new RoutersModels(settings.traefik(), routers, rules).of(service, site, directHost),
+                site);
+    }
+
+    /**
+     * Returns true if the service may get a second host name that leads to this node's backends alone. Such a name
+     * would bypass another service that serves some paths of the same host. It would also bypass what depends on the
+     * host name: TLS options, and a login server's rules. A sticky service has no pool of local backends to lead to.
+     */
+    private boolean mayBeAskedDirectly(Service service) {
+        Site site = service.site();
+        return site.reach().equals(Site.PLAIN.reach())
+                && !site.sticky()
+                && site.entrance().options().isEmpty()
+                && site.access().forward().isEmpty()
+                && !rules.sharesAHost(service);
+    }
+
+    /**
+     * Returns why HAProxy does not listen at the service's port on this node; empty if it does, or the service has no
+     * port.
+     */
+    private static String unbound(Service service) {
+        if (service.section() == Section.HTTP || service.ownBinds().isEmpty()) {
+            return "";
+        }
+        Endpoint own = service.ownBinds().getFirst().endpoint();
+        return service.port().orElse(0) == own.port()
+                ? own + " is on this node, and HAProxy would connect to itself"
+                : "another program listens there on this node";
+    }
+
+    private static boolean has(ServicePlan plan, Caveat caveat) {
+        return plan.servers().stream().anyMatch(server -> server.caveats().contains(caveat));
+    }
+
+    private static CheckModel check(ServicePlan plan) {
+        Service service = plan.service();
+        Check check = service.backends().getFirst().check();
+        long interval = check.schedule().interval().toMillis();
+        long timeout = check.schedule().timeout().toMillis();
+        CheckModel connection = new CheckModel("tcp", "", "", "", "", "", false, interval, timeout);
+        if (has(plan, Caveat.NEVER_PASSED)) {
+            return connection;
+        }
+        return switch (check) {
+            // Give the proxy a plain TCP check if its own HTTP check cannot do what is configured: another address,
+            // separate TLS settings, following redirects or extra headers.
+            case Check.Http http
+            when http.common().elsewhere()
+                    || http.tls().isPresent()
+                    || http.request().followRedirects()
+                    || !http.request().headers().isEmpty() -> connection;
+            // Give the proxy a plain TCP check for HTTP/2 servers, which may not speak the HTTP/1.1 of its HTTP check.
+            case Check.Http http when http.speaksHttp2() || service.wire().http2() -> connection;
+            case Check.Http http ->
+                new CheckModel(
+                        "http",
+                        http.request().method(),
+                        http.request().path(),
+                        http.request()
+                                .host()
+                                .or(service.wire()::host)
+                                .orElse(service.name().value()),
+                        http.expect().status().toString(),
+                        http.expect().body().orElse(""),
+                        http.expect().status().equals(StatusRanges.ANY_ANSWER) && !has(plan, Caveat.UNUSUAL_ANSWER),
+                        interval,
+                        timeout);
+            default -> connection;
+        };
+    }
+
+    /**
+     * Returns the service's direct host: its first label in front of this node's name. A node's short name gets the
+     * service's own domain. It is empty if another service or direct host already has that name.
+     */
+    private String directHost(Service service) {
+        String name = service.name().value().toLowerCase(Locale.ROOT);
+        String node = settings.node().value().toLowerCase(Locale.ROOT);
+        if (HostName.isAddress(name) || HostName.isAddress(node)) {
+            return "";
+        }
+        int dot = name.indexOf('.');
+        String label = dot < 0 ? name : name.substring(0, dot);
+        String domain = dot < 0 ? "" : name.indexOf('.', dot + 1) < 0 ? name : name.substring(dot + 1);
+        String host = label + "." + node + (node.indexOf('.') >= 0 || domain.isEmpty() ? "" : "." + domain);
+        return HostName.isValid(host) && claimedHosts.add(host) ? host : "";
+    }
+}

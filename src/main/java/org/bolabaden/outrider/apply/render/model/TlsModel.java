@@ -1,0 +1,11 @@
+package org.bolabaden.outrider.apply.render.model;
+
+import io.quarkus.runtime.annotations.RegisterForReflection;
+
+/**
+ * The CA file for verifying the certificates of a service's backends.
+ *
+ * @param ca a PEM file; empty for the system's authorities
+ */
+@RegisterForReflection
+public record TlsModel(String ca) implements ModelPart {}

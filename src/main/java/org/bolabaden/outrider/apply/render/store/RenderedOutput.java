@@ -1,0 +1,37 @@
+package org.bolabaden.outrider.apply.render.store;
+
+import java.nio.file.Path;
+import java.util.Optional;
+import org.bolabaden.outrider.config.registry.NodeSettings.Template;
+import org.bolabaden.outrider.config.registry.Proxy;
+
+/**
+ * The text that a template renders from the present model.
+ *
+ * @param fingerprint the text's fingerprint
+ * @param structure the fingerprint of the text without the parts that HAProxy takes over its runtime socket
+ */
+public record RenderedOutput(Template template, String text, String fingerprint, String structure) {
+    public Path output() {
+        return template.output();
+    }
+
+    public Proxy proxy() {
+        return Proxy.of(template);
+    }
+
+    /**
+     * Returns the hash that is compared to tell whether the proxy has loaded this text. For HAProxy it leaves out what
+     * the runtime socket can change.
+     */
+    public String mark() {
+        return switch (proxy()) {
+            case HAPROXY -> structure;
+            case TRAEFIK, OTHER -> fingerprint;
+        };
+    }
+
+    public boolean liveIn(OutputRecord record) {
+        return record.live().equals(Optional.of(mark()));
+    }
+}

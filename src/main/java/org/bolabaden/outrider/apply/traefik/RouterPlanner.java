@@ -1,0 +1,373 @@
+package org.bolabaden.outrider.apply.traefik;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.apply.render.model.TraefikRouters;
+import org.bolabaden.outrider.apply.render.model.TraefikRouters.OfService;
+import org.bolabaden.outrider.apply.render.model.TraefikRules;
+import org.bolabaden.outrider.config.registry.HostPattern;
+import org.bolabaden.outrider.config.registry.NodeSettings;
+import org.bolabaden.outrider.config.registry.Section;
+import org.bolabaden.outrider.config.registry.Service;
+import org.bolabaden.outrider.config.registry.ServiceName;
+import org.bolabaden.outrider.fleet.traefik.model.Element;
+import org.bolabaden.outrider.fleet.traefik.model.FileAdapter;
+import org.bolabaden.outrider.fleet.traefik.model.Protocol;
+import org.bolabaden.outrider.fleet.traefik.model.Reach;
+import org.bolabaden.outrider.fleet.traefik.model.Rule;
+import org.bolabaden.outrider.support.names.HostName;
+
+/**
+ * Decides which of Outrider's routers may stand beside the user's routers in Traefik, so that no login is bypassed.
+ * Pure.
+ *
+ * <ul>
+ *   <li>A service that a router of the user's guards, at any of its host names, gets no router: neither at its names
+ *       nor the direct one. This holds after that router has gone, since a stopped container takes its router along.
+ *   <li>If the user's routers guard some paths, Outrider leaves these paths out and writes no direct router.
+ *   <li>If they guard nothing, they come first and Outrider's router takes the rest, unless services.yaml guards the
+ *       service: see {@link RouterRanking}.
+ *   <li>A service whose middlewares name a login, or are set to an empty list, gets all its routers: the user has
+ *       decided.
+ * </ul>
+ */
+final class RouterPlanner {
+    // The highest priority of a router that is meant to come last. Outrider's router for unknown hosts has 1.
+    static final int LAST = 2;
+
+    private final NodeSettings.Traefik settings;
+    private final ForeignConfiguration existing;
+
+    private final TraefikRules rules;
+    private final Map<String, List<ForeignRouter>> byHost = new HashMap<>();
+    private final List<ForeignRouter> wildcardRouters = new ArrayList<>();
+    private final List<Note> notes = new ArrayList<>();
+    private final Map<String, ForeignRouter> remembered = new LinkedHashMap<>();
+
+    private RouterPlanner(
+            NodeSettings.Traefik settings,
+            ForeignConfiguration existing,
+            List<ForeignRouter> before,
+            TraefikRules rules) {
+        this.rules = rules;
+        this.settings = settings;
+        this.existing = existing;
+
+        Set<String> present =
+                existing.routers().stream().map(ForeignRouter::name).collect(Collectors.toSet());
+        Stream.concat(
+                        existing.routers().stream(),
+                        before.stream()
+                                .filter(router -> !present.contains(router.name()))
+                                .map(ForeignRouter::away))
+                .forEach(this::index);
+    }
+
+    /**
+     * The planned routers.
+     *
+     * @param notes messages for the operator
+     * @param remembered the user's routers that guard a service, which still count after they have gone
+     */
+    record Decision(TraefikRouters routers, List<Note> notes, List<ForeignRouter> remembered) {
+        Decision {
+            notes = List.copyOf(notes);
+            remembered = List.copyOf(remembered);
+        }
+    }
+
+    /**
+     * A message for the operator about the Traefik routers planned for a service.
+     *
+     * @param held true if Outrider does not serve the service, or a part of it, for this reason
+     */
+    record Note(String service, boolean held, String text) {}
+
+    /**
+     * Plans the routers of the HTTP services.
+     *
+     * @param before the user's routers that guarded a service when they were last seen
+     */
+    static Decision decide(
+            Collection<Service> services,
+            NodeSettings.Traefik settings,
+            ForeignConfiguration existing,
+            List<ForeignRouter> before) {
+        RouterPlanner planner = new RouterPlanner(settings, existing, before, new TraefikRules(services));
+        Map<ServiceName, OfService> routers = new HashMap<>();
+        services.stream()
+                .filter(service ->
+                        service.section() == Section.HTTP && service.route().isEmpty())
+                .forEach(service -> routers.put(
+                        service.name(),
+                        new RouterTls(existing, planner.notes::add).complete(service, planner.of(service))));
+        return new Decision(
+                new TraefikRouters(
+                        settings.version().or(existing::version),
+                        existing.oldRules().map(old -> !old).orElse(false),
+                        existing.routers().stream().noneMatch(ForeignRouter::takesWhatIsLeft),
+                        existing.routers().stream()
+                                .mapToInt(ForeignRouter::priority)
+                                .reduce(existing.entrances().lowestRedirect(), Math::min),
+                        routers,
+                        planner::isGuarded,
+                        existing.entrances().names(),
+                        existing.entrances().secure(),
+                        existing.takenNames(),
+                        twins(services, existing)),
+                planner.notes,
+                List.copyOf(planner.remembered.values()));
+    }
+
+    private static Map<ServiceName, String> twins(Collection<Service> services, ForeignConfiguration existing) {
+        return existing.entrances()
+                .httpsEntryPoint()
+                .map(httpsEntryPoint -> services.stream()
+                        .filter(service -> service.section() == Section.HTTP
+                                && service.route().isEmpty())
+                        .filter(httpsEntryPoint::isFreeFor)
+                        .collect(Collectors.toMap(Service::name, any -> httpsEntryPoint.entryPoint())))
+                .orElse(Map.of());
+    }
+
+    private void index(ForeignRouter router) {
+        if (router.rule().takesUnnamedHosts()) {
+            wildcardRouters.add(router);
+        } else {
+            router.rule()
+                    .hosts()
+                    .forEach(host -> byHost.computeIfAbsent(host, none -> new ArrayList<>())
+                            .add(router));
+        }
+    }
+
+    /**
+     * Returns the user's routers that take requests for a host. A router for every host counts only if it guards all
+     * requests.
+     */
+    private Stream<ForeignRouter> at(String host) {
+        return Stream.concat(byHost.getOrDefault(host, List.of()).stream(), wildcardRouters.stream())
+                .filter(router -> router.rule().reach(host) != Reach.NOTHING)
+                .filter(router -> !router.takesEveryHost() || (router.isCatchAll() && isGuard(router)));
+    }
+
+    private boolean isGuard(ForeignRouter router) {
+        return existing.guards(router);
+    }
+
+    private boolean isGuarded(String host) {
+        return at(host).anyMatch(this::isGuard);
+    }
+
+    private OfService of(Service service) {
+        Set<String> hosts = hosts(service);
+        Map<ForeignRouter, Reach> taking = new LinkedHashMap<>();
+        for (String host : hosts) {
+            at(host).forEach(router -> taking.merge(router, router.rule().reach(host), Reach::or));
+        }
+        List<String> middlewares = Stream.concat(
+                        settings.middlewares().stream(),
+                        service.middlewares().stream().flatMap(List::stream))
+                .distinct()
+                .toList();
+        boolean login = existing.guards(qualified(middlewares))
+                || service.site().access().users().isPresent()
+                || service.site().access().forward().isPresent();
+        boolean decided = login || service.middlewares().filter(List::isEmpty).isPresent();
+        missing(service, middlewares);
+        Optional<ForeignRouter> ownTls = taking.keySet().stream()
+                .filter(router -> router.ownTls() && router.present())
+                .findFirst();
+        if (ownTls.isPresent()) {
+            return held(service, ownTls.get(), true);
+        }
+        if (decided) {
+            return rankedRouters(service, hosts, taking.keySet(), List.of(), middlewares, !login);
+        }
+        boolean open = taking.entrySet().stream()
+                .anyMatch(entry -> entry.getValue() == Reach.ALL
+                        && entry.getKey().present()
+                        && !isGuard(entry.getKey())
+                        && !existing.redirects(entry.getKey().middlewares()));
+        Optional<ForeignRouter> guard = taking.entrySet().stream()
+                .filter(entry -> guardsAll(entry.getKey(), entry.getValue(), open))
+                .map(Map.Entry::getKey)
+                .findFirst()
+                .or(() -> siblings(hosts)
+                        .flatMap(host -> at(host).filter(router ->
+                                isGuard(router) && router.rule().reach(host) == Reach.ALL))
+                        .findFirst());
+        if (guard.isPresent()) {
+            return held(service, guard.get(), false);
+        }
+        return beside(service, hosts, taking, middlewares);
+    }
+
+    /**
+     * Returns true if Outrider must leave the whole host to this router of the user's. That is so if the router guards
+     * every path, or is a guard whose rule Outrider cannot exclude from its own. It is also so if the router matches by
+     * a condition such as the client's address, unless it redirects or an unguarded router serves the whole host anyway
+     * ({@code open}).
+     */
+    private boolean guardsAll(ForeignRouter router, Reach reach, boolean open) {
+        boolean guard = isGuard(router);
+        return (guard && reach == Reach.ALL)
+                || (reach == Reach.SOME && !open && !existing.redirects(router.middlewares()))
+                || (guard && !isExcludable(router));
+    }
+
+    private static boolean isExcludable(ForeignRouter router) {
+        return Rule.fault(router.text(), Protocol.HTTP).isEmpty();
+    }
+
+    private OfService beside(
+            Service service, Set<String> hosts, Map<ForeignRouter, Reach> taking, List<String> middlewares) {
+        List<ForeignRouter> guarding =
+                taking.keySet().stream().filter(this::isGuard).toList();
+        guarding.forEach(this::remember);
+        if (!guarding.isEmpty()) {
+            notes.add(new Note(
+                    service.name().value(),
+                    true,
+                    "has paths that " + guarding.getFirst().shown()
+                            + " guards, so that these and the name for peers are not" + " served by Outrider; "
+                            + remedy(guarding.getFirst())));
+        }
+        return rankedRouters(service, hosts, taking.keySet(), guarding, middlewares, guarding.isEmpty());
+    }
+
+    private OfService rankedRouters(
+            Service service,
+            Set<String> hosts,
+            Collection<ForeignRouter> taking,
+            List<ForeignRouter> guarding,
+            List<String> middlewares,
+            boolean harmless) {
+        List<String> except = Stream.concat(
+                        guarding.stream().map(ForeignRouter::text), guardedWithin(service, hosts).stream())
+                .toList();
+        int length = new OfService(true, true, true, 0, except, middlewares)
+                .rule(rules.ofNames(service))
+                .length();
+        RouterRanking.Rank rank = new RouterRanking(service, hosts, taking, existing, notes::add).rank(length);
+        noteLongCatchAll(service, Math.max(length, rank.priority()));
+        return new OfService(true, guarding.isEmpty(), harmless && rank.alone(), rank.priority(), except, middlewares);
+    }
+
+    /** Users write {@code priority: 0} to put a catch-all last. Traefik then ranks it by the length of its rule. */
+    private void noteLongCatchAll(Service service, int ourPriority) {
+        wildcardRouters.stream()
+                .filter(router -> router.present() && router.isCatchAll() && !isGuard(router))
+                .filter(router -> router.priority() == router.text().length() && router.priority() > ourPriority)
+                .findFirst()
+                .ifPresent(
+                        router -> notes.add(
+                                new Note(
+                                        service.name().value(),
+                                        false,
+                                        "loses its requests to " + router.shown()
+                                                + ", a catch-all with no priority or 0, so that Traefik ranks it by its long rule; give it 'priority: 1'")));
+    }
+
+    /**
+     * Returns rules for the hosts to exclude from the service's wildcards because a router of the user's guards them. A
+     * wildcard would otherwise serve such a host without its login while its container is stopped.
+     */
+    private List<String> guardedWithin(Service service, Set<String> own) {
+        List<String> guarded = service.hosts().stream()
+                .filter(HostPattern::isWild)
+                .flatMap(pattern -> byHost.keySet().stream().filter(pattern::takes))
+                .filter(host -> !own.contains(host) && HostName.isValid(host) && isGuarded(host))
+                .distinct()
+                .sorted()
+                .toList();
+        guarded.forEach(host -> at(host).filter(this::isGuard).forEach(this::remember));
+        return guarded.stream().map(HostPattern::new).map(TraefikRules::like).toList();
+    }
+
+    private OfService held(Service service, ForeignRouter guard, boolean byTls) {
+        remember(guard);
+        String why = byTls
+                ? "has TLS options, which Traefik would drop for a second router; take that router away to have"
+                        + " Outrider serve it"
+                : remedy(guard);
+        // If services.yaml guards some paths of the host, requests for them are refused, since the user's router lacks
+        // that guard.
+        boolean refused = new RouterRanking(service, hosts(service), List.of(), existing, notes::add).guardsPaths();
+        notes.add(new Note(
+                service.name().value(),
+                true,
+                (refused ? "has guarded paths, which are refused, at a host that is left to " : "is left to ")
+                        + guard.shown() + (isGone(guard) ? ", which is gone," : "")
+                        + " so that nobody gets round it: " + why));
+        return new OfService(false, false, false, refused ? TraefikRouters.ABOVE_LABELS : 0, List.of(), List.of());
+    }
+
+    /**
+     * Returns true if a remembered router is known to be gone. Without the API, a router from labels may well still be
+     * there.
+     */
+    private boolean isGone(ForeignRouter router) {
+        return !router.present() && (existing.all() || router.name().endsWith("@" + FileAdapter.PROVIDER));
+    }
+
+    private static String remedy(ForeignRouter router) {
+        if (router.isGuessed()) {
+            return "Outrider cannot read that file, which may ask for a login; set traefik.api in watcher.yaml, or give the service in services.yaml middlewares: [] if everybody may see it";
+        }
+        if (!router.unknownKeys().isEmpty()) {
+            return "Outrider does not know its key " + String.join(", ", router.unknownKeys())
+                    + ", which may keep visitors out; upgrade Outrider, or give the service in services.yaml middlewares: [] if everybody may see it";
+        }
+        if (router.tcpGuard().isPresent()) {
+            return "it has " + router.tcpGuard().get()
+                    + ", and Traefik would prefer Outrider's router to it; give the service in services.yaml a login, or middlewares: [] if everybody may see it";
+        }
+        List<String> named = router.middlewares();
+        return "to have Outrider serve it too, give the service in services.yaml middlewares: "
+                + (named.isEmpty() ? "[] if everybody may see it" : named + ", or [] if everybody may see it");
+    }
+
+    private void remember(ForeignRouter router) {
+        if (!router.isGuessed()) {
+            remembered.put(router.name(), router);
+        }
+    }
+
+    private void missing(Service service, List<String> middlewares) {
+        qualified(middlewares).stream()
+                .filter(name -> existing.all() && !existing.middlewares().containsKey(name))
+                .forEach(name -> notes.add(new Note(
+                        service.name().value(),
+                        true,
+                        "needs the middleware '" + name
+                                + "', which Traefik does not have, so that it serves nobody there:"
+                                + " define it, or take it out of middlewares")));
+    }
+
+    static List<String> qualified(List<String> middlewares) {
+        return middlewares.stream()
+                .map(name -> Element.qualified(name, FileAdapter.PROVIDER))
+                .toList();
+    }
+
+    private static Set<String> hosts(Service service) {
+        return service.hosts().stream()
+                .map(host -> HostPattern.sample(host.text()))
+                .collect(Collectors.toCollection(LinkedHashSet::new));
+    }
+
+    /** Returns each host with {@code www.} added in front, or removed. */
+    private static Stream<String> siblings(Set<String> hosts) {
+        return hosts.stream().map(host -> host.startsWith("www.") ? host.substring(4) : "www." + host);
+    }
+}

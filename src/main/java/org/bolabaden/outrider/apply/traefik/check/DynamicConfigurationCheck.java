@@ -1,0 +1,215 @@
+package org.bolabaden.outrider.apply.traefik.check;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import org.bolabaden.outrider.apply.render.check.Candidate;
+import org.bolabaden.outrider.apply.render.check.OutputCheck;
+import org.bolabaden.outrider.config.registry.Proxy;
+import org.bolabaden.outrider.fleet.traefik.model.Kind;
+
+/**
+ * Checks files for Traefik's file provider, since Traefik has no command that does. One file that Traefik cannot read
+ * makes it drop every router of every file beside it.
+ *
+ * <p>A candidate is read together with the other YAML files in and below its output's directory, as Traefik reads them.
+ * It must be YAML of the shape that the running Traefik knows ({@link DynamicShapes}). Every element that it refers to
+ * must be defined, in it or beside it. No name of a router or a service may be in two files, because Traefik takes only
+ * one of the two. Rules, URLs and regular expressions must be valid. A neighbouring file that cannot be checked (TOML,
+ * Go templates) is no fault of the candidate: any name counts as defined in it.
+ *
+ * <p>The user's own templates that have a {@code validate} command are left to that command; their definitions count
+ * for the other files.
+ */
+public final class DynamicConfigurationCheck implements OutputCheck {
+    private static final Set<Kind> UNIQUE = Set.of(
+            Kind.HTTP_ROUTER, Kind.HTTP_SERVICE, Kind.TCP_ROUTER, Kind.TCP_SERVICE, Kind.UDP_ROUTER, Kind.UDP_SERVICE);
+
+    private static final List<String> UNNAMED_TLS = List.of("certificates", "stores");
+
+    private final Supplier<TraefikDialect> dialect;
+    private final Supplier<Set<String>> named;
+    private volatile Optional<Passed> passed = Optional.empty();
+
+    /** A text of the built-in template that passed the check, and the other inputs on which that result depended. */
+    private record Passed(String text, Surroundings surroundings) {}
+
+    private record Surroundings(Path output, TraefikDialect dialect, Set<String> named, ProviderDirectory siblings) {}
+
+    /** Creates a check for a Traefik of unknown version. */
+    public DynamicConfigurationCheck() {
+        this(() -> TraefikDialect.USUAL, Set::of);
+    }
+
+    /**
+     * Creates a check for the running Traefik.
+     *
+     * @param dialect how that Traefik reads files now
+     * @param named middlewares that the configuration names. If one is missing, Traefik leaves out only that router,
+     *     which is reported elsewhere
+     */
+    public DynamicConfigurationCheck(Supplier<TraefikDialect> dialect, Supplier<Set<String>> named) {
+        this.dialect = dialect;
+        this.named = named;
+    }
+
+    @Override
+    public List<String> problems(List<Candidate> candidates) {
+        List<Candidate> ours = candidates.stream()
+                .filter(candidate -> candidate.proxy() == Proxy.TRAEFIK)
+                .toList();
+        return ours.size() == 1 && ours.getFirst().template().isBuiltin() ? ofBuiltIn(ours.getFirst()) : ofAll(ours);
+    }
+
+    /**
+     * Checks only the part that changed since the last text that passed. If that part has a problem, the whole file is
+     * checked and reported.
+     */
+    private List<String> ofBuiltIn(Candidate candidate) {
+        Path output = place(candidate);
+        Surroundings now = new Surroundings(
+                output, dialect.get(), named.get(), ProviderDirectory.of(output, List.of(), Set.of(output)));
+        boolean stillRight = passed.filter(before -> before.surroundings().equals(now))
+                .flatMap(before -> ChangedPart.of(before.text(), candidate.text()))
+                .filter(part -> ofAll(List.of(new Candidate(candidate.template(), candidate.file(), part)))
+                        .isEmpty())
+                .isPresent();
+        List<String> problems = stillRight ? List.of() : ofAll(List.of(candidate));
+        if (problems.isEmpty()) {
+            passed = Optional.of(new Passed(candidate.text(), now));
+        }
+        return problems;
+    }
+
+    private List<String> ofAll(List<Candidate> ours) {
+        Map<Path, FileFindings> findings = new LinkedHashMap<>();
+        List<ProvidedFile> readable = new ArrayList<>();
+        for (Candidate candidate : ours) {
+            Path output = place(candidate);
+            FileFindings own = new FileFindings(candidate.template().output());
+            findings.put(output, own);
+            ProvidedFile.read(output, candidate.text(), own).ifPresent(readable::add);
+        }
+        boolean allRead = readable.size() == ours.size();
+        TraefikDialect currentDialect = dialect.get();
+        for (ProvidedFile file : readable) {
+            FileFindings own = findings.getOrDefault(file.path(), new FileFindings(file.path()));
+            ShapeCheck.check(file.root(), currentDialect.version(), own);
+            // The meaning of a file is checked only if its shape is right; otherwise it would be guesswork.
+            if (own.lines().isEmpty()) {
+                ProviderDirectory siblings = ProviderDirectory.of(file.path(), readable, findings.keySet());
+                judge(file, siblings, allRead && siblings.complete(), currentDialect, own);
+            }
+        }
+        ours.stream()
+                .filter(DynamicConfigurationCheck::judgedByCommand)
+                .forEach(candidate -> findings.remove(place(candidate)));
+        return findings.values().stream().flatMap(own -> own.lines().stream()).toList();
+    }
+
+    /**
+     * Checks a {@code RouterFile}. Its names are Outrider's own and it refers to no other file, so it is read alone. Its maker has
+     * chosen the rule syntax of the running Traefik, so either syntax passes.
+     */
+    public static List<String> problemsOfOwn(Path file, String text) {
+        List<String> problems = problemsAlone(file, text, TraefikDialect.USUAL);
+        return problems.isEmpty()
+                        || problemsAlone(file, text, new TraefikDialect(TraefikDialect.USUAL.version(), true))
+                                .isEmpty()
+                ? List.of()
+                : problems;
+    }
+
+    private static List<String> problemsAlone(Path file, String text, TraefikDialect dialect) {
+        FileFindings findings = new FileFindings(file);
+        ProvidedFile.read(file, text, findings).ifPresent(read -> {
+            ShapeCheck.check(read.root(), dialect.version(), findings);
+            if (findings.lines().isEmpty()) {
+                new DynamicConfigurationCheck()
+                        .judge(read, new ProviderDirectory(List.of(), true), true, dialect, findings);
+            }
+        });
+        return findings.lines();
+    }
+
+    @Override
+    public List<String> lost(String before, String after) {
+        if (OutputCheck.isOurs(before)) {
+            return List.of();
+        }
+        Set<String> lost = names(before);
+        lost.removeAll(names(after));
+        return List.copyOf(lost);
+    }
+
+    private static Set<String> names(String text) {
+        Set<String> names = new LinkedHashSet<>();
+        if (ProvidedFile.isTemplated(text)) {
+            names.add("what its Go templates ('{{') make");
+        }
+        ProvidedFile.read(Path.of(""), text, new FileFindings(Path.of(""))).ifPresent(file -> {
+            for (Kind kind : Kind.values()) {
+                file.defined(kind).keySet().forEach(name -> names.add(kind.noun() + " '" + name + "'"));
+            }
+            file.root()
+                    .table("tls")
+                    .ifPresent(tls -> UNNAMED_TLS.stream()
+                            .filter(tls.entries()::containsKey)
+                            .forEach(key -> names.add("tls " + key)));
+        });
+        return names;
+    }
+
+    private static boolean judgedByCommand(Candidate candidate) {
+        return !candidate.template().isBuiltin()
+                && !candidate.template().validate().isEmpty();
+    }
+
+    private static Path place(Candidate candidate) {
+        return candidate.template().output().toAbsolutePath().normalize();
+    }
+
+    private void judge(
+            ProvidedFile file,
+            ProviderDirectory siblings,
+            boolean complete,
+            TraefikDialect dialect,
+            FileFindings findings) {
+        List<ProvidedFile> all = new ArrayList<>(List.of(file));
+        all.addAll(siblings.files());
+        Definitions definitions = new Definitions(all, complete, named.get());
+        HttpCheck.check(file, definitions, parents(all), dialect, findings);
+        StreamCheck.check(file, definitions, findings);
+        duplicates(file, new Definitions(siblings.files(), true), findings);
+    }
+
+    /** Returns the routers that other routers name as their parent. These need no service. */
+    private static Set<String> parents(List<ProvidedFile> files) {
+        Set<String> parents = new HashSet<>();
+        files.forEach(file -> HttpCheck.each(
+                file,
+                Kind.HTTP_ROUTER,
+                (name, line, router) -> router.scalars("parentRefs")
+                        .forEach(parent -> parents.add(Definitions.localName(parent.text())))));
+        return parents;
+    }
+
+    private static void duplicates(ProvidedFile file, Definitions others, FileFindings findings) {
+        for (Kind kind : UNIQUE) {
+            file.defined(kind)
+                    .forEach((name, entry) -> others.find(kind, name)
+                            .ifPresent(other -> findings.add(
+                                    entry.line(),
+                                    kind.noun() + " '" + name + "' is also at "
+                                            + other.file().path() + ":" + other.line()
+                                            + ", and Traefik takes only one of them")));
+        }
+    }
+}

@@ -1,0 +1,132 @@
+package org.bolabaden.outrider.cli.importing;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
+import org.bolabaden.outrider.config.registry.yaml.Problems;
+import org.bolabaden.outrider.config.registry.yaml.SourceFile;
+import org.bolabaden.outrider.config.registry.yaml.SourcePosition;
+import org.bolabaden.outrider.config.registry.yaml.YamlReader;
+import org.bolabaden.outrider.fleet.traefik.model.FileAdapter;
+import org.bolabaden.outrider.fleet.traefik.model.KeyTree;
+import org.bolabaden.outrider.support.observe.SavedText;
+import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
+
+/**
+ * Tells the proxies' files from others by their content, and reads them.
+ *
+ * @param found the findings in HAProxy's files
+ * @param statics Traefik's static files
+ * @param dynamics Traefik's dynamic files
+ * @param others files of neither proxy
+ */
+record ImportSources(
+        List<Finding> found, List<KeyTree> statics, List<TraefikSource> dynamics, List<SourceFile> others) {
+    static final ImportSources NONE = new ImportSources(List.of(), List.of(), List.of(), List.of());
+
+    private static final Pattern HAPROXY = Pattern.compile("(?m)^[ \\t]*(frontend|listen|backend)[ \\t]+[^\\s:=]");
+    private static final Pattern COMPOSE = Pattern.compile("(?m)^services:");
+    private static final String SECTIONS = "(?i:http|tcp|udp|tls|entryPoints|providers)";
+    private static final Pattern TOML = Pattern.compile("(?m)^[ \\t]*\\[{1,2}" + SECTIONS + "[.\\]]");
+    private static final Pattern YAML = Pattern.compile("(?m)^(\\{\\s*)?[\"']?" + SECTIONS + "[\"']?:");
+
+    /**
+     * Sorts and reads the files.
+     *
+     * @throws ConfigurationException when a file of Traefik's cannot be read
+     */
+    static ImportSources read(List<SourceFile> files) throws ConfigurationException {
+        ImportSources read =
+                new ImportSources(new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
+        Problems problems = new Problems();
+        for (SourceFile file : files) {
+            String name = String.valueOf(file.path().getFileName());
+            String text = SavedText.ofAscii(file.bytes());
+            String flush = unindented(text);
+            if (COMPOSE.matcher(flush).find()) {
+                read.others.add(file);
+            } else if (YAML.matcher(flush).find() || TOML.matcher(text).find()) {
+                tree(file, text, problems).ifPresent(tree -> read.add(name, tree));
+            } else if (HAPROXY.matcher(text).find()) {
+                read.found.addAll(new HaproxyFile(name, ProxySection.of(text, read.found.isEmpty())).read());
+            } else {
+                read.others.add(file);
+            }
+        }
+        problems.throwIfAny();
+        return read;
+    }
+
+    /** Adds a file of Traefik's. A static file may name itself as the dynamic one, and then counts as both. */
+    private void add(String name, KeyTree tree) {
+        if (tree.node() instanceof ObjectNode all
+                && (tree.at("entryPoints").exists() || tree.at("providers").exists())) {
+            List<String> dynamic = tree.keys().stream()
+                    .filter(key -> key.matches("(?i)http|tcp|udp|tls"))
+                    .toList();
+            statics.add(new KeyTree(all.deepCopy().without(dynamic)));
+            if (!dynamic.isEmpty()) {
+                dynamics.add(TraefikSource.ofFile(name, new KeyTree(all.retain(dynamic))));
+            }
+        } else {
+            dynamics.add(TraefikSource.ofFile(name, tree));
+        }
+    }
+
+    /** Removes comments and the common indentation, since a YAML file may be indented as a whole. */
+    private static String unindented(String text) {
+        return text.lines()
+                .filter(line -> !line.isBlank()
+                        && !line.startsWith("---")
+                        && !line.strip().startsWith("#"))
+                .collect(Collectors.joining("\n"))
+                .stripIndent();
+    }
+
+    private static Optional<KeyTree> tree(SourceFile file, String text, Problems problems) {
+        if (text.lines().anyMatch(line -> line.contains("{{") && !line.strip().startsWith("#"))) {
+            problems.add(
+                    SourcePosition.startOf(file.path()),
+                    "has Go templates ('{{'), expected their values in their place, or --traefik with the API of the Traefik that reads it");
+            return Optional.empty();
+        }
+        if (YAML.matcher(unindented(text)).find()) {
+            return yaml(file, problems);
+        }
+        try {
+            return Optional.of(FileAdapter.toml(text));
+        } catch (JsonProcessingException broken) {
+            problems.add(
+                    new SourcePosition(
+                            file.path(),
+                            broken.getLocation() == null
+                                    ? 1
+                                    : Math.max(1, broken.getLocation().getLineNr()),
+                            1),
+                    "is not valid TOML, expected a file that Traefik reads");
+            return Optional.empty();
+        }
+    }
+
+    /**
+     * Parses YAML. Outrider's own reader reports mistakes with their place. It refuses multi-line values, which Traefik
+     * accepts, so a second parser builds the tree.
+     */
+    private static Optional<KeyTree> yaml(SourceFile file, Problems problems) {
+        Problems own = new Problems();
+        try {
+            if (new YamlReader(own, key -> true).read(file).isPresent()) {
+                return Optional.of(FileAdapter.yaml(SavedText.of(file.bytes()).text()));
+            }
+        } catch (YamlEngineException duplicateKey) {
+            own.add(SourcePosition.startOf(file.path()), "has a key twice, expected a file that Traefik reads");
+        }
+        problems.addAll(own);
+        return Optional.empty();
+    }
+}

@@ -1,0 +1,28 @@
+package org.bolabaden.outrider.fleet.certificates;
+
+import org.bolabaden.outrider.config.registry.NodeName;
+import org.bolabaden.outrider.support.observe.Worded;
+
+/** The node at which a certificate entered the fleet, and how it did. */
+public record CertificateOrigin(NodeName node, Method method) {
+    /** How a certificate enters the fleet. */
+    public enum Method implements Worded {
+        /** The node ordered the certificate from the ACME authority. */
+        ORDERED,
+        /** The node found the certificate in {@code certificates.import_dir}. */
+        IMPORTED
+    }
+
+    public static CertificateOrigin orderedBy(NodeName node) {
+        return new CertificateOrigin(node, Method.ORDERED);
+    }
+
+    public static CertificateOrigin importedBy(NodeName node) {
+        return new CertificateOrigin(node, Method.IMPORTED);
+    }
+
+    @Override
+    public String toString() {
+        return method.word() + " by " + node;
+    }
+}

@@ -1,0 +1,67 @@
+package org.bolabaden.outrider.fleet.traefik;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.CertificatePlaces;
+import org.bolabaden.outrider.config.registry.Configuration;
+import org.bolabaden.outrider.config.registry.NodeSettings;
+
+/**
+ * Looks for a Traefik entry point for HTTPS that leaves TLS to its routers ({@link HttpsEntryPoint}). Not thread-safe.
+ *
+ * <p>It runs if Traefik has certificates and watcher.yaml names neither an entry point nor the API's address. It
+ * searches for the API as discovery does. The user did not ask for that search, so a failure is not reported, and the
+ * API's answer is used only if it shows such an entry point.
+ */
+final class HttpsEntryPointSearch {
+    private final TraefikReader reader = new TraefikReader(new ApiHealth(event -> {}));
+    private boolean pending;
+
+    /**
+     * Returns a snapshot from Traefik's API if it shows an HTTPS entry point that leaves TLS to its routers. Otherwise
+     * returns the given snapshot.
+     */
+    TraefikSnapshot complete(TraefikSnapshot known, Configuration now) {
+        NodeSettings settings = now.settings();
+        pending = false;
+        if (!HttpsEntryPoint.isUnnamed(settings.traefik())
+                || TraefikApi.address(settings.traefik()).isPresent()
+                || !hasCertificates(settings)) {
+            return known;
+        }
+        reader.read(settings, Optional.of(TraefikPoller.edge(now)), false);
+        pending = reader.isPending();
+        TraefikSnapshot found = reader.snapshot();
+        return found.running()
+                .flatMap(running -> HttpsEntryPoint.of(running, settings.traefik()))
+                .map(any -> found)
+                .orElse(known);
+    }
+
+    /** Returns true if the API is expected to answer in a moment. */
+    boolean isPending() {
+        return pending;
+    }
+
+    private static boolean hasCertificates(NodeSettings settings) {
+        Stream<Path> ofFleet = ProviderFiles.rendered(settings.templates()).stream()
+                .map(rendered -> rendered.resolveSibling(CertificatePlaces.TRAEFIK_FILE));
+        return Stream.concat(ofFleet, ProviderFiles.ofOthers(settings.templates()).stream())
+                .anyMatch(HttpsEntryPointSearch::namesCertificate);
+    }
+
+    private static boolean namesCertificate(Path file) {
+        try {
+            return new String(Files.readAllBytes(file), StandardCharsets.UTF_8)
+                    .toLowerCase(Locale.ROOT)
+                    .contains("certfile");
+        } catch (IOException unreadable) {
+            return false;
+        }
+    }
+}

@@ -1,0 +1,8 @@
+/**
+ * What is up: probes, the verdicts that follow from them, visitors' results, Sentinel's primaries, and drains. In comes
+ * the registry; out go immutable facts for the plan. Nothing here changes a proxy.
+ */
+@NullMarked
+package org.bolabaden.outrider.health;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,76 @@
+package org.bolabaden.outrider.support.cause;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * One fault or planned outage, with its consequences.
+ *
+ * @param kind {@code node}, {@code proxy}, {@code service} and so on; with the subject it tells one cause from another
+ * @param title the fault in a few words
+ * @param effect the visitors or services that it hits; empty if none in particular
+ * @param next the remedy; empty if none is needed
+ * @param down the services that are down because of it
+ */
+public record Cause(
+        String kind,
+        String subject,
+        Condition condition,
+        String title,
+        String effect,
+        String why,
+        String next,
+        Instant since,
+        About about,
+        List<String> down) {
+
+    /** The node, service or backend that a cause concerns. If all are absent, it concerns the configuration. */
+    public record About(Optional<String> node, Optional<String> service, Optional<String> backend) {
+        public static final About CONFIGURATION = new About(Optional.empty(), Optional.empty(), Optional.empty());
+
+        public static About ofNode(String node) {
+            return new About(Optional.of(node), Optional.empty(), Optional.empty());
+        }
+
+        public static About ofService(String service) {
+            return new About(Optional.empty(), Optional.of(service), Optional.empty());
+        }
+    }
+
+    /** Returns a cause in this node's configuration, under which the previous configuration goes on running. */
+    public static Cause ofConfiguration(
+            String kind, String subject, String title, String why, String next, Instant since) {
+        return new Cause(kind, subject, Condition.TROUBLE, title, "", why, next, since, About.CONFIGURATION, List.of());
+    }
+
+    /** Returns a cause for a service that still serves its visitors. */
+    public static Cause ofService(String kind, String service, String title, String why, String next, Instant since) {
+        return new Cause(
+                kind, service, Condition.TROUBLE, title, "", why, next, since, About.ofService(service), List.of());
+    }
+
+    /**
+     * Returns a cause by which the visitors of those services get errors, whatever the checks say. The overview counts
+     * the services as down.
+     */
+    public static Cause ofOutage(
+            String kind, String subject, String title, String why, String next, Instant since, List<String> services) {
+        About about = services.size() == 1 ? About.ofService(services.getFirst()) : About.CONFIGURATION;
+        return new Cause(kind, subject, Condition.DOWN, title, "", why, next, since, about, List.copyOf(services));
+    }
+
+    /** Returns the key that identifies the cause as long as it lasts. */
+    public String key() {
+        return kind + " " + subject;
+    }
+
+    /** Returns a copy of this fault or outage that began at the given earlier time. */
+    public Cause began(Instant earlier) {
+        return new Cause(kind, subject, condition, title, effect, why, next, earlier, about, down);
+    }
+
+    public String sentence() {
+        return effect.isEmpty() ? title : title + ": " + effect;
+    }
+}

@@ -1,0 +1,38 @@
+package org.bolabaden.outrider.support.cause;
+
+import com.fasterxml.jackson.annotation.JsonValue;
+import org.bolabaden.outrider.support.observe.Worded;
+
+/** The condition of a service, a node or the whole, from the worst to the best. */
+public enum Condition implements Worded {
+    /** Visitors are not served. */
+    DOWN("✕"),
+    /** Visitors are served, but an operator should look at a fault. */
+    TROUBLE("!"),
+    /** This node cannot tell the condition, or not yet. */
+    UNKNOWN("?"),
+    /** An operator has drained it, or a maintenance window is open. */
+    PLANNED("▽"),
+    WELL("✓");
+
+    private final String sign;
+
+    Condition(String sign) {
+        this.sign = sign;
+    }
+
+    /** Returns the symbol that is shown with the condition's colour, so that colour is never the only signal. */
+    public String sign() {
+        return sign;
+    }
+
+    @JsonValue
+    @Override
+    public String word() {
+        return Worded.super.word();
+    }
+
+    public boolean isBad() {
+        return this == DOWN || this == TROUBLE;
+    }
+}

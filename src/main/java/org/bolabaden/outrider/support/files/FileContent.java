@@ -1,0 +1,80 @@
+package org.bolabaden.outrider.support.files;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.HexFormat;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** The bytes of a file, and their fingerprint. */
+public final class FileContent {
+    private static final int REPLACEMENT = 0xfffd;
+
+    private final byte[] bytes;
+    // The hash is computed when first needed. A race is harmless, since two threads compute the same value.
+    private @Nullable String sha256;
+
+    private FileContent(byte[] bytes) {
+        this.bytes = bytes;
+    }
+
+    public static FileContent of(String text) {
+        return new FileContent(text.getBytes(StandardCharsets.UTF_8));
+    }
+
+    /** Reads a file's present content; empty if there is no such file. */
+    public static Optional<FileContent> read(Path file) throws IOException {
+        try {
+            return Optional.of(new FileContent(Files.readAllBytes(file)));
+        } catch (NoSuchFileException missing) {
+            return Optional.empty();
+        }
+    }
+
+    /** Returns true if both contents have the same bytes, or both are missing. */
+    public static boolean areSame(Optional<FileContent> one, Optional<FileContent> other) {
+        return Arrays.equals(
+                one.map(content -> content.bytes).orElse(null),
+                other.map(content -> content.bytes).orElse(null));
+    }
+
+    public byte[] bytes() {
+        return bytes.clone();
+    }
+
+    /** Returns the content's SHA-256 in hexadecimal digits. */
+    public String fingerprint() {
+        String known = sha256;
+        if (known == null) {
+            known = HexFormat.of().formatHex(Sha256.digest().digest(bytes));
+            sha256 = known;
+        }
+        return known;
+    }
+
+    /**
+     * Returns the content as text. A file that is not UTF-8 is read as Latin-1, so that the parts that are kept lose no
+     * letter.
+     */
+    public String text() {
+        // The String constructor is tried first, because a strict decoder takes three times the memory.
+        String text = new String(bytes, StandardCharsets.UTF_8);
+        if (text.indexOf(REPLACEMENT) < 0) {
+            return text;
+        }
+        try {
+            return StandardCharsets.UTF_8
+                    .newDecoder()
+                    .decode(ByteBuffer.wrap(bytes))
+                    .toString();
+        } catch (CharacterCodingException other) {
+            return new String(bytes, StandardCharsets.ISO_8859_1);
+        }
+    }
+}

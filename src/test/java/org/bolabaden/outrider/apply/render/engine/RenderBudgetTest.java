@@ -1,0 +1,34 @@
+package org.bolabaden.outrider.apply.render.engine;
+
+import static org.assertj.core.api.Assertions.assertThatCode;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.quarkus.qute.Engine;
+import io.quarkus.qute.TemplateNode.Origin;
+import java.time.Duration;
+import org.junit.jupiter.api.Test;
+
+class RenderBudgetTest {
+    private static final Origin AT =
+            Engine.builder().build().parse("text").getNodes().getFirst().getOrigin();
+
+    private final RenderBudget budget = new RenderBudget(new RenderLimits(1024, Duration.ofMillis(200)));
+
+    @Test
+    void timeWithoutAProcessorDoesNotCount() throws InterruptedException {
+        // Awaits nothing: it is the time that must not count, and more of it does no harm.
+        Thread.sleep(400);
+
+        assertThatCode(() -> budget.step(AT)).doesNotThrowAnyException();
+    }
+
+    @Test
+    void workWithoutEndIsEnded() {
+        assertThatThrownBy(() -> {
+                    while (true) {
+                        budget.step(AT);
+                    }
+                })
+                .hasMessageContaining("longer than 0.2 s");
+    }
+}

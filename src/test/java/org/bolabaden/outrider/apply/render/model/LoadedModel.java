@@ -1,0 +1,50 @@
+package org.bolabaden.outrider.apply.render.model;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.bolabaden.outrider.config.registry.Backend;
+import org.bolabaden.outrider.config.registry.NodeSettings;
+import org.bolabaden.outrider.config.registry.Service;
+import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
+import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
+import org.bolabaden.outrider.plan.Plan;
+import org.bolabaden.outrider.plan.ServerPlan;
+import org.bolabaden.outrider.plan.ServicePlan;
+
+/**
+ * The model of shop.example.org, which runs on this node, read from real files.
+ *
+ * @param watcher further lines of watcher.yaml
+ * @param keys of the service
+ */
+public record LoadedModel(Path directory, String watcher, String keys) {
+    public TemplateModel model() throws IOException, ConfigurationException {
+        Files.writeString(directory.resolve("watcher.yaml"), "node: node1\n" + watcher);
+        Files.writeString(
+                directory.resolve("services.yaml"),
+                "version: 1\nhttp: {shop.example.org: {backends: ['node1:8080'], " + keys + "}}");
+        ConfigurationDirectory files = new ConfigurationDirectory(directory, Map.of());
+        NodeSettings settings = files.settings();
+        Service shop = files.registry(settings).services().values().iterator().next();
+        Backend backend = shop.backends().getFirst();
+        ServerPlan server = new ServerPlan(
+                backend,
+                ServerPlan.Admin.READY,
+                backend.weight(),
+                ServerPlan.Role.ACTIVE,
+                Optional.empty(),
+                "up",
+                Set.of());
+        Plan plan = new Plan(
+                1, Map.of(shop.name(), new ServicePlan(shop, List.of(server), Optional.empty(), Map.of(), false)));
+        NodeSettings.Template template =
+                new NodeSettings.Template("builtin:traefik-http", directory.resolve("ours.yaml"), List.of(), List.of());
+        return TemplateModelBuilder.of(settings, "v1", plan, TraefikBeside.NOBODY)
+                .apply(template);
+    }
+}

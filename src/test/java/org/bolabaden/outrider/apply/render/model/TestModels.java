@@ -1,0 +1,62 @@
+package org.bolabaden.outrider.apply.render.model;
+
+import java.util.List;
+import java.util.Set;
+
+/** Models with good defaults: tcp services of one server each. */
+public final class TestModels {
+    private TestModels() {}
+
+    /** A model of these services, each with a server of that weight. */
+    public static TemplateModel model(int weight, String... services) {
+        return new TemplateModel(
+                "1.0",
+                "abc",
+                "node1",
+                new HaproxyModel(
+                        true,
+                        "/run/s",
+                        "",
+                        ":80",
+                        ":443",
+                        "",
+                        "*",
+                        "",
+                        new Ipv6Model(false, Set.of()),
+                        KeptModel.NOTHING,
+                        List.of(),
+                        false,
+                        List.of(),
+                        "",
+                        ""),
+                new TraefikModel("", "", "", false, true, "", true, 1, true, false, TraefikRouters.OFFERED_MIDDLEWARES),
+                List.of(),
+                List.of(services).stream().map(name -> service(name, weight)).toList(),
+                List.of(),
+                HopModel.NONE);
+    }
+
+    private static ServiceModel service(String name, int weight) {
+        ServerModel server = new ServerModel(
+                "n1:80", "n1", "n1", false, false, 80, "n1", false, false, true, false, "ready", weight, 100, "", false,
+                "", "test");
+        return new ServiceModel(
+                name,
+                List.of(),
+                List.of(),
+                6379,
+                "roundrobin",
+                null,
+                "",
+                false,
+                false,
+                new CheckModel("tcp", "", "", "", "", "", false, 2000, 500),
+                new TlsModel(""),
+                List.of(server),
+                new PoolModel("peers", true, List.of(server)),
+                null,
+                "",
+                new RoutersModel(true, true, true, 0, "", List.of(), List.of(), "", null, null, ""),
+                SiteModel.PLAIN);
+    }
+}

@@ -1,0 +1,46 @@
+package org.bolabaden.outrider.apply.traefik.check;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.lang.management.ManagementFactory;
+import java.lang.management.ThreadMXBean;
+import java.nio.file.Path;
+import java.util.List;
+import org.bolabaden.outrider.apply.render.check.Candidate;
+import org.bolabaden.outrider.apply.traefik.Renderings;
+import org.bolabaden.outrider.config.registry.NodeSettings.Template;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Compares the CPU time of two sizes, so that neither the machine's speed nor its load decides. */
+@Tag("slow")
+class SizeTest {
+    private static final int FEW = 250;
+    private static final int TIMES = 8;
+
+    @Test
+    void theCostOfRenderingAndCheckingGrowsLikeTheNumberOfServices() {
+        // The first run loads and compiles the code.
+        cpuNanos(FEW);
+
+        long few = cpuNanos(FEW);
+        long many = cpuNanos(TIMES * FEW);
+
+        // Linear growth gives 8, and quadratic growth 64.
+        assertThat((double) many / few).isLessThan(3 * TIMES);
+    }
+
+    private static long cpuNanos(int services) {
+        Renderings renderings = Renderings.on("node1.example.org");
+        for (int i = 0; i < services; i++) {
+            renderings.with(
+                    Renderings.service("s" + i + ".example.org").local(80).peer(81));
+        }
+        Template template = new Template("builtin:traefik-http", Path.of("nowhere", "out.yaml"), List.of(), List.of());
+        ThreadMXBean threads = ManagementFactory.getThreadMXBean();
+        long began = threads.getCurrentThreadCpuTime();
+        Candidate rendered = new Candidate(template, Path.of("nowhere", ".x"), renderings.text());
+        assertThat(new DynamicConfigurationCheck().problems(List.of(rendered))).isEmpty();
+        return threads.getCurrentThreadCpuTime() - began;
+    }
+}
