@@ -9,6 +9,7 @@ import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.cause.CauseSource;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
+import org.bolabaden.outrider.support.observe.FaultTracker;
 
 /**
  * The current certificate problems of one thread. Each causes an event when it begins and when it ends, and appears in
@@ -16,6 +17,7 @@ import org.bolabaden.outrider.support.observe.EventSink;
  */
 public final class ProblemLog implements CauseSource {
     private final EventSink events;
+    private final FaultTracker<String> subjects = new FaultTracker<>();
     private volatile List<CertificateProblem> present = List.of();
 
     public ProblemLog(EventSink events) {
@@ -24,19 +26,16 @@ public final class ProblemLog implements CauseSource {
 
     /** Replaces the list of current problems, and emits events for those that began or ended. */
     public void set(List<CertificateProblem> now) {
-        List<CertificateProblem> before = present;
         present = List.copyOf(now);
-        without(now, before)
+        FaultTracker.Changes<String> changes =
+                subjects.update(now.stream().map(CertificateProblem::subject).toList());
+        now.stream()
+                .filter(problem -> changes.begun().contains(problem.subject()))
                 .forEach(begun -> events.emit(Event.warn("certificate_trouble")
                         .reason(begun.subject() + ": " + begun.why() + ". " + begun.next())));
-        without(before, now)
-                .forEach(over -> events.emit(
-                        Event.info("certificate_trouble_ended").reason(over.subject() + ": the problem is over")));
-    }
-
-    private static Stream<CertificateProblem> without(List<CertificateProblem> all, List<CertificateProblem> others) {
-        Set<String> known = others.stream().map(CertificateProblem::subject).collect(Collectors.toSet());
-        return all.stream().filter(one -> !known.contains(one.subject()));
+        changes.ended()
+                .forEach(subject ->
+                        events.emit(Event.info("certificate_trouble_ended").reason(subject + ": the problem is over")));
     }
 
     public List<CertificateProblem> present() {

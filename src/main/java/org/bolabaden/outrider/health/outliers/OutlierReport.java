@@ -7,10 +7,10 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.BackendId;
 import org.bolabaden.outrider.config.registry.ServiceName;
 import org.bolabaden.outrider.health.outliers.Suspicion.Ejection;
@@ -18,6 +18,7 @@ import org.bolabaden.outrider.health.outliers.Suspicion.Trial;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.cause.Condition;
 import org.bolabaden.outrider.support.observe.Event;
+import org.bolabaden.outrider.support.observe.FaultTracker.Changes;
 
 /** The findings of outlier detection at one moment, and their form for plans, events and {@code status}. Pure. */
 record OutlierReport(
@@ -65,29 +66,27 @@ record OutlierReport(
      */
     List<Event> eventsSince(OutlierReport before) {
         List<Event> events = new ArrayList<>();
-        Map<BackendId, String> was = before.ejected();
         Map<BackendId, String> is = ejected();
-        added(was, is)
+        Changes<BackendId> ejections = Changes.between(before.ejected().keySet(), is.keySet());
+        Changes<ServiceName> sites = Changes.between(before.failing.keySet(), failing.keySet());
+        ejections
+                .begun()
                 .forEach(backend -> events.add(about(backend, Event.warn("backend_ejected"))
                         .reason("its check passes, but " + is.get(backend))));
-        added(is, was)
+        ejections
+                .ended()
                 .forEach(backend -> events.add(about(backend, Event.info("backend_readmitted"))
                         .reason("it no longer does worse than its twins; its check decides again")));
-        failing.forEach((service, site) -> {
-            if (!before.failing.containsKey(service)) {
-                events.add(
-                        Event.warn("site_failing").service(service).reason("its checks pass, but " + site.evidence()));
-            }
-        });
-        added(failing, before.failing)
+        sites.begun()
+                .forEach(service -> events.add(Event.warn("site_failing")
+                        .service(service)
+                        .reason("its checks pass, but "
+                                + Objects.requireNonNull(failing.get(service)).evidence())));
+        sites.ended()
                 .forEach(service -> events.add(Event.info("site_recovered")
                         .service(service)
                         .reason("visitors' requests no longer fail at backends whose checks pass")));
         return events;
-    }
-
-    private static <K> Stream<K> added(Map<K, ?> before, Map<K, ?> after) {
-        return after.keySet().stream().filter(key -> !before.containsKey(key));
     }
 
     private static Event about(BackendId backend, Event event) {
