@@ -1,12 +1,16 @@
 package org.bolabaden.outrider.support.time;
 
 import java.time.Duration;
+import java.util.concurrent.TimeUnit;
 
 /**
  * The moment at which a wait ends or some work is due. It lies on the monotonic clock, so setting the system's time
  * does not move it. It means nothing to another process: never store it, send it, or keep it in a static field.
  */
 public final class Deadline {
+    // About 146 years. A longer wait, such as for a drain that ends in the year 9999, counts as this long.
+    private static final long LONGEST_NANOS = Long.MAX_VALUE / 2;
+
     // Values of System.nanoTime() may wrap around, so only their differences are compared.
     private final long nanoTime;
 
@@ -26,7 +30,7 @@ public final class Deadline {
 
     /** Returns the deadline that passes this long after this one. */
     public Deadline plus(Duration longer) {
-        return new Deadline(nanoTime + longer.toNanos());
+        return new Deadline(nanoTime + Math.clamp(TimeUnit.NANOSECONDS.convert(longer), -LONGEST_NANOS, LONGEST_NANOS));
     }
 
     /** Returns true from the moment of the deadline on. */

@@ -38,4 +38,12 @@ class DeadlineTest {
         assertThat(anHourAgo.plus(Duration.ofMinutes(30)).hasPassed()).isTrue();
         assertThat(anHourAgo.plus(Duration.ofHours(2)).remaining()).isBetween(HOUR.minusMinutes(5), HOUR);
     }
+
+    @Test
+    void aWaitOfThousandsOfYearsDoesNotOverflow() {
+        Duration ages = Duration.ofDays(3_000_000);
+
+        assertThat(Deadline.after(ages).hasPassed()).isFalse();
+        assertThat(Deadline.after(ages.negated()).hasPassed()).isTrue();
+    }
 }
