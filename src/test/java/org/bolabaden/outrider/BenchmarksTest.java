@@ -4,8 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import javax.tools.ToolProvider;
 import org.junit.jupiter.api.Tag;
@@ -15,8 +19,10 @@ import org.junit.jupiter.api.io.TempDir;
 /** The benchmarks in bench/java call the program's classes, and no build but {@code bench/run} would notice a change of those. */
 @Tag("slow")
 class BenchmarksTest {
+    private static final Pattern CLASS_NAME = Pattern.compile("org\\.bolabaden\\.outrider[\\w.]+");
+
     @Test
-    void theBenchmarksCompileAgainstTheProgram(@TempDir Path classes) throws IOException {
+    void theBenchmarksCompileAndHaveTheClassesThatTheScriptsStart(@TempDir Path classes) throws IOException {
         ByteArrayOutputStream said = new ByteArrayOutputStream();
         try (Stream<Path> files = Files.walk(Path.of("bench/java"))) {
             Stream<String> options =
@@ -28,5 +34,19 @@ class BenchmarksTest {
 
             assertThat(exit).as("%s", said).isZero();
         }
+        assertThat(namedByScripts())
+                .isNotEmpty()
+                .allSatisfy(name -> assertThat(classes.resolve(name.replace('.', '/') + ".class"))
+                        .exists());
+    }
+
+    private static List<String> namedByScripts() throws IOException {
+        List<String> names = new ArrayList<>();
+        try (DirectoryStream<Path> scripts = Files.newDirectoryStream(Path.of("bench/sidebyside"), "*.py")) {
+            for (Path script : scripts) {
+                CLASS_NAME.matcher(Files.readString(script)).results().forEach(name -> names.add(name.group()));
+            }
+        }
+        return names;
     }
 }

@@ -57,21 +57,26 @@ abstract class LibraryRules {
 
     @Test
     void theVertxRedisClientRunsEverySessionAndOnlyBehindItsGuard() {
-        assertThat(callersOf("io.vertx.redis.client.Redis", "createClient")).containsExactly("redis.GuardedClient");
-        assertThat(callersOf("io.vertx.redis.client.RedisConnection", "send")).containsExactly("redis.RedisConnection");
-        assertThat(usersOf(ROOT + "redis.RedisConnection"))
-                .contains("sentinel.SentinelSession", "sentinel.RoleSession", "peers.RedisPeerStore");
+        assertThat(callersOf("io.vertx.redis.client.Redis", "createClient"))
+                .containsExactly("support.redis.GuardedClient");
+        assertThat(callersOf("io.vertx.redis.client.RedisConnection", "send"))
+                .containsExactly("support.redis.RedisConnection");
+        assertThat(usersOf(ROOT + "support.redis.RedisConnection"))
+                .contains(
+                        "health.sentinel.SentinelSession", "health.sentinel.RoleSession", "fleet.peers.RedisPeerStore");
         for (String socket :
                 List.of("io.vertx.core.net.NetSocket", "java.net.Socket", "java.nio.channels.SocketChannel")) {
-            assertThat(usersOf(socket)).as(socket).noneMatch(user -> user.matches("(redis|sentinel|peers)[.].*"));
+            assertThat(usersOf(socket))
+                    .as(socket)
+                    .noneMatch(user -> user.matches("(support.redis|health.sentinel|fleet.peers)[.].*"));
         }
     }
 
     /** MetricsIT compares the series themselves. */
     @Test
     void onlyTheSeriesOfBackendsAndServicesGoRoundMicrometer() {
-        assertThat(callersOf(ROOT + "observe.MetricsWriter", "sample"))
-                .containsExactly("haproxy.TrafficMetrics", "plan.PlanMetrics", "traefik.TraefikMetrics");
+        assertThat(callersOf(ROOT + "support.observe.MetricsWriter", "sample"))
+                .containsExactly("apply.haproxy.TrafficMetrics", "fleet.traefik.TraefikMetrics", "plan.PlanMetrics");
         assertThat(classes.stream().filter(type -> type.isAssignableTo(io.prometheus.client.Collector.class)))
                 .isEmpty();
         assertThat(callersOf("io.prometheus.client.CollectorRegistry", "register"))
@@ -81,15 +86,16 @@ abstract class LibraryRules {
     @Test
     void theAppliersGetPlansOnlyByTheirSubscriptions() {
         assertThat(subscribersOf("plans")).containsExactly("sidecar.FilesSubscriber", "sidecar.HaproxySubscriber");
-        assertThat(callersOf(ROOT + "haproxy.RuntimeApplier", "submit")).containsExactly("sidecar.HaproxySubscriber");
-        assertThat(callersOf(ROOT + "render.OutputStage", "submit")).containsExactly("sidecar.FilesSubscriber");
+        assertThat(callersOf(ROOT + "apply.haproxy.RuntimeApplier", "submit"))
+                .containsExactly("sidecar.HaproxySubscriber");
+        assertThat(callersOf(ROOT + "apply.render.OutputStage", "submit")).containsExactly("sidecar.FilesSubscriber");
     }
 
     @Test
     void whatSentinelsSayComesInByAConnector() {
         assertThat(usersOf("io.smallrye.reactive.messaging.connector.InboundConnector"))
-                .containsExactly("sentinel.SentinelConnector");
-        assertThat(callersOf(ROOT + "sentinel.PrimaryStage", "heard"))
+                .containsExactly("health.sentinel.SentinelConnector");
+        assertThat(callersOf(ROOT + "health.sentinel.PrimaryStage", "heard"))
                 .isNotEmpty()
                 .isEqualTo(subscribersOf("sentinel-signals"));
     }

@@ -12,7 +12,6 @@ import java.util.SortedSet;
 import java.util.function.Consumer;
 import org.bolabaden.outrider.apply.render.Reload;
 import org.bolabaden.outrider.config.registry.NodeSettings.Template;
-import org.bolabaden.outrider.report.notify.send.Outcome;
 import org.bolabaden.outrider.support.process.Commands;
 
 /**
