@@ -1,5 +1,6 @@
 package org.bolabaden.outrider.report.overview;
 
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -110,13 +111,16 @@ final class ServiceCauses {
                         .collect(Collectors.joining("; ")),
                 (dead ? "Look at its containers and their logs. " : "") + "'outrider explain " + service.name()
                         + "' says more.",
-                all.stream()
-                        .filter(any -> dead)
-                        .map(OfBackend::since)
-                        .max(Comparator.naturalOrder())
-                        .orElse(facts.now()),
+                dead ? lastChange(all) : facts.now(),
                 Cause.About.ofService(service.name()),
                 down);
+    }
+
+    private Instant lastChange(List<OfBackend> backends) {
+        return backends.stream()
+                .map(OfBackend::since)
+                .max(Comparator.naturalOrder())
+                .orElse(facts.now());
     }
 
     /** Returns these services, followed by all services that are down and depend on them. */
