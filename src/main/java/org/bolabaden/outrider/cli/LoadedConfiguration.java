@@ -4,8 +4,7 @@ import org.bolabaden.outrider.config.registry.NodeSettings;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
-import org.bolabaden.outrider.fleet.discovery.LastDiscovered;
-import org.bolabaden.outrider.fleet.docker.KnownContainers;
+import org.bolabaden.outrider.fleet.routing.LastDiscovered;
 
 /**
  * The whole configuration, as a command loads it.
@@ -21,10 +20,6 @@ record LoadedConfiguration(NodeSettings settings, Registry registry) {
 
     /** Returns this configuration with the services added that the sidecar last discovered in container labels. */
     LoadedConfiguration discovered() {
-        return new LoadedConfiguration(
-                settings,
-                LastDiscovered.added(
-                        settings,
-                        KnownContainers.added(settings, registry, LastDiscovered.claims(settings, registry))));
+        return new LoadedConfiguration(settings, LastDiscovered.added(settings, registry));
     }
 }

@@ -53,7 +53,7 @@ record OutlierRules(Outliers outliers) {
                         (_, service) -> service.with(service.servers().stream()
                                 .map(server -> server.with(Caveat.COUNTED_APART))
                                 .toList())));
-        return new Plan(plan.sequence(), services, plan.forwarding());
+        return plan.with(services);
     }
 
     /**

@@ -8,6 +8,7 @@ import java.util.stream.Collectors;
 import org.bolabaden.outrider.config.registry.BackendId;
 import org.bolabaden.outrider.config.registry.Forwarding;
 import org.bolabaden.outrider.config.registry.ServiceName;
+import org.bolabaden.outrider.fleet.routing.PlannedRouting;
 import org.bolabaden.outrider.health.outliers.Rotation;
 import org.bolabaden.outrider.plan.ServerPlan.Admin;
 
@@ -17,8 +18,10 @@ import org.bolabaden.outrider.plan.ServerPlan.Admin;
  * @param sequence counts up with each plan of this process; it is drawn before the plan's inputs are read
  * @param services the services by name, in the registry's order
  * @param forwarding what the proxies need for discovered routes, as the registry has it
+ * @param routing the passed names, and the files beside the rendered ones
  */
-public record Plan(long sequence, Map<ServiceName, ServicePlan> services, Forwarding forwarding) implements Rotation {
+public record Plan(long sequence, Map<ServiceName, ServicePlan> services, Forwarding forwarding, PlannedRouting routing)
+        implements Rotation {
     /** The plan before anything is known. */
     public static final Plan EMPTY = new Plan(0, Map.of());
 
@@ -28,7 +31,16 @@ public record Plan(long sequence, Map<ServiceName, ServicePlan> services, Forwar
 
     /** Creates the plan of a node without discovery. */
     public Plan(long sequence, Map<ServiceName, ServicePlan> services) {
-        this(sequence, services, Forwarding.NONE);
+        this(sequence, services, Forwarding.NONE, PlannedRouting.NONE);
+    }
+
+    /** Returns this plan with other plans for its services. */
+    public Plan with(Map<ServiceName, ServicePlan> others) {
+        return new Plan(sequence, others, forwarding, routing);
+    }
+
+    Plan with(PlannedRouting other) {
+        return new Plan(sequence, services, forwarding, other);
     }
 
     /** Returns the backends that take sessions in the services that have a single primary. */

@@ -15,11 +15,12 @@ import org.bolabaden.outrider.config.registry.Configuration;
 public record PlanUpdate(
         Plan plan, Configuration running, boolean undecided, boolean byTime, Instant lookedAt, long causedAt) {
     /**
-     * Returns true if both updates have the same service plans and configuration, and agree on whether a first check is
+     * Returns true if both updates have the same service plans, routing and configuration, and agree on whether a first check is
      * pending.
      */
     public boolean sameAs(PlanUpdate other) {
         return plan.services().equals(other.plan.services())
+                && plan.routing().equals(other.plan.routing())
                 && running.equals(other.running)
                 && undecided == other.undecided;
     }

@@ -18,6 +18,8 @@ import org.bolabaden.outrider.config.registry.BackendId;
 import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.ServiceName;
+import org.bolabaden.outrider.fleet.routing.PlannedRouting;
+import org.bolabaden.outrider.fleet.routing.Routing;
 import org.bolabaden.outrider.health.drain.Drains;
 import org.bolabaden.outrider.health.outliers.Outliers;
 import org.bolabaden.outrider.health.sentinel.Primary;
@@ -40,7 +42,7 @@ public final class Planner {
      * The sources of a plan's inputs.
      *
      * @param nextPlan draws the next plan's number, before anything else is read
-     * @param running the registry and the settings
+     * @param routed the last routing decision
      * @param board the health of each backend
      * @param primaries the primary of each service that has one
      * @param drained returns the drains in force, after ending those that have expired
@@ -49,12 +51,21 @@ public final class Planner {
      */
     public record Known(
             LongSupplier nextPlan,
-            Supplier<Configuration> running,
+            Supplier<Routed> routed,
             HealthTracker board,
             Supplier<Map<ServiceName, Primary>> primaries,
             Function<Instant, Drains> drained,
             Function<Instant, Optional<Instant>> overdue,
             Supplier<Outliers> outliers) {}
+
+    /** The registry and settings in force, with the rest of the routing decision that made them. */
+    public record Routed(Configuration running, PlannedRouting routing) {
+
+        /** Returns the part of a decision that the plan takes. */
+        public static Routed of(Routing decision) {
+            return new Routed(decision.running(), decision.planned());
+        }
+    }
 
     /**
      * A plan, and when another could be due although nothing happens.
@@ -78,7 +89,8 @@ public final class Planner {
     public Made make(boolean byTime, long causedAt) {
         Instant lookedAt = clock.instant();
         long sequence = known.nextPlan().getAsLong();
-        Configuration running = known.running().get();
+        Routed routed = known.routed().get();
+        Configuration running = routed.running();
         Map<BackendId, BackendSnapshot> held = new HashMap<>();
         OutlierRules outliers = new OutlierRules(known.outliers().get());
         known.board().snapshot().forEach((id, health) -> held.put(id, outliers.judged(id, BackendSnapshot.of(health))));
@@ -103,7 +115,13 @@ public final class Planner {
                 .map(backend -> held.get(backend.id()))
                 .anyMatch(one -> one == null || one.verdict().status() == Verdict.Status.UNVERIFIED);
         return new Made(
-                new PlanUpdate(outliers.applied(decision.plan()), running, undecided, byTime, lookedAt, causedAt),
+                new PlanUpdate(
+                        outliers.applied(decision.plan()).with(routed.routing()),
+                        running,
+                        undecided,
+                        byTime,
+                        lookedAt,
+                        causedAt),
                 again);
     }
 
@@ -149,7 +167,7 @@ public final class Planner {
         ActiveMaintenance.nextEdge(input.registry(), input.now()).ifPresent(again::add);
         input.drains().nextEnd(input.now()).ifPresent(again::add);
         return new PlanResult(
-                new Plan(sequence, services, input.registry().forwarding()),
+                new Plan(sequence, services, input.registry().forwarding(), PlannedRouting.NONE),
                 new PlanCarryOver(latency, panic, drained, undrained),
                 again.build().min(Comparator.naturalOrder()));
     }

@@ -22,6 +22,7 @@ record CertificateStages(CertificateStage shared, OrderStage orders, EdgeCertifi
         AuthorityClock authorityClock = new AuthorityClock(context.clock());
         CertificateStage shared = new CertificateStage(
                 new SealedFetch(context.vertx(), peers, configuration::settings),
+                configuration.files(),
                 () -> haproxy.flatMap(HaproxyStage::actual)
                         .map(actual -> actual.worker().pid()),
                 context.events(),
@@ -32,6 +33,7 @@ record CertificateStages(CertificateStage shared, OrderStage orders, EdgeCertifi
                         .proofOfAccount(configuration.settings().peers().tokenFile(), account)),
                 configuration.discovery()::own,
                 configuration.poller()::running,
+                configuration.files(),
                 context.stateDirectory(),
                 context.readers(),
                 context.events(),

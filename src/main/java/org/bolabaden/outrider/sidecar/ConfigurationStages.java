@@ -3,6 +3,7 @@ package org.bolabaden.outrider.sidecar;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.Optional;
+import org.bolabaden.outrider.apply.proxyfiles.ProxyFiles;
 import org.bolabaden.outrider.config.distribution.DistributionStage;
 import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.NodeSettings;
@@ -11,25 +12,34 @@ import org.bolabaden.outrider.config.registry.load.LoadedRegistry;
 import org.bolabaden.outrider.config.registry.running.RegistryHistory;
 import org.bolabaden.outrider.config.registry.running.RegistryStage;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
-import org.bolabaden.outrider.fleet.discovery.DiscoveryStage;
-import org.bolabaden.outrider.fleet.docker.ContainerStage;
+import org.bolabaden.outrider.fleet.peers.PeerContact;
+import org.bolabaden.outrider.fleet.peers.PeerStage;
+import org.bolabaden.outrider.fleet.routing.RoutingStage;
 import org.bolabaden.outrider.fleet.traefik.TraefikPoller;
+import org.bolabaden.outrider.health.drain.ClockSteps;
+import org.bolabaden.outrider.health.drain.DrainStage;
 import org.bolabaden.outrider.support.observe.EventLog;
 
-/** The stages that make the running configuration: the user's files, then Outrider's labels, then Traefik's labels. */
+/**
+ * The stages that make the running configuration: the user's files, the peers and the drains, and the routing that follows from them.
+ *
+ * @param files is made here, because the routing reaches Traefik's API through a router that it writes
+ */
 record ConfigurationStages(
         DistributionStage distribution,
         RegistryStage registry,
-        ContainerStage containers,
-        TraefikPoller poller,
-        DiscoveryStage discovery) {
+        PeerStage peers,
+        DrainStage drains,
+        ProxyFiles files,
+        RoutingStage discovery) {
 
     /**
      * Loads the registry and makes the stages.
      *
      * @param read the registry, if the command line has read it already
      */
-    static ConfigurationStages of(StageContext context, Launch launch, Optional<LoadedRegistry> read)
+    static ConfigurationStages of(
+            StageContext context, Launch launch, Optional<LoadedRegistry> read, RoutingStage.Followers followers)
             throws ConfigurationException {
         Path state = context.stateDirectory();
         EventLog events = context.events();
@@ -38,11 +48,25 @@ record ConfigurationStages(
         RegistryHistory history = new RegistryHistory(launch.files, state, events);
         RegistryStage registry = distribution.explaining(() -> new RegistryStage(
                 launch.files, history, clock, events, new RegistryStage.Start(context.settings(), read, launch.force)));
-        ContainerStage containers = new ContainerStage(registry::running, state, events, clock);
-        TraefikPoller poller = new TraefikPoller(containers::running, events);
-        DiscoveryStage discovery =
-                new DiscoveryStage(containers::running, poller, state, context.readers(), events, clock);
-        return new ConfigurationStages(distribution, registry, containers, poller, discovery);
+        PeerStage peers = new PeerStage(context.vertx(), state, events, clock);
+        DrainStage drains = new DrainStage(
+                state, context.settings().node(), peers::fleet, events, clock, new ClockSteps(clock, System::nanoTime));
+        ProxyFiles files = new ProxyFiles(events);
+        RoutingStage.Inputs inputs = new RoutingStage.Inputs(
+                registry::running,
+                () -> peers.fleet().facts(),
+                () -> PeerContact.of(peers.fleet()),
+                drains::inForce,
+                files::authoritiesFault,
+                files,
+                state,
+                context.readers());
+        return new ConfigurationStages(
+                distribution, registry, peers, drains, files, new RoutingStage(inputs, followers, events, clock));
+    }
+
+    TraefikPoller poller() {
+        return discovery.poller();
     }
 
     Configuration running() {

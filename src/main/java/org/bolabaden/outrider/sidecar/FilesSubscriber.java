@@ -31,6 +31,6 @@ class FilesSubscriber {
                                 .map(actual -> RuntimeAddresses.complete(plan, actual))
                                 .orElse(plan),
                         update.undecided(),
-                        stages.discovery().awaitsNodes()));
+                        plan.routing().awaitsNodes()));
     }
 }

@@ -5,7 +5,6 @@ import java.time.Clock;
 import org.bolabaden.outrider.apply.dns.update.PublicRecords;
 import org.bolabaden.outrider.config.registry.NodeName;
 import org.bolabaden.outrider.fleet.peers.PeerStage;
-import org.bolabaden.outrider.health.drain.ClockSteps;
 import org.bolabaden.outrider.health.drain.DrainStage;
 import org.bolabaden.outrider.health.sentinel.PrimaryStage;
 import org.bolabaden.outrider.health.sentinel.SentinelConnector;
@@ -26,10 +25,9 @@ record FleetStages(PrimaryStage primaries, PeerStage peers, DrainStage drains, P
         NodeName self = context.settings().node();
         PrimaryStage primaries = new PrimaryStage(sentinels, state, events, clock);
         primaries.connect(checks.addresses(), replan);
-        PeerStage peers = new PeerStage(context.vertx(), state, events, clock);
+        PeerStage peers = configuration.peers();
         checks.watch().connect(checks.engine(), () -> peers.fleet().vouched(), peers::publishSoon);
-        DrainStage drains =
-                new DrainStage(state, self, peers::fleet, events, clock, new ClockSteps(clock, System::nanoTime));
+        DrainStage drains = configuration.drains();
         PublicRecords records = new PublicRecords(
                 new PublicRecords.Seams(
                         self.value(),

@@ -16,8 +16,8 @@ import org.eclipse.microprofile.reactive.messaging.Message;
 import org.eclipse.microprofile.reactive.messaging.OnOverflow;
 
 /**
- * The planning stage: makes a plan for each burst of changes, and publishes it on the channel {@code plans}. The two appliers
- * subscribe to it: {@link HaproxySubscriber} and {@link FilesSubscriber}.
+ * The planning stage: makes a plan for each burst of changes, and publishes it on the channel {@code plans}. Three appliers
+ * subscribe to it: {@link HaproxySubscriber}, {@link ProxyFilesSubscriber} and {@link FilesSubscriber}.
  *
  * <p>Only {@link PlannerThread} publishes, and the subscribers run on that thread, so they must not block. A channel carries on
  * in its sender's Vert.x context, if there is one: sent from a request's thread, a plan would wait for the loop that writes
@@ -29,7 +29,7 @@ import org.eclipse.microprofile.reactive.messaging.OnOverflow;
 class PlanLoop {
     static final String PLANS = "plans";
     // The channel carries nothing until this many appliers have subscribed, and the start fails with any other number.
-    private static final int APPLIERS = 2;
+    private static final int APPLIERS = 3;
 
     private final Emitter<PlanUpdate> plans;
     private final Stages stages;
@@ -43,7 +43,7 @@ class PlanLoop {
         this.builder = new Planner(
                 new Planner.Known(
                         stages.planned()::begin,
-                        stages::running,
+                        () -> Planner.Routed.of(stages.discovery().routing()),
                         stages.health(),
                         stages.primaries()::primaries,
                         stages.drains()::settle,
@@ -73,8 +73,8 @@ class PlanLoop {
     }
 
     /**
-     * Publishes a plan, and returns when both appliers have it. A failure of one applier does not keep it from the
-     * other.
+     * Publishes a plan, and returns when all appliers have it. A failure of one applier does not keep it from the
+     * others.
      */
     private void publish(PlanUpdate update) {
         CompletableFuture<Throwable> refused = new CompletableFuture<>();

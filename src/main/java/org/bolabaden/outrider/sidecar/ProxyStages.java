@@ -50,7 +50,7 @@ record ProxyStages(
         haproxy.ifPresent(stage -> haproxyMetrics.driven(context.meters()));
         RunningTraefik traefik = RunningTraefik.following(
                 configuration.poller(),
-                () -> configuration.containers().running().settings(),
+                configuration::settings,
                 () -> stages.get().outputs().look(),
                 events);
         TraefikMetrics traefikMetrics = new TraefikMetrics(
@@ -66,6 +66,7 @@ record ProxyStages(
                         haproxyMetrics,
                         traefik),
                 events,
+                configuration.files()::await,
                 plan -> haproxy.ifPresent(stage -> stage.applier().filesWritten(plan)),
                 traefik);
         return new ProxyStages(haproxy, feedback, traefik, traefikMetrics, outputs);

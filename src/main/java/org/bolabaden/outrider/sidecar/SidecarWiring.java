@@ -20,6 +20,7 @@ import org.bolabaden.outrider.apply.haproxy.EarlierRelease;
 import org.bolabaden.outrider.apply.haproxy.HaproxyStage;
 import org.bolabaden.outrider.apply.render.check.MissingPrograms;
 import org.bolabaden.outrider.config.distribution.editions.EditionStage;
+import org.bolabaden.outrider.config.registry.BackendId;
 import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.NodeSettings;
 import org.bolabaden.outrider.config.registry.Stage;
@@ -28,11 +29,9 @@ import org.bolabaden.outrider.config.registry.load.LoadedRegistry;
 import org.bolabaden.outrider.config.registry.load.RegistryWatcher;
 import org.bolabaden.outrider.config.registry.running.SecretFileWarnings;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
-import org.bolabaden.outrider.fleet.discovery.DiscoveryStage;
-import org.bolabaden.outrider.fleet.docker.ContainerStage;
-import org.bolabaden.outrider.fleet.peers.PeerContact;
 import org.bolabaden.outrider.fleet.peers.PeerStage;
 import org.bolabaden.outrider.fleet.peers.SealedFetch;
+import org.bolabaden.outrider.fleet.routing.RoutingStage;
 import org.bolabaden.outrider.fleet.traefik.TraefikPoller;
 import org.bolabaden.outrider.health.outliers.OutlierStage;
 import org.bolabaden.outrider.health.sentinel.SentinelConnector;
@@ -74,7 +73,12 @@ class SidecarWiring {
      */
     private final List<Stage> all = new ArrayList<>();
 
+    private final CheckStages checks;
     private final Notifications notifications;
+
+    // The configuration that the stages got last, guarded by this object's lock.
+    private Optional<Configuration> followed = Optional.empty();
+
     private volatile List<MetricsWriter.Source> series = List.of();
 
     SidecarWiring(
@@ -100,10 +104,11 @@ class SidecarWiring {
         boolean upgraded = EarlierRelease.ranHere(settings.stateDir());
 
         StageContext context = new StageContext(settings, clock, events, meters, vertx, readers);
-        ConfigurationStages configuration = ConfigurationStages.of(context, launch, read);
+        ConfigurationStages configuration = ConfigurationStages.of(
+                context, launch, read, new RoutingStage.Followers(this::follow, this::publishSoon, this::checkSoon));
         PlannerThread planner = new PlannerThread(events);
         LatestPlan planned = new LatestPlan();
-        CheckStages checks = CheckStages.of(context, configuration, this::onVerdict);
+        checks = CheckStages.of(context, configuration, this::onVerdict);
         FleetStages fleet = FleetStages.of(context, configuration, checks, sentinels, planner::replan);
         ProxyStages proxies =
                 ProxyStages.of(context, configuration, checks.engine(), fleet.primaries(), otlp, this::stages);
@@ -118,7 +123,6 @@ class SidecarWiring {
                 configuration.distribution(),
                 editions(context, launch.files, configuration, fleet.peers()),
                 configuration.registry(),
-                configuration.containers(),
                 configuration.discovery(),
                 checks.recent(),
                 checks.sharing(),
@@ -133,6 +137,7 @@ class SidecarWiring {
                 fleet.records(),
                 planner,
                 planned,
+                configuration.files(),
                 proxies.outputs(),
                 proxies.haproxy(),
                 proxies.traefik(),
@@ -143,12 +148,12 @@ class SidecarWiring {
                 this::causes,
                 this::series,
                 this::heartbeats);
-        connect(checks);
+        connect();
 
         prometheus.sample(StageMetrics.sampled(stages, proxies.traefikMetrics(), certificates.orders(), meters));
         StageMetrics.register(stages, checks.engine(), meters);
         series = StageMetrics.series(stages, proxies.traefikMetrics());
-        listInOrder(context, configuration.poller(), checks, proxies.feedback(), certificates.orders());
+        listInOrder(context, configuration.poller(), proxies.feedback(), certificates.orders());
     }
 
     private EditionStage editions(
@@ -185,15 +190,13 @@ class SidecarWiring {
     }
 
     /** Connects the stages that need a stage which is made after them. */
-    private void connect(CheckStages checks) {
+    private void connect() {
         PeerStage peers = stages.peers();
-        ContainerStage containers = stages.containers();
-        DiscoveryStage discovery = stages.discovery();
+        RoutingStage discovery = stages.discovery();
         stages.distribution().connect(() -> reload(false));
         peers.connect(
                 stages.planner()::replan,
                 () -> {
-                    containers.heard();
                     discovery.heard();
                     checks.watch().heard();
                 },
@@ -201,29 +204,19 @@ class SidecarWiring {
                 discovery::running,
                 checks.sharing(),
                 service -> stages.primaries().offeredAt(service, stages.services()));
-        containers.connect(() -> peers.fleet().containers(), this::onDiscovered);
-        discovery.connect(() -> peers.fleet().offers(), this::onDiscovered, checks.engine()::probeSoon);
-        discovery.watchNodes(() -> PeerContact.of(peers.fleet()));
-        containers.competeWith(discovery::claims);
-        discovery.watchDrained(stages::drained);
         peers.watchDrains(stages.drains()::inForce);
     }
 
-    private void listInOrder(
-            StageContext context,
-            TraefikPoller poller,
-            CheckStages checks,
-            HaproxyFeedback feedback,
-            OrderStage orders) {
-        all.add(new YoungHeap());
+    private void listInOrder(StageContext context, TraefikPoller poller, HaproxyFeedback feedback, OrderStage orders) {
+        all.addAll(List.of(new YoungHeap(), stages.proxyFiles()));
         stages.haproxy().ifPresent(all::add);
         all.addAll(List.of(stages.outputs(), checks.health(), stages.healthEvents(), stages.primaries(), feedback));
         all.addAll(List.of(checks.recent(), checks.engine(), checks.watch(), checks.witnesses()));
         stages.haproxy().map(HaproxyStage::passiveChecks).ifPresent(all::add);
         all.addAll(List.of(stages.records(), poller, stages.traefikMetrics(), stages.outliers()));
         all.addAll(List.of(stages.distribution(), stages.editions(), stages.peers()));
-        all.addAll(List.of(stages.certificates(), frontDoor(poller, checks)));
-        all.addAll(List.of(stages.containers(), stages.discovery(), orders));
+        all.addAll(List.of(stages.certificates(), frontDoor(poller)));
+        all.addAll(List.of(stages.discovery(), orders));
         all.add(Chore.retryWrites(
                 context.vertx(),
                 List.of(
@@ -235,7 +228,7 @@ class SidecarWiring {
         all.add(new PublicListener(context.readers(), stages.history(), context.events()));
     }
 
-    private FrontDoorStage frontDoor(TraefikPoller poller, CheckStages checks) {
+    private FrontDoorStage frontDoor(TraefikPoller poller) {
         return new FrontDoorStage(
                 new FrontDoorStage.Inputs(
                         stages.planned()::get,
@@ -271,6 +264,7 @@ class SidecarWiring {
     synchronized void start(PlanLoop planning) {
         planning.start();
         Configuration running = stages.running();
+        followed = Optional.of(running);
         EarlierRelease.mark(running.settings().stateDir());
         all.forEach(stage -> {
             stage.start();
@@ -299,6 +293,7 @@ class SidecarWiring {
      */
     synchronized void reload(boolean force) {
         if (stages.registry().reload(force).isPresent()) {
+            stages.discovery().filesChanged();
             follow();
             notifications.configure(stages.running());
         }
@@ -309,15 +304,23 @@ class SidecarWiring {
         reload(write.getAsBoolean());
     }
 
-    private void follow() {
+    /** Gives the stages the running configuration if it has changed, and has a plan made of the last routing decision. */
+    private synchronized void follow() {
         Configuration running = stages.running();
-        all.forEach(stage -> stage.configure(running));
+        if (!followed.equals(Optional.of(running))) {
+            followed = Optional.of(running);
+            all.forEach(stage -> stage.configure(running));
+            publishSoon();
+        }
         stages.planner().replan();
     }
 
-    private synchronized void onDiscovered() {
-        follow();
+    private void publishSoon() {
         stages.peers().publishSoon();
+    }
+
+    private void checkSoon(BackendId backend) {
+        checks.engine().probeSoon(backend);
     }
 
     private void onFilesChanged() {

@@ -38,6 +38,7 @@ import org.bolabaden.outrider.config.registry.running.RegistryHistory;
 import org.bolabaden.outrider.config.registry.running.RegistryStage;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
 import org.bolabaden.outrider.fleet.peers.NodeReport;
+import org.bolabaden.outrider.fleet.routing.PlannedRouting;
 import org.bolabaden.outrider.health.drain.DrainImpact;
 import org.bolabaden.outrider.health.drain.DrainRefusedException;
 import org.bolabaden.outrider.health.drain.DrainRequest;
@@ -139,7 +140,7 @@ public final class SimulatedSidecar {
         maker = new Planner(
                 new Planner.Known(
                         () -> ++sequence,
-                        this::running,
+                        () -> new Planner.Routed(running(), PlannedRouting.NONE),
                         board,
                         machine::primaries,
                         drains::settle,

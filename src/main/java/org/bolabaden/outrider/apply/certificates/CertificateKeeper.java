@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.bolabaden.outrider.apply.proxyfiles.ProxyFiles;
 import org.bolabaden.outrider.config.registry.CertificateSettings;
 import org.bolabaden.outrider.config.registry.NodeSettings;
 import org.bolabaden.outrider.fleet.certificates.CertificateFacts;
@@ -44,6 +45,7 @@ final class CertificateKeeper implements AutoCloseable {
      */
     record Surroundings(
             CertificatePeers peers,
+            ProxyFiles files,
             Supplier<Set<String>> hosts,
             Supplier<Optional<Long>> haproxyWorker,
             Runnable changed,
@@ -59,7 +61,7 @@ final class CertificateKeeper implements AutoCloseable {
                 .flatMap(CertificateSettings::importDir)
                 .map(directory -> new ImportDirectory(directory, settings.node()));
         this.fetches = new PeerFetches(context.peers(), held);
-        this.delivery = new ProxyDelivery(settings, context.haproxyWorker());
+        this.delivery = new ProxyDelivery(settings, context.files(), context.haproxyWorker());
         // Report only the exception's class and location, because a library's message could quote a key.
         this.worker = new Worker(
                 "certificates",

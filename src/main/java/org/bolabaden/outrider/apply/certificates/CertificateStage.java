@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.bolabaden.outrider.apply.proxyfiles.ProxyFiles;
 import org.bolabaden.outrider.config.registry.CertificatePlaces;
 import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.NodeSettings;
@@ -20,6 +21,7 @@ import org.bolabaden.outrider.fleet.certificates.CertificateReport;
 import org.bolabaden.outrider.fleet.certificates.PeerCertificates;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.cause.CauseSource;
+import org.bolabaden.outrider.support.files.FileErrors;
 import org.bolabaden.outrider.support.observe.EventSink;
 import org.bolabaden.outrider.support.observe.Heartbeat;
 
@@ -44,9 +46,14 @@ public final class CertificateStage implements Stage, FleetCertificates, CauseSo
      * @param haproxyWorker the process id of HAProxy's worker; empty while it does not answer
      */
     public CertificateStage(
-            CertificatePeers peers, Supplier<Optional<Long>> haproxyWorker, EventSink events, InstantSource clock) {
+            CertificatePeers peers,
+            ProxyFiles files,
+            Supplier<Optional<Long>> haproxyWorker,
+            EventSink events,
+            InstantSource clock) {
         this.context = new CertificateKeeper.Surroundings(
                 peers,
+                files,
                 () -> registry.map(EdgeNames::of).orElse(Set.of()),
                 haproxyWorker,
                 this::changed,
@@ -99,18 +106,19 @@ public final class CertificateStage implements Stage, FleetCertificates, CauseSo
      * Deletes Traefik's certificate file, because a certificate in it keeps Traefik's own resolver from ordering, even
      * after it has expired.
      */
-    private static List<CertificateProblem> removeTraefikFile(NodeSettings now) {
-        Optional<Path> file = CertificatePlaces.traefikFile(now).filter(Files::exists);
+    private List<CertificateProblem> removeTraefikFile(NodeSettings now) {
+        Optional<Path> rendered = CertificatePlaces.traefikOutput(now)
+                .filter(output -> Files.exists(CertificatePlaces.traefikFileBeside(output)));
         try {
-            if (file.isPresent()) {
-                Files.delete(file.get());
+            if (rendered.isPresent()) {
+                context.files().removeForTraefik(rendered.get());
             }
             return List.of();
         } catch (IOException failed) {
             return List.of(new CertificateProblem(
                     CertificatePlaces.TRAEFIK_FILE,
                     "Traefik keeps certificates that are no longer renewed",
-                    CertificateProblem.words(failed),
+                    FileErrors.words(failed),
                     "Remove the file."));
         }
     }

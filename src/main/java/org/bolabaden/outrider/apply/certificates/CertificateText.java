@@ -6,6 +6,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import org.bolabaden.outrider.apply.proxyfiles.ProxyCertificate;
 import org.bolabaden.outrider.config.registry.NodeName;
 import org.bolabaden.outrider.fleet.certificates.CertificateOrigin;
 import org.bolabaden.outrider.fleet.certificates.NameSet;
@@ -27,7 +28,14 @@ final class CertificateText {
         return comment(certificate) + certificate.chainPem() + certificate.keyPem();
     }
 
-    static String comment(KeyedCertificate certificate) {
+    static List<ProxyCertificate> forProxies(List<KeyedCertificate> certificates) {
+        return certificates.stream()
+                .map(one ->
+                        new ProxyCertificate(fileName(one.facts().names()), comment(one), one.chainPem(), one.keyPem()))
+                .toList();
+    }
+
+    private static String comment(KeyedCertificate certificate) {
         return "# " + certificate.facts().origin() + "\n";
     }
 

@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import org.bolabaden.outrider.apply.haproxy.RuntimeSocket;
+import org.bolabaden.outrider.apply.proxyfiles.HaproxyCertificateDirectory;
 
 /**
  * Makes a running HAProxy serve the certificates of its directory, without a reload. It compares before it changes, so

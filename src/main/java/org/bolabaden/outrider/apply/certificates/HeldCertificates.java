@@ -18,6 +18,7 @@ import org.bolabaden.outrider.fleet.certificates.UnusableCertificateException;
 import org.bolabaden.outrider.support.files.AtomicFile;
 import org.bolabaden.outrider.support.files.DirectoryListing;
 import org.bolabaden.outrider.support.files.DurableDirectory;
+import org.bolabaden.outrider.support.files.FileErrors;
 import org.bolabaden.outrider.support.files.StateFile;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
@@ -68,7 +69,7 @@ final class HeldCertificates {
             }
             return whole;
         } catch (IOException failed) {
-            unreadable(place, CertificateProblem.words(failed));
+            unreadable(place, FileErrors.words(failed));
         } catch (UnusableCertificateException damaged) {
             unreadable(place, String.valueOf(damaged.getMessage()));
         }

@@ -11,6 +11,7 @@ import java.util.TreeMap;
 import org.bolabaden.outrider.config.registry.NodeName;
 import org.bolabaden.outrider.fleet.certificates.CertificateOrigin;
 import org.bolabaden.outrider.fleet.certificates.UnusableCertificateException;
+import org.bolabaden.outrider.support.files.FileErrors;
 import org.bolabaden.outrider.support.secret.PlainFile;
 import org.bolabaden.outrider.support.secret.SecretFile;
 
@@ -62,7 +63,7 @@ final class ImportDirectory {
             try {
                 texts.put(file, text(file));
             } catch (IOException failed) {
-                refused.put(file, CertificateProblem.words(failed));
+                refused.put(file, FileErrors.words(failed));
             } catch (UnusableCertificateException unusable) {
                 refused.put(file, String.valueOf(unusable.getMessage()));
             }

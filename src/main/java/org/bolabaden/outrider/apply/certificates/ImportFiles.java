@@ -12,6 +12,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import org.bolabaden.outrider.support.files.DirectoryListing;
+import org.bolabaden.outrider.support.files.FileErrors;
 
 /**
  * The PEM files below a directory, with their metadata but not their content. Links are followed, because certbot and
@@ -57,7 +58,7 @@ record ImportFiles(SortedMap<Path, Stamp> stamps, Map<Path, String> unreadable) 
         try {
             return DirectoryListing.of(directory);
         } catch (IOException failed) {
-            unreadable.put(directory, CertificateProblem.words(failed));
+            unreadable.put(directory, FileErrors.words(failed));
             return List.of();
         }
     }
@@ -68,7 +69,7 @@ record ImportFiles(SortedMap<Path, Stamp> stamps, Map<Path, String> unreadable) 
                 stamps.put(file, new Stamp(Files.readAttributes(file, "unix:ino,size,ctime,mode")));
             }
         } catch (IOException failed) {
-            unreadable.put(file, CertificateProblem.words(failed) + ", or for the file that it links to");
+            unreadable.put(file, FileErrors.words(failed) + ", or for the file that it links to");
         }
     }
 }

@@ -1,10 +1,8 @@
 package org.bolabaden.outrider.apply.certificates;
 
-import java.nio.charset.StandardCharsets;
 import java.security.PrivateKey;
 import java.security.cert.CertificateEncodingException;
 import java.security.cert.X509Certificate;
-import java.util.Base64;
 import java.util.HexFormat;
 import java.util.List;
 import org.bolabaden.outrider.fleet.certificates.CertificateFacts;
@@ -12,13 +10,13 @@ import org.bolabaden.outrider.fleet.certificates.CertificateOrigin;
 import org.bolabaden.outrider.fleet.certificates.NameSet;
 import org.bolabaden.outrider.fleet.certificates.UnusableCertificateException;
 import org.bolabaden.outrider.support.files.Sha256;
+import org.bolabaden.outrider.support.tls.PemFiles;
 
 /**
  * A certificate with its chain and its private key, checked to belong together. Immutable. It is no record, so that
  * neither {@code toString} nor a JSON mapper can show the key.
  */
 public final class KeyedCertificate {
-    private static final int PEM_LINE = 64;
 
     private final CertificateFacts facts;
     private final List<X509Certificate> chain;
@@ -48,7 +46,7 @@ public final class KeyedCertificate {
         try {
             StringBuilder text = new StringBuilder();
             for (X509Certificate one : chain) {
-                text.append(pem("CERTIFICATE", one.getEncoded()));
+                text.append(PemFiles.block("CERTIFICATE", one.getEncoded()));
             }
             CertificateFacts facts = new CertificateFacts(
                     names,
@@ -57,16 +55,10 @@ public final class KeyedCertificate {
                     HexFormat.of().formatHex(Sha256.digest().digest(leaf.getEncoded())),
                     origin,
                     chain.size() - 1);
-            return new KeyedCertificate(facts, chain, text.toString(), pem("PRIVATE KEY", key.getEncoded()));
+            return new KeyedCertificate(facts, chain, text.toString(), PemFiles.block("PRIVATE KEY", key.getEncoded()));
         } catch (CertificateEncodingException broken) {
             throw new UnusableCertificateException("the certificate cannot be encoded");
         }
-    }
-
-    static String pem(String kind, byte[] content) {
-        String lines = Base64.getMimeEncoder(PEM_LINE, "\n".getBytes(StandardCharsets.US_ASCII))
-                .encodeToString(content);
-        return "-----BEGIN " + kind + "-----\n" + lines + "\n-----END " + kind + "-----\n";
     }
 
     public CertificateFacts facts() {

@@ -8,9 +8,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.bolabaden.outrider.apply.haproxy.RuntimeSocket;
+import org.bolabaden.outrider.apply.proxyfiles.ProxyFiles;
 import org.bolabaden.outrider.config.registry.CertificatePlaces;
 import org.bolabaden.outrider.config.registry.DiscoverySettings;
 import org.bolabaden.outrider.config.registry.NodeSettings;
+import org.bolabaden.outrider.support.files.FileErrors;
 import org.bolabaden.outrider.support.files.StateFile;
 import org.bolabaden.outrider.support.names.Endpoint;
 
@@ -22,6 +24,7 @@ final class ProxyDelivery {
     private static final Duration COMPARE_AGAIN = Duration.ofSeconds(30);
     private static final int HTTPS = 443;
 
+    private final ProxyFiles files;
     private final Optional<Path> traefikOutput;
     private final int traefikPort;
     private final Optional<Path> haproxy;
@@ -38,7 +41,8 @@ final class ProxyDelivery {
      *
      * @param worker the process id of HAProxy's worker; empty while it does not answer
      */
-    ProxyDelivery(NodeSettings settings, Supplier<Optional<Long>> worker) {
+    ProxyDelivery(NodeSettings settings, ProxyFiles files, Supplier<Optional<Long>> worker) {
+        this.files = files;
         this.traefikOutput = CertificatePlaces.traefikOutput(settings);
         this.traefikPort = settings.discovery()
                 .flatMap(DiscoverySettings::edge)
@@ -57,10 +61,13 @@ final class ProxyDelivery {
                     .flatMap(rendered -> write(
                             "Traefik",
                             CertificatePlaces.traefikFileBeside(rendered),
-                            () -> TraefikCertificateFile.write(rendered, certificates, traefikPort)))
+                            () -> files.keepForTraefik(
+                                    rendered, CertificateText.forProxies(certificates), traefikPort)))
                     .ifPresent(problems::add);
-            haproxy.flatMap(place ->
-                            write("HAProxy", place, () -> HaproxyCertificateDirectory.write(place, certificates)))
+            haproxy.flatMap(place -> write(
+                            "HAProxy",
+                            place,
+                            () -> files.keepForHaproxy(place, CertificateText.forProxies(certificates))))
                     .ifPresent(problems::add);
             written = certificates;
             writtenUntil = System.nanoTime() + (problems.isEmpty() ? COMPARE_AGAIN.toNanos() : 0);
@@ -77,7 +84,7 @@ final class ProxyDelivery {
             return Optional.of(new CertificateProblem(
                     place.toString(),
                     "The certificates for " + proxy + " cannot be written",
-                    CertificateProblem.words(failed),
+                    FileErrors.words(failed),
                     "Outrider's user must be able to write " + place + ", and the proxy's user to read it."));
         }
     }

@@ -25,7 +25,7 @@ public final class RuntimeAddresses {
     public static Plan complete(Plan plan, ActualState actual) {
         Map<ServiceName, ServicePlan> services = new LinkedHashMap<>();
         plan.services().forEach((name, service) -> services.put(name, complete(service, actual)));
-        return new Plan(plan.sequence(), services, plan.forwarding());
+        return plan.with(services);
     }
 
     private static ServicePlan complete(ServicePlan service, ActualState actual) {

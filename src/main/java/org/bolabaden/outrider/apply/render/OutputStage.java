@@ -41,6 +41,7 @@ public final class OutputStage implements Stage, CauseSource {
 
     private final Outputs outputs;
     private final EventSink events;
+    private final Preceding preceding;
     private final LongConsumer delivered;
     private final TraefikBeside traefik;
     private final Worker worker;
@@ -76,6 +77,13 @@ public final class OutputStage implements Stage, CauseSource {
         }
     }
 
+    /** The writer of the files that must be in place before a plan's rendered files. */
+    public interface Preceding {
+
+        /** Waits until the files of that plan are written, or known not to be. */
+        void await(long plan) throws InterruptedException;
+    }
+
     private record Round(Wanted wanted, boolean forced, List<CompletableFuture<List<OutputStatus>>> waiting) {}
 
     /**
@@ -85,7 +93,9 @@ public final class OutputStage implements Stage, CauseSource {
      *     be
      * @param traefik the Traefik on this node, which also has routers from other sources
      */
-    public OutputStage(Outputs outputs, EventSink events, LongConsumer delivered, TraefikBeside traefik) {
+    public OutputStage(
+            Outputs outputs, EventSink events, Preceding preceding, LongConsumer delivered, TraefikBeside traefik) {
+        this.preceding = preceding;
         this.traefik = traefik;
         this.outputs = outputs;
         this.events = events;
@@ -173,7 +183,7 @@ public final class OutputStage implements Stage, CauseSource {
         worker.wake();
     }
 
-    private Duration turn() {
+    private Duration turn() throws InterruptedException {
         Round round;
         synchronized (lock) {
             long left = pace.due() - System.nanoTime();
@@ -185,6 +195,7 @@ public final class OutputStage implements Stage, CauseSource {
             waiting = new ArrayList<>();
             pace = pace.ran(System.nanoTime());
         }
+        preceding.await(round.wanted().plan().sequence());
         render(round);
         return Duration.ZERO;
     }

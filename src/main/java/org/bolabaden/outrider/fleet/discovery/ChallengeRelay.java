@@ -31,7 +31,7 @@ import org.bolabaden.outrider.support.names.HostName;
  * <p>Any client on the internet can reach the relay through Traefik. So it has a listener that serves nothing else,
  * asks only the nodes' edges, and passes on only a text that has the form of an answer to that very challenge.
  */
-final class ChallengeRelay implements AutoCloseable {
+public final class ChallengeRelay implements AutoCloseable {
     private static final Pattern CHALLENGE =
             Pattern.compile(Pattern.quote(ChallengeRouters.PATH) + "([A-Za-z0-9_-]{16,128})");
     // In a challenge's answer the token is followed by the SHA-256 of the account's key (RFC 8555, 8.1).
@@ -56,7 +56,7 @@ final class ChallengeRelay implements AutoCloseable {
      * Creates the relay for HTTP-01 challenges, without listening yet. It answers public requests, so pass the Vert.x
      * of the HTTP interface and not the one that runs the health checks.
      */
-    ChallengeRelay(Vertx vertx) {
+    public ChallengeRelay(Vertx vertx) {
         this.vertx = vertx;
         this.caller = new HttpCaller(vertx, DEADLINE, LONGEST_ANSWER);
     }
@@ -68,7 +68,7 @@ final class ChallengeRelay implements AutoCloseable {
      * @param nodes the nodes' edges for plain HTTP, including this node's
      * @return the relay's port
      */
-    synchronized int open(Endpoint api, List<URI> nodes) throws IOException, InterruptedException {
+    public synchronized int open(Endpoint api, List<URI> nodes) throws IOException, InterruptedException {
         edges = List.copyOf(nodes);
         if (server.isEmpty()) {
             server = Optional.of(HttpCaller.await(

@@ -2,23 +2,24 @@ package org.bolabaden.outrider.fleet.discovery;
 
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
+import java.util.function.BiFunction;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Copies;
 import org.bolabaden.outrider.config.registry.NodeName;
 import org.bolabaden.outrider.fleet.discovery.passthrough.NameClaim;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Since when a node has had a route or a passed name. The older claim owns a name, so the other nodes remember this for the node.
+ * Since when a node has had a route, a passed name or a container with Outrider's own label. The older claim owns a name, so the other
+ * nodes remember this for the node.
  *
- * @param claim identifies the route or name among those of the node
- * @param host the host that it is for
- * @param turn the claims to one host with the same turn are a pool, in which age decides nothing; empty for a claim that pools with none
+ * @param claim identifies the claim among those of the node
+ * @param wanted the host name, service name or port that it competes for
+ * @param turn the claims to one name with the same turn are a pool, in which age decides nothing; empty for a claim that pools with none
  */
-record ClaimAge(NodeName node, String claim, String host, String turn, Instant since) {
-    /** Returns the ages of the claims that the node's running containers make. */
-    static Stream<ClaimAge> all(NodeName node, NodeOffers offers) {
+public record ClaimAge(NodeName node, String claim, String wanted, String turn, Instant since) {
+
+    /** Returns the ages of the claims that the node's running containers make by Traefik's labels. */
+    public static Stream<ClaimAge> all(NodeName node, NodeOffers offers) {
         return Stream.concat(
                 offers.routes().stream()
                         .filter(route -> route.gone().isEmpty())
@@ -35,18 +36,22 @@ record ClaimAge(NodeName node, String claim, String host, String turn, Instant s
         return name.name().host() + ":" + name.name().port();
     }
 
-    /** Returns the offers with these former ages, by {@link #claim}, for the claims that began after them and before {@code until}. */
-    static NodeOffers restore(NodeOffers offers, Map<String, Instant> former, Instant until) {
+    /**
+     * Returns the offers with other ages.
+     *
+     * @param age gives the age that counts, from a {@link #claim} and the age in the offers
+     */
+    public static NodeOffers restore(NodeOffers offers, BiFunction<String, Instant, Instant> age) {
         List<OfferedRoute> routes = offers.routes().stream()
-                .map(route -> route.since(older(former.get(route.key()), route.since(), until)))
+                .map(route -> route.since(age.apply(route.key(), route.since())))
                 .toList();
         List<NameClaim> names = offers.passed().claims().stream()
-                .map(name -> name.with(name.standing(), older(former.get(key(name)), name.since(), until)))
+                .map(name -> name.with(name.standing(), age.apply(key(name), name.since())))
                 .toList();
         return offers.withRoutes(routes).with(offers.passed().with(names));
     }
 
-    private static Instant older(@Nullable Instant former, Instant since, Instant until) {
-        return former != null && former.isBefore(since) && since.isBefore(until) ? former : since;
+    public RememberedAge remembered() {
+        return new RememberedAge(node, claim, since);
     }
 }

@@ -1,6 +1,8 @@
 package org.bolabaden.outrider.fleet.discovery;
 
+import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -12,24 +14,41 @@ import org.bolabaden.outrider.config.registry.BackendId;
 import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.NodeName;
 import org.bolabaden.outrider.config.registry.ServiceName;
+import org.bolabaden.outrider.fleet.discovery.ways.KnownHops;
+import org.bolabaden.outrider.fleet.ownership.NodeStates;
+import org.bolabaden.outrider.support.cause.Cause;
+import org.bolabaden.outrider.support.observe.Event;
 
 /**
- * The running configuration, and the inputs from which discovery made it. Immutable and pure.
+ * The running configuration, the inputs from which discovery made it, and what follows for the checks. Immutable and pure.
  *
- * @param files the configuration in the user's files
+ * @param files the configuration in the user's files, with the services of Outrider's own labels
  * @param known discovery's knowledge of the nodes at that time
  * @param shared the services that were made from both
+ * @param watched the discovered backends for which the user wrote no check
+ * @param paces the least time between two checks of a healthy backend, by its service
  */
-record DiscoveredState(Configuration files, SharedServices.Known known, SharedServices shared, Configuration running) {
+public record DiscoveredState(
+        Configuration files,
+        SharedServices.Known known,
+        HopChoices choices,
+        SharedServices shared,
+        Configuration running,
+        List<WatchedBackend> watched,
+        Map<ServiceName, Duration> paces) {
 
     /**
-     * Merges the user's configuration with the discovered routes.
+     * Puts the discovered routes into force.
      *
      * @param before the previous state, whose running configuration is reused if it is equal
      */
-    static DiscoveredState of(
-            Configuration files, SharedServices.Known known, Optional<DiscoveredState> before, Instant now) {
-        SharedServices shared = SharedServices.of(files.settings(), files.registry(), known, now);
+    public static DiscoveredState of(
+            Configuration files,
+            SharedServices.Known known,
+            HopChoices choices,
+            SharedServices shared,
+            Optional<DiscoveredState> before,
+            Instant now) {
         Configuration running = shared.registry().equals(files.registry())
                 ? files
                 : before.filter(last -> last.files().equals(files))
@@ -37,34 +56,66 @@ record DiscoveredState(Configuration files, SharedServices.Known known, SharedSe
                         .filter(last -> last.registry().equals(shared.registry()))
                         .orElseGet(() -> new Configuration(
                                 files.settings(), shared.registry(), before.isEmpty() ? files.at() : now));
-        return new DiscoveredState(files, known, shared, running);
+        return new DiscoveredState(
+                files,
+                known,
+                choices,
+                shared,
+                running,
+                WatchedBackend.all(shared, known.containers()),
+                EdgeCheckPace.of(shared.routes(), files.registry().discovery(), choices.self())
+                        .least());
+    }
+
+    /** Returns the state of a node without discovery. */
+    public static DiscoveredState ofFiles(Configuration files) {
+        return of(
+                files,
+                new SharedServices.Known(Map.of(), Map.of(), KnownHops.NOTHING, "", NodeStates.ALL_ALIVE),
+                HopChoices.of(files.settings(), files.registry(), Map.of(), KnownHops.NOTHING),
+                new SharedServices(List.of(), List.of(), List.of(), files.registry()),
+                Optional.empty(),
+                files.at());
+    }
+
+    /** Returns the least time between two checks of a healthy backend, or empty if its own interval holds. */
+    public Optional<Duration> pace(BackendId backend) {
+        return Optional.ofNullable(paces.get(backend.service()));
+    }
+
+    /** Returns the events for the routes, owners and hops that have changed since an earlier state. */
+    public Stream<Event> eventsSince(DiscoveredState before) {
+        List<Event> events = new ArrayList<>(RouteEvents.between(before.shared.routes(), shared.routes()));
+        UnlikeGuards.events(before.shared.routes(), shared.routes()).forEach(events::add);
+        HopEvents.between(before.hops(), hops()).forEach(events::add);
+        events.addAll(RouteEvents.moved(before.shared.refused(), shared.refused()));
+        return events.stream();
+    }
+
+    /** Returns the names whose visitors reach different containers depending on the node. */
+    public Stream<Cause> causes(Instant now) {
+        return new OwnerCauses(self(), this, now).all();
     }
 
     /**
-     * Returns true if merging these inputs would give this same state. Always false while a removed route is still
-     * remembered, because that route expires without any change of the inputs.
+     * Returns what gets a request such as {@code example.org/api} at this node, or empty if no router takes it.
+     *
+     * @param home the routers of this node that are not shared
      */
-    boolean isOf(Configuration otherFiles, SharedServices.Known otherKnown) {
-        return files.equals(otherFiles)
-                && known.equals(otherKnown)
-                && shared.routes().stream().noneMatch(SharedRoute::isGone);
+    public Optional<RequestTaker> taker(List<LocalOnlyRouter> home, String asked) {
+        return new RequestRouters(this, home, AskedRequest.of(asked)).taker();
     }
 
     NodeName self() {
-        return files.registry().nameOf(files.settings().node());
-    }
-
-    HopChoices choices() {
-        return HopChoices.of(files.settings(), files.registry(), known.offers(), known.hops());
+        return choices.self();
     }
 
     List<NodeHop> hops() {
-        HopChoices choices = choices();
         return choices.doors().map(choices::to).toList();
     }
 
     /** Returns the backends of known routes whose owners have changed. Their next regular check may be far off. */
-    Stream<BackendId> movedSince(DiscoveredState before) {
+    public Stream<BackendId> movedSince(DiscoveredState before) {
         Map<ServiceName, SharedRoute> earlier =
                 before.shared.routes().stream().collect(Collectors.toMap(SharedRoute::name, route -> route));
         return shared.routes().stream()
@@ -83,9 +134,8 @@ record DiscoveredState(Configuration files, SharedServices.Known known, SharedSe
      * @param edge the advice on the settings of this node's Traefik; empty if it was never read
      * @param faults further lines of advice
      */
-    DiscoveryStatus status(
+    public DiscoveryStatus status(
             List<LocalOnlyRouter> home, Optional<String> fault, Optional<EdgeAdvice> edge, List<String> faults) {
-        HopChoices choices = choices();
         HopAdvice hops = new HopAdvice(choices);
         Map<NodeName, Integer> offered = new TreeMap<>();
         choices.offers()

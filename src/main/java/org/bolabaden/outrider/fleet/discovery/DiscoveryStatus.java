@@ -31,7 +31,7 @@ public record DiscoveryStatus(
         List<String> refused) {
 
     /** The status of a node on which discovery is off. */
-    static final DiscoveryStatus OFF = new DiscoveryStatus(
+    public static final DiscoveryStatus OFF = new DiscoveryStatus(
             false, List.of(), Optional.empty(), Map.of(), List.of(), List.of(), List.of(), List.of(), List.of());
 
     public DiscoveryStatus {

@@ -11,29 +11,27 @@ import org.bolabaden.outrider.config.registry.DiscoveredRoute;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.fleet.traefik.TraefikApi;
+import org.bolabaden.outrider.health.drain.Drains;
 
 /**
  * Asks this node's Traefik whether drained containers still get visitors. A busy Traefik takes seconds to load a new
  * file, and stopping the container before that loses requests.
  */
-final class DrainedContainers {
+public final class DrainedContainers {
     private final Supplier<Registry> running;
-    private volatile Supplier<Set<BackendId>> drained = Set::of;
+    private final Supplier<Drains> drains;
     private volatile Set<BackendId> passedOver = Set.of();
 
-    DrainedContainers(Supplier<Registry> running) {
+    public DrainedContainers(Supplier<Registry> running, Supplier<Drains> drains) {
+        this.drains = drains;
         this.running = running;
-    }
-
-    void connect(Supplier<Set<BackendId>> now) {
-        drained = now;
     }
 
     /**
      * Asks Traefik whether the routers that send visitors to other nodes rank above the drained containers' labels.
      * Blocks.
      */
-    void look(TraefikApi api) {
+    public void look(TraefikApi api) {
         passedOver = own().filter(backend -> passedOver.contains(backend)
                         || running.get()
                                 .service(backend.service())
@@ -53,12 +51,14 @@ final class DrainedContainers {
     }
 
     /** Returns for each drained container whether it still gets visitors, from the last reading. Sends no request. */
-    Map<BackendId, Boolean> serving() {
+    public Map<BackendId, Boolean> serving() {
         return own().collect(Collectors.toMap(backend -> backend, backend -> !passedOver.contains(backend)));
     }
 
     private Stream<BackendId> own() {
-        return drained.get().stream()
+        return drains.get().all().stream()
+                .flatMap(drain -> drain.target().among(running.get()).stream())
+                .distinct()
                 .filter(id ->
                         running
                                 .get()

@@ -17,7 +17,7 @@ import org.bolabaden.outrider.config.registry.DiscoveryRules;
  * @param tlsChallenge true if one of its resolvers uses TLS-ALPN-01
  * @param hasResolver true if it gets certificates for the names of other nodes
  */
-record EdgeAdvice(EdgeSettings edge, boolean tlsChallenge, boolean hasResolver) {
+public record EdgeAdvice(EdgeSettings edge, boolean tlsChallenge, boolean hasResolver) {
     // Suffixes that public DNS does not have (RFC 8375, RFC 6762 and its appendix G).
     private static final Pattern PRIVATE_NAME =
             Pattern.compile(".+[.](home[.]arpa|internal|local|localdomain|lan|home|corp|intranet|private)");

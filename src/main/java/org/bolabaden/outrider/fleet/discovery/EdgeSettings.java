@@ -21,7 +21,7 @@ import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
  *     X-Forwarded-For
  * @param oldRules true if Traefik reads rules in the syntax of Traefik 2
  */
-record EdgeSettings(
+public record EdgeSettings(
         Optional<Duration> readTimeout,
         List<String> sharedChallenges,
         List<String> ownChallenges,

@@ -5,7 +5,6 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.Supplier;
 import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.NodeName;
@@ -30,7 +29,7 @@ public final class FleetLinks implements AutoCloseable {
     private final LastResult<Map<NodeName, LinkWatch.Other>> peers = new LastResult<>();
 
     /** The missing links and the dead nodes that an earlier process knew. */
-    record Restored(Links links, Map<NodeName, Instant> dead) {}
+    public record Restored(Links links, Map<NodeName, Instant> dead) {}
 
     /**
      * Starts with what an earlier process knew, and opens no connection yet.
@@ -38,7 +37,7 @@ public final class FleetLinks implements AutoCloseable {
      * @param offers supplies the last offers of each node, including this one
      * @param changed is run when {@link #hops}, {@link #links} or {@link #dead} has changed, and must not block
      */
-    FleetLinks(
+    public FleetLinks(
             Supplier<Configuration> files,
             Supplier<Map<NodeName, NodeOffers>> offers,
             Path stateDirectory,
@@ -56,16 +55,16 @@ public final class FleetLinks implements AutoCloseable {
         return edges;
     }
 
-    KnownHops hops() {
+    public KnownHops hops() {
         return hops.known();
     }
 
-    Links links() {
+    public Links links() {
         return watch.links();
     }
 
     /** Returns the dead nodes, each with the time at which it was last known to be alive. */
-    Map<NodeName, Instant> dead() {
+    public Map<NodeName, Instant> dead() {
         return dead.all();
     }
 
@@ -74,7 +73,7 @@ public final class FleetLinks implements AutoCloseable {
      *
      * @param targets the address at which each other node shows that it is alive
      */
-    void follow(HopChoices fleet, NodeContact contact, Map<NodeName, LivenessTarget> targets) {
+    public void follow(HopChoices fleet, NodeContact contact, Map<NodeName, LivenessTarget> targets) {
         dead.follow(contact, targets);
         watch.follow(peers.of(List.of(fleet), () -> {
             hops.worker().wake();
@@ -82,13 +81,8 @@ public final class FleetLinks implements AutoCloseable {
         }));
     }
 
-    /** Returns why the file of the routers for the other nodes' hop tests cannot be updated. */
-    Optional<String> fault() {
-        return hops.fault();
-    }
-
     /** Returns the thread of the hop tests, which the caller starts. */
-    Worker worker() {
+    public Worker worker() {
         return hops.worker();
     }
 

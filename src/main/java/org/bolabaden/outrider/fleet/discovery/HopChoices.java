@@ -30,12 +30,12 @@ import org.jspecify.annotations.Nullable;
  *
  * @param offers the offers of each node, without the peers whose edge is refused
  */
-record HopChoices(NodeName self, Map<NodeName, NodeOffers> offers, NodeAddresses nodes, KnownHops known) {
+public record HopChoices(NodeName self, Map<NodeName, NodeOffers> offers, NodeAddresses nodes, KnownHops known) {
     static final String END_MASQUERADING =
             "let connections from the other nodes reach Traefik's port directly, with no MASQUERADE rule and no docker-proxy between"
                     + " (docs/hops.md, \"A Traefik in a bridge network\"); never trust the gateway's address, since strangers can arrive with it too";
 
-    static HopChoices of(
+    public static HopChoices of(
             NodeSettings settings, Registry registry, Map<NodeName, NodeOffers> nodeOffers, KnownHops known) {
         NodeName self = registry.nameOf(settings.node());
         Map<NodeName, NodeOffers> offers =
@@ -46,11 +46,16 @@ record HopChoices(NodeName self, Map<NodeName, NodeOffers> offers, NodeAddresses
         return new HopChoices(self, offers, NodeAddresses.of(settings, registry, known.resolved()), known);
     }
 
+    /** Returns the choices by other results of the hop tests. */
+    public HopChoices with(KnownHops other) {
+        return new HopChoices(self, offers, nodes, other);
+    }
+
     private static boolean redirects(@Nullable NodeOffers offers) {
         return offers != null && offers.entryPoints().redirects();
     }
 
-    Optional<NodeOffers> own() {
+    public Optional<NodeOffers> own() {
         return Optional.ofNullable(offers.get(self));
     }
 
@@ -65,13 +70,13 @@ record HopChoices(NodeName self, Map<NodeName, NodeOffers> offers, NodeAddresses
     }
 
     /** Whether this node is set up to pass requests on by the PROXY hop. */
-    boolean carries() {
+    public boolean carries() {
         return own().flatMap(NodeOffers::facts).filter(EdgeFacts::carries).isPresent()
                 && !known.key().isEmpty();
     }
 
     /** The names of this node's entry points for visitors. */
-    List<String> ownEntryPoints() {
+    public List<String> ownEntryPoints() {
         return Stream.of(EdgeScheme.values())
                 .map(this::ownEntryPoint)
                 .filter(name -> !name.isEmpty())

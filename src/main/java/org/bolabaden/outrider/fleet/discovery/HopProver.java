@@ -1,6 +1,5 @@
 package org.bolabaden.outrider.fleet.discovery;
 
-import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -15,7 +14,6 @@ import java.util.function.Supplier;
 import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.DiscoverySettings;
 import org.bolabaden.outrider.config.registry.NodeName;
-import org.bolabaden.outrider.config.registry.NodeSettings;
 import org.bolabaden.outrider.fleet.discovery.ways.EdgeWatcher;
 import org.bolabaden.outrider.fleet.discovery.ways.HopProof;
 import org.bolabaden.outrider.fleet.discovery.ways.HopsFile;
@@ -24,7 +22,6 @@ import org.bolabaden.outrider.fleet.discovery.ways.ListenerProofs;
 import org.bolabaden.outrider.fleet.discovery.ways.NodeDoor;
 import org.bolabaden.outrider.fleet.discovery.ways.NodeNames;
 import org.bolabaden.outrider.fleet.discovery.ways.OwnerProofs;
-import org.bolabaden.outrider.fleet.traefik.HopRouters;
 import org.bolabaden.outrider.support.files.StateFile;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.observe.Cadence;
@@ -41,7 +38,6 @@ final class HopProver implements AutoCloseable {
     private static final Duration PACE = Duration.ofSeconds(1);
     // The worker counts as stuck if one round takes longer. Testing a node or resolving a name may take seconds each.
     private static final Duration LONGEST_TURN = Duration.ofMinutes(10);
-    private static final Duration BETWEEN_COMPARISONS = Duration.ofSeconds(10);
     private static final int KEY_BYTES = 16;
 
     private final Supplier<Configuration> files;
@@ -51,7 +47,6 @@ final class HopProver implements AutoCloseable {
     private final StateFile stateFile;
     private final Worker worker;
     private volatile KnownHops known;
-    private volatile Optional<String> fault = Optional.empty();
 
     // The fields below are used only by the worker's thread.
     private final String key;
@@ -107,14 +102,6 @@ final class HopProver implements AutoCloseable {
         return known;
     }
 
-    /**
-     * Returns why the file of Traefik routers with which other nodes test their connections to this node cannot be
-     * updated.
-     */
-    Optional<String> fault() {
-        return fault;
-    }
-
     Worker worker() {
         return worker;
     }
@@ -123,19 +110,14 @@ final class HopProver implements AutoCloseable {
         Configuration now = files.get();
         Optional<DiscoverySettings> wanted = now.settings().discovery();
         if (wanted.isEmpty()) {
-            keepRouters(now, Optional.empty());
             return PACE;
         }
         Map<NodeName, NodeOffers> offersByNode = offers.get();
         Map<String, List<InetAddress>> resolved = names.resolve(hosts.of(
                 List.of(now, offersByNode), () -> PeerEdges.names(now.settings(), now.registry(), offersByNode)));
         publish(new KnownHops(key, resolved, known.proofs(), known.listener(), known.through(), known.faults()));
-        // This part of the cache key changes every ten seconds, or on every call after a failure. Each change has
-        // outrider-hop.yaml checked, and rewritten if necessary.
-        long round = System.nanoTime() / (fault.isEmpty() ? BETWEEN_COMPARISONS.toNanos() : 1);
-        Questions asked = questions.of(List.of(now, offersByNode, known, round), () -> {
+        Questions asked = questions.of(List.of(now, offersByNode, known), () -> {
             HopChoices choices = HopChoices.of(now.settings(), now.registry(), offersByNode, known);
-            keepRouters(now, Optional.of(choices));
             return new Questions(choices, choices.ownerQuestions());
         });
         Map<NodeDoor, HopProof> proofs = owners.prove(asked.ofOwners());
@@ -157,29 +139,6 @@ final class HopProver implements AutoCloseable {
         }
         if (other || stateFile.isBehind()) {
             stateFile.write(() -> disk.write(next));
-        }
-    }
-
-    /** Writes or removes the hop routers. They are left as they are while this node's Traefik has not been read. */
-    private void keepRouters(Configuration now, Optional<HopChoices> choices) {
-        List<NodeSettings.Template> templates = now.settings().templates();
-        try {
-            if (choices.filter(fleet -> !fleet.nodes().peers().isEmpty()).isEmpty()) {
-                HopRouters.remove(templates);
-            } else if (!choices.get().ownEntryPoints().isEmpty()) {
-                HopRouters.write(
-                        templates,
-                        choices.get().ownEntryPoints(),
-                        choices.get().nodes().ofAll(),
-                        now.settings()
-                                .discovery()
-                                .filter(any -> choices.get().carries())
-                                .map(DiscoverySettings::hopBind));
-            }
-            fault = Optional.empty();
-        } catch (IOException failed) {
-            fault = Optional.of("the other nodes cannot prove their way to this one: " + failed.getMessage()
-                    + "; let Outrider write into Traefik's directory");
         }
     }
 

@@ -17,7 +17,7 @@ import org.bolabaden.outrider.support.names.HostName;
  * The file {@code discovered.json} in the state directory, which holds each node's last offers. They never expire,
  * because a node that is out of reach may still serve.
  */
-record KnownOffers(Path path) {
+public record KnownOffers(Path path) {
     private static final String NAME = "discovered.json";
     private static final JsonFile<Stored> FILE = JsonFile.of(Stored.class, "the nodes' offers");
 
@@ -36,7 +36,7 @@ record KnownOffers(Path path) {
         }
     }
 
-    static KnownOffers in(Path stateDirectory) {
+    public static KnownOffers in(Path stateDirectory) {
         return new KnownOffers(stateDirectory.resolve(NAME));
     }
 
@@ -46,7 +46,7 @@ record KnownOffers(Path path) {
      * @return no offers if the file does not exist yet
      * @throws IOException when the file cannot be read
      */
-    Map<NodeName, NodeOffers> read() throws IOException {
+    public Map<NodeName, NodeOffers> read() throws IOException {
         return FILE.read(path, Stored::toOffers).orElse(Map.of());
     }
 
@@ -55,7 +55,7 @@ record KnownOffers(Path path) {
      *
      * @throws IOException when the write fails; the file is then unchanged
      */
-    void write(Map<NodeName, NodeOffers> known) throws IOException {
+    public void write(Map<NodeName, NodeOffers> known) throws IOException {
         ArrayNode nodes = JsonTrees.array();
         known.forEach(
                 (node, offers) -> OffersJson.write(offers, nodes.addObject().put("node", node.value())));

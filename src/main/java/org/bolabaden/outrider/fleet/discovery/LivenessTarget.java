@@ -13,13 +13,13 @@ import org.bolabaden.outrider.support.names.Endpoint;
  *
  * @param hostOnly true if a refused connection shows that too: the node has no Traefik, and this is its Outrider's port
  */
-record LivenessTarget(Endpoint address, boolean hostOnly) {
+public record LivenessTarget(Endpoint address, boolean hostOnly) {
     /**
      * Returns the target of each peer.
      *
      * @param accepted the offers of the nodes whose edge is their own
      */
-    static Map<NodeName, LivenessTarget> ofPeers(Configuration files, Map<NodeName, NodeOffers> accepted) {
+    public static Map<NodeName, LivenessTarget> ofPeers(Configuration files, Map<NodeName, NodeOffers> accepted) {
         Map<NodeName, LivenessTarget> targets = new HashMap<>();
         PeerList.of(files.settings(), files.registry())
                 .forEach((node, url) -> targets.put(

@@ -26,14 +26,14 @@ import org.bolabaden.outrider.support.observe.Event;
  * @param told when each host was reported; it stays here as long as it is served, so that a twin's restart is not
  *     reported again
  */
-record NewPools(Map<String, Instant> told) {
+public record NewPools(Map<String, Instant> told) {
     private static final Duration SHOWN = Duration.ofDays(1);
     private static final String REMEDY = "If the copies have data of their own, let their router's middleware set "
             + Copies.HEADER
             + " to one-at-a-time or this-node-only; if not, to pool (docs/discovery.md, \"The same container"
             + " on several nodes\"). The label outrider.enable=false works too, on a node that has discovery.docker.";
 
-    NewPools after(List<SharedRoute> routes, Instant now) {
+    public NewPools after(List<SharedRoute> routes, Instant now) {
         Set<String> served = routes.stream().map(route -> route.route().host()).collect(Collectors.toSet());
         Map<String, Instant> next = new HashMap<>(told);
         next.keySet().retainAll(served);
@@ -45,7 +45,7 @@ record NewPools(Map<String, Instant> told) {
      * Returns a {@code route_pooled} event for each host that is balanced over several nodes without a setting that
      * asks for it, unless it was reported before.
      */
-    Stream<Event> events(List<SharedRoute> routes) {
+    public Stream<Event> events(List<SharedRoute> routes) {
         return pools(routes)
                 .filter(pool -> !told.containsKey(pool.route().host()))
                 .map(pool -> Event.info("route_pooled").service(pool.name()).reason(what(pool) + ". " + REMEDY));
@@ -55,7 +55,7 @@ record NewPools(Map<String, Instant> told) {
      * Returns the note in {@code outrider status} that lists the hosts which began to be balanced over several nodes
      * within the last day, the latest first. It is information, not a fault.
      */
-    Optional<Cause> note(List<SharedRoute> routes, Instant now) {
+    public Optional<Cause> note(List<SharedRoute> routes, Instant now) {
         List<SharedRoute> pools = pools(routes)
                 .filter(pool ->
                         told.getOrDefault(pool.route().host(), now).plus(SHOWN).isAfter(now))

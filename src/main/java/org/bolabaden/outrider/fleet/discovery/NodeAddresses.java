@@ -24,9 +24,9 @@ import org.bolabaden.outrider.support.names.HostResolver;
  * @param peers the addresses of each other node; empty for one whose name has not been resolved
  * @param own this node's addresses
  */
-record NodeAddresses(Map<NodeName, List<InetAddress>> peers, List<InetAddress> own) {
+public record NodeAddresses(Map<NodeName, List<InetAddress>> peers, List<InetAddress> own) {
 
-    NodeAddresses {
+    public NodeAddresses {
         peers = Collections.unmodifiableMap(new TreeMap<>(peers));
         own = List.copyOf(own);
     }
@@ -79,7 +79,7 @@ record NodeAddresses(Map<NodeName, List<InetAddress>> peers, List<InetAddress> o
     }
 
     /** Returns the addresses of all nodes as text. */
-    List<String> ofAll() {
+    public List<String> ofAll() {
         return texts(Stream.concat(own.stream(), peers.values().stream().flatMap(List::stream)));
     }
 

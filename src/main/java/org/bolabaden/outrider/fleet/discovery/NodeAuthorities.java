@@ -10,13 +10,15 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.config.registry.DiscoverySettings;
 import org.bolabaden.outrider.config.registry.NodeSettings;
-import org.bolabaden.outrider.support.files.AtomicFile;
+import org.bolabaden.outrider.fleet.discovery.ways.HopProof;
+import org.bolabaden.outrider.fleet.discovery.ways.KnownHops;
+import org.bolabaden.outrider.fleet.traefik.OwnFiles;
 
 /**
  * The certificates of {@code discovery.ca_file} for the proxies, whose containers may see no other directory than that of their rendered
  * file. Traefik gets them as text in its file, and HAProxy gets a copy beside its file. Safe for use by several threads.
  */
-final class NodeAuthorities {
+public final class NodeAuthorities {
     private static final String COPY = "outrider-nodes.pem";
     // Only the certificates are copied, so that a private key in the same file does not spread.
     private static final Pattern CERTIFICATE =
@@ -29,7 +31,7 @@ final class NodeAuthorities {
      * Returns the certificates as PEM text; empty if no {@code ca_file} is set. If the file cannot be read for a
      * moment, its last text is returned.
      */
-    synchronized String text(NodeSettings settings) {
+    public synchronized String text(NodeSettings settings) {
         Optional<Path> file = settings.discovery().flatMap(DiscoverySettings::caFile);
         if (file.isEmpty()) {
             return "";
@@ -62,22 +64,16 @@ final class NodeAuthorities {
                 .map(rendered -> rendered.toAbsolutePath().resolveSibling(COPY));
     }
 
-    /**
-     * Writes HAProxy's copy of the certificates if it differs.
-     *
-     * @throws IOException when it cannot be written, or there is no certificate for it
-     */
-    static void keepCopy(NodeSettings settings, String text) throws IOException {
-        Optional<Path> copy = copy(settings);
-        if (copy.isPresent() && text.isEmpty()) {
-            throw new IOException("discovery.ca_file cannot be read, or has no certificate");
+    /** Returns true if a PROXY hop needs HAProxy's copy. */
+    public static boolean isWanted(NodeSettings settings, KnownHops hops) {
+        return copy(settings).isPresent() && hops.proofs().values().stream().anyMatch(HopProof::carries);
+    }
+
+    /** Returns HAProxy's copy of these certificates; empty if no PROXY hop needs it, or there are none. */
+    public static Optional<OwnFiles.Authorities> wantedCopy(NodeSettings settings, KnownHops hops, String text) {
+        if (text.isEmpty() || !isWanted(settings, hops)) {
+            return Optional.empty();
         }
-        if (copy.isPresent()
-                && !(Files.exists(copy.get()) && Files.readString(copy.get()).equals(text))) {
-            try (AtomicFile.Pending pending =
-                    AtomicFile.prepare(copy.get(), text.getBytes(StandardCharsets.US_ASCII))) {
-                pending.commit();
-            }
-        }
+        return copy(settings).map(file -> new OwnFiles.Authorities(file, text));
     }
 }

@@ -11,6 +11,7 @@ import java.util.TreeMap;
 import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.NodeName;
 import org.bolabaden.outrider.fleet.discovery.ways.KnownHops;
+import org.bolabaden.outrider.fleet.ownership.NodeStates;
 
 /**
  * Keeps sending requests to a node's old name and address after either has changed, until test connections show that
@@ -28,14 +29,15 @@ import org.bolabaden.outrider.fleet.discovery.ways.KnownHops;
  * @param hops the results of the connection tests, including those for old names and addresses that are still in use
  * @param renamed the new name of each node that still gets requests under its former one
  */
-record NodeMoves(
+public record NodeMoves(
         Map<NodeName, ProvenWay> ways,
         Map<NodeName, Instant> held,
         Map<NodeName, Instant> left,
         Map<NodeName, NodeOffers> offers,
         KnownHops hops,
         Map<NodeName, NodeName> renamed) {
-    static final NodeMoves NONE = new NodeMoves(Map.of(), Map.of(), Map.of(), Map.of(), KnownHops.NOTHING, Map.of());
+    public static final NodeMoves NONE =
+            new NodeMoves(Map.of(), Map.of(), Map.of(), Map.of(), KnownHops.NOTHING, Map.of());
 
     /** A node's former address is used no longer than this, because it may be given to another machine. */
     static final Duration LONGEST_HOLD = Duration.ofMinutes(10);
@@ -43,7 +45,7 @@ record NodeMoves(
     private static final Duration OVERLAP = Duration.ofMinutes(1);
 
     /** Returns true if no renaming or address change of a node is in progress, so that nothing here can expire. */
-    boolean isAtRest() {
+    public boolean isAtRest() {
         return held.isEmpty() && left.isEmpty();
     }
 
@@ -54,7 +56,7 @@ record NodeMoves(
      * @param said the last offers of each node, including this one
      * @param proven the results of the connection tests to the nodes' present addresses
      */
-    NodeMoves after(Configuration files, Map<NodeName, NodeOffers> said, KnownHops proven, Instant now) {
+    public NodeMoves after(Configuration files, Map<NodeName, NodeOffers> said, KnownHops proven, Instant now) {
         Step step = new Step(files, said, proven, now);
         ways.values().forEach(way -> {
             if (step.peers.peers().containsKey(way.node())) {
@@ -64,6 +66,13 @@ record NodeMoves(
             }
         });
         return new NodeMoves(step.nextWays, step.nextHeld, step.nextLeft, step.words, step.nextHops, step.names);
+    }
+
+    /** Returns the dead and the renamed nodes. A renamed node that is dead counts as dead under both its names. */
+    public NodeStates states(Map<NodeName, Instant> dead) {
+        Map<NodeName, Instant> all = new HashMap<>(dead);
+        renamed.forEach((former, name) -> Optional.ofNullable(dead.get(name)).ifPresent(at -> all.put(former, at)));
+        return new NodeStates(all, renamed);
     }
 
     private final class Step {

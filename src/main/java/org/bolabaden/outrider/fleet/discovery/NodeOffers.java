@@ -25,7 +25,6 @@ import org.bolabaden.outrider.fleet.discovery.ways.Links;
  * @param facts the settings that decide which hop may be used; empty if the node's release knows only the hop by
  *     headers
  * @param passed the names that other nodes pass through to it
- * @param ages what it remembers for its peers: see {@link FleetAges}
  */
 public record NodeOffers(
         URI edge,
@@ -36,14 +35,12 @@ public record NodeOffers(
         List<HomeRouter> home,
         Optional<Duration> readTimeout,
         Optional<EdgeFacts> facts,
-        PassedOffers passed,
-        List<RememberedAge> ages) {
+        PassedOffers passed) {
 
     public NodeOffers {
         routes = List.copyOf(routes);
         closed = List.copyOf(closed);
         home = List.copyOf(home);
-        ages = List.copyOf(ages);
     }
 
     /** Creates the offers of a node that has no name to pass through. */
@@ -56,25 +53,20 @@ public record NodeOffers(
             List<HomeRouter> home,
             Optional<Duration> readTimeout,
             Optional<EdgeFacts> facts) {
-        this(edge, plainEdge, entryPoints, routes, closed, home, readTimeout, facts, PassedOffers.NONE, List.of());
+        this(edge, plainEdge, entryPoints, routes, closed, home, readTimeout, facts, PassedOffers.NONE);
     }
 
-    NodeOffers with(PassedOffers names) {
-        return new NodeOffers(edge, plainEdge, entryPoints, routes, closed, home, readTimeout, facts, names, ages);
+    public NodeOffers with(PassedOffers names) {
+        return new NodeOffers(edge, plainEdge, entryPoints, routes, closed, home, readTimeout, facts, names);
     }
 
     NodeOffers withRoutes(List<OfferedRoute> others) {
-        return new NodeOffers(edge, plainEdge, entryPoints, others, closed, home, readTimeout, facts, passed, ages);
-    }
-
-    NodeOffers remembering(List<RememberedAge> others) {
-        return new NodeOffers(edge, plainEdge, entryPoints, routes, closed, home, readTimeout, facts, passed, others);
+        return new NodeOffers(edge, plainEdge, entryPoints, others, closed, home, readTimeout, facts, passed);
     }
 
     /** Returns a copy of the offers with other edge URLs. */
     NodeOffers at(URI otherEdge, Optional<URI> otherPlainEdge) {
-        return new NodeOffers(
-                otherEdge, otherPlainEdge, entryPoints, routes, closed, home, readTimeout, facts, passed, ages);
+        return new NodeOffers(otherEdge, otherPlainEdge, entryPoints, routes, closed, home, readTimeout, facts, passed);
     }
 
     /** Returns a copy that keeps the URLs and settings of the node's Traefik, and offers no routes. */
@@ -103,7 +95,7 @@ public record NodeOffers(
     }
 
     /** Returns the node's report of its links to the other nodes. */
-    Links links() {
+    public Links links() {
         return facts.map(EdgeFacts::links).orElse(Links.WHOLE);
     }
 
@@ -117,8 +109,7 @@ public record NodeOffers(
                 home,
                 readTimeout,
                 facts.map(known -> known.with(links)),
-                passed,
-                ages);
+                passed);
     }
 
     /** Returns the settings of the node's entry point for that scheme; empty if it has none or does not report them. */

@@ -24,11 +24,11 @@ import java.util.stream.Collectors;
  * @param missed the keys of the routes that the last reading lacked for the first time
  * @param emptied the providers that had routes and now have none, each with the time since when
  */
-record OfferHistory(List<OfferedRoute> routes, Set<String> missed, Map<String, Instant> emptied) {
+public record OfferHistory(List<OfferedRoute> routes, Set<String> missed, Map<String, Instant> emptied) {
     /** How long a route that has gone is remembered. */
-    static final Duration KEPT = Duration.ofMinutes(10);
+    public static final Duration KEPT = Duration.ofMinutes(10);
 
-    OfferHistory {
+    public OfferHistory {
         routes = List.copyOf(routes);
         missed = Set.copyOf(missed);
         emptied = Map.copyOf(emptied);
@@ -101,7 +101,7 @@ record OfferHistory(List<OfferedRoute> routes, Set<String> missed, Map<String, I
     }
 
     /** Returns true if a route that went at that time is forgotten by now. */
-    static boolean isOver(Instant gone, Instant now) {
+    public static boolean isOver(Instant gone, Instant now) {
         return !gone.plus(KEPT).isAfter(now);
     }
 }

@@ -4,9 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.net.URI;
-import java.time.DateTimeException;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -14,7 +12,6 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.EdgeScheme;
 import org.bolabaden.outrider.config.registry.EntryPoints;
-import org.bolabaden.outrider.config.registry.NodeName;
 import org.bolabaden.outrider.fleet.discovery.passthrough.PassedJson;
 import org.bolabaden.outrider.fleet.discovery.passthrough.PassedOffers;
 import org.bolabaden.outrider.support.names.Endpoint;
@@ -52,12 +49,6 @@ public final class OffersJson {
         if (!offers.passed().equals(PassedOffers.NONE)) {
             PassedJson.write(offers.passed(), into.putObject("passed"));
         }
-        offers.ages()
-                .forEach(age -> into.withArrayProperty("ages")
-                        .addObject()
-                        .put("node", age.node().value())
-                        .put("claim", age.claim())
-                        .put("since", age.since().toString()));
     }
 
     private static boolean isGuarded(OfferedRoute route) {
@@ -99,25 +90,7 @@ public final class OffersJson {
                                         from.path("read_timeout_seconds").asInt()))
                                 .filter(Duration::isPositive),
                         EdgeFactsJson.read(from.path("facts")),
-                        PassedJson.read(from.path("passed")),
-                        from.path("ages")
-                                .valueStream()
-                                .flatMap(OffersJson::age)
-                                .limit(MOST)
-                                .toList()));
-    }
-
-    private static Stream<RememberedAge> age(JsonNode from) {
-        String node = from.path("node").asText();
-        try {
-            Instant since = Instant.parse(from.path("since").asText());
-            return HostName.isValid(node)
-                    ? Stream.of(new RememberedAge(
-                            new NodeName(node), from.path("claim").asText(), since))
-                    : Stream.empty();
-        } catch (DateTimeException noTime) {
-            return Stream.empty();
-        }
+                        PassedJson.read(from.path("passed"))));
     }
 
     private static NodeOffers.HomeRouter home(JsonNode from) {

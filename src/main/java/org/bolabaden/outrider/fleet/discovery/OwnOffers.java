@@ -1,168 +1,147 @@
 package org.bolabaden.outrider.fleet.discovery;
 
 import java.net.InetAddress;
-import java.net.URI;
-import java.time.InstantSource;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.BooleanSupplier;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.NodeMark;
+import org.bolabaden.outrider.config.registry.NodeSettings;
 import org.bolabaden.outrider.config.registry.Registry;
-import org.bolabaden.outrider.config.registry.TraefikVersion;
 import org.bolabaden.outrider.fleet.discovery.ways.Links;
 import org.bolabaden.outrider.fleet.traefik.model.Router;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 
-/** Judges each configuration of this node's Traefik, and keeps what this node offers to the others. */
-final class OwnOffers {
-    private final Supplier<Map<String, List<InetAddress>>> resolved;
-    private final Runnable changed;
-    private final InstantSource clock;
+/** What this node's Traefik offers to the other nodes, judged reading by reading. Immutable and pure. */
+public final class OwnOffers {
+
     private final NodeMark mark;
-    private volatile Seen seen;
-    private volatile Optional<EdgeAdvice> advice = Optional.empty();
-    private Optional<Judgement> last = Optional.empty();
-    private OfferHistory history;
-    private volatile Map<String, List<InetAddress>> judgedBy = Map.of();
-    private volatile Runnable again = () -> {};
+    private final OfferHistory history;
+    private final Optional<Judgement> last;
+    private final Optional<NodeOffers> offers;
 
-    /**
-     * The result of judging Traefik's last configuration.
-     *
-     * @param offers the offers for the other nodes; empty if Traefik was never read
-     * @param home the routers that are not shared
-     * @param containers the containers behind the routes, by the routes' keys
-     */
-    record Seen(Optional<NodeOffers> offers, List<LocalOnlyRouter> home, Map<String, OwnContainer> containers) {}
+    /** A reading, the rules by which it was judged, and the result. */
+    private record Judgement(
+            TraefikReading reading,
+            Configuration files,
+            Map<String, List<InetAddress>> resolved,
+            OfferRules.Judged judged) {
 
-    /** Cached result, reused until the configuration or the rules change. */
-    private record Judgement(TraefikConfig traefik, NodeEdge edge, OfferRules rules, OfferRules.Judged judged) {}
+        boolean isBy(Configuration otherFiles, Map<String, List<InetAddress>> otherResolved) {
+            return Objects.equals(files, otherFiles) && resolved.equals(otherResolved);
+        }
+
+        boolean isOfTheSameAs(TraefikReading other) {
+            return Objects.equals(reading.config(), other.config())
+                    && reading.edge().equals(other.edge());
+        }
+    }
+
+    private OwnOffers(NodeMark mark, OfferHistory history, Optional<Judgement> last, Optional<NodeOffers> offers) {
+        this.mark = mark;
+        this.history = history;
+        this.last = last;
+        this.offers = offers;
+    }
 
     /**
      * Starts with what an earlier process offered.
      *
-     * @param resolved the addresses of the nodes that are given by name
-     * @param changed is run when the offers have changed
+     * @param newMark the mark of this node's requests, if that process had none
      */
-    OwnOffers(
-            Optional<NodeOffers> known,
-            Supplier<Map<String, List<InetAddress>>> resolved,
-            Runnable changed,
-            InstantSource clock) {
-        this.resolved = resolved;
-        this.changed = changed;
-        this.clock = clock;
-        this.mark = known.flatMap(NodeOffers::mark).orElseGet(NodeMark::random);
-        this.seen = new Seen(known, List.of(), Map.of());
-        this.history = OfferHistory.of(known.map(NodeOffers::routes).orElse(List.of()));
-    }
-
-    Seen seen() {
-        return seen;
-    }
-
-    /** Returns the advice on Traefik's settings for a fleet; empty if Traefik was never read. */
-    Optional<EdgeAdvice> advice() {
-        return advice;
+    public static OwnOffers restored(Optional<NodeOffers> known, NodeMark newMark) {
+        return new OwnOffers(
+                known.flatMap(NodeOffers::mark).orElse(newMark),
+                OfferHistory.of(known.map(NodeOffers::routes).orElse(List.of())),
+                Optional.empty(),
+                known);
     }
 
     /**
-     * Decides which routers in this configuration of the local Traefik can be shared, and updates this node's offers.
+     * Decides which routers can be shared, if the reading or the rules are new.
      *
-     * @param url where the other nodes reach this Traefik
-     * @param tlsChallenge tells whether a certificate resolver uses TLS-ALPN-01; may ask Traefik
+     * @param resolved the addresses of the nodes that are given by name
+     * @param links this node's links, which it reports with its offers
      */
-    synchronized void take(
-            TraefikConfig traefik,
-            Optional<TraefikVersion> version,
-            URI url,
-            Configuration now,
-            BooleanSupplier tlsChallenge) {
-        judgedBy = resolved.get();
-        again = () -> take(
-                traefik,
-                version,
-                url,
-                now,
-                () -> advice.filter(EdgeAdvice::tlsChallenge).isPresent());
-        Registry registry = now.registry();
-        NodeEdge edge = NodeEdge.find(url, now.settings().traefik(), traefik.entryPoints());
+    public OwnOffers after(
+            Optional<TraefikReading> traefik,
+            Configuration files,
+            Map<String, List<InetAddress>> resolved,
+            Links links,
+            Instant now) {
+        return traefik.filter(reading -> isNew(reading, files, resolved))
+                .map(reading -> judge(reading, files, resolved, links, now))
+                .orElse(this)
+                .with(links);
+    }
+
+    private boolean isNew(TraefikReading reading, Configuration files, Map<String, List<InetAddress>> resolved) {
+        return last.filter(known -> known.reading().number() == reading.number() && known.isBy(files, resolved))
+                .isEmpty();
+    }
+
+    private OwnOffers judge(
+            TraefikReading reading,
+            Configuration files,
+            Map<String, List<InetAddress>> resolved,
+            Links links,
+            Instant now) {
+        NodeSettings settings = files.settings();
+        Registry registry = files.registry();
+        TraefikConfig traefik = reading.config();
+        NodeEdge edge = NodeEdge.find(reading.edge(), settings.traefik(), traefik.entryPoints());
         OfferRules rules = new OfferRules(
-                registry.nameOf(now.settings().node()),
-                registry.discovery(),
-                NodeAddresses.of(now.settings(), registry, judgedBy));
-        OfferRules.Judged judged = judge(traefik, edge, rules);
+                registry.nameOf(settings.node()), registry.discovery(), NodeAddresses.of(settings, registry, resolved));
+        OfferRules.Judged judged = last.filter(known -> known.isBy(files, resolved) && known.isOfTheSameAs(reading))
+                .map(Judgement::judged)
+                .orElseGet(() -> rules.judge(traefik, edge, now));
         Set<String> providers =
                 traefik.http().routers().values().stream().map(Router::provider).collect(Collectors.toSet());
-        history = history.seen(judged.offered(), providers, clock.instant()).without(judged.kept());
-        EdgeSettings settings = EdgeSettings.read(traefik, edge.names());
-        EdgeFacts facts = OwnEdgeFacts.of(now.settings(), traefik, version, edge, rules, judged.wide());
-        publish(new Seen(Optional.of(offers(edge, judged, settings, facts)), judged.home(), judged.containers()));
-        advice = Optional.of(new EdgeAdvice(
-                settings,
-                !settings.resolvers().isEmpty() && tlsChallenge.getAsBoolean(),
-                edge.names().certified()
-                        || now.settings().traefik().certificateResolver().isPresent()));
-    }
-
-    /** Returns the links to other nodes that this node reports. */
-    Links links() {
-        return seen.offers().map(NodeOffers::links).orElse(Links.WHOLE);
-    }
-
-    /** Reports these links to the other nodes from now on. */
-    void tell(Links links) {
-        if (!links.equals(links())) {
-            synchronized (this) {
-                publish(new Seen(seen.offers().map(said -> said.with(links)), seen.home(), seen.containers()));
-            }
-        }
-    }
-
-    /** Decides again which routers can be shared if the nodes' host names now resolve to other addresses. */
-    void followNames() {
-        if (!resolved.get().equals(judgedBy)) {
-            again.run();
-        }
-    }
-
-    private OfferRules.Judged judge(TraefikConfig traefik, NodeEdge edge, OfferRules rules) {
-        OfferRules.Judged judged = last.filter(known -> known.traefik().equals(traefik)
-                        && known.edge().equals(edge)
-                        && known.rules().equals(rules))
-                .map(Judgement::judged)
-                .orElseGet(() -> rules.judge(traefik, edge, clock.instant()));
-        last = Optional.of(new Judgement(traefik, edge, rules, judged));
-        return judged;
-    }
-
-    private NodeOffers offers(NodeEdge edge, OfferRules.Judged judged, EdgeSettings settings, EdgeFacts facts) {
-        return new NodeOffers(
+        OfferHistory seen = history.seen(judged.offered(), providers, now).without(judged.kept());
+        EdgeFacts facts = OwnEdgeFacts.of(settings, traefik, reading.version(), edge, rules, judged.wide());
+        Optional<NodeOffers> next = Optional.of(new NodeOffers(
                 edge.url(),
                 edge.plainUrl(),
                 edge.names(),
-                history.routes(),
+                seen.routes(),
                 List.copyOf(judged.closed()),
                 judged.home().stream()
                         .flatMap(one -> one.atDoors().stream())
                         .filter(OfferLimits::canBe)
                         .toList(),
-                settings.readTimeout(),
-                Optional.of(facts.with(links()).with(mark)));
+                reading.advice().edge().readTimeout(),
+                Optional.of(facts.with(links).with(mark))));
+        // Unchanged offers keep their object, so that later comparisons succeed by identity.
+        return new OwnOffers(
+                mark,
+                seen,
+                Optional.of(new Judgement(reading, files, resolved, judged)),
+                next.equals(offers) ? offers : next);
     }
 
-    private void publish(Seen next) {
-        boolean news =
-                !next.offers().equals(seen.offers()) || !next.containers().equals(seen.containers());
-        // Unchanged offers keep their object, so that later comparisons succeed by identity.
-        seen = news ? next : new Seen(seen.offers(), next.home(), seen.containers());
-        if (news) {
-            changed.run();
+    private OwnOffers with(Links links) {
+        if (offers.map(NodeOffers::links).orElse(links).equals(links)) {
+            return this;
         }
+        return new OwnOffers(mark, history, last, offers.map(said -> said.with(links)));
+    }
+
+    /** Returns the offers for the other nodes; empty if neither this process nor an earlier one has read Traefik. */
+    public Optional<NodeOffers> offers() {
+        return offers;
+    }
+
+    /** Returns the routers that are not shared. */
+    public List<LocalOnlyRouter> home() {
+        return last.map(known -> known.judged().home()).orElse(List.of());
+    }
+
+    /** Returns the containers behind the routes, by the routes' keys. */
+    public Map<String, OwnContainer> containers() {
+        return last.map(known -> known.judged().containers()).orElse(Map.of());
     }
 }

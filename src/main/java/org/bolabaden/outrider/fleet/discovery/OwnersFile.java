@@ -19,7 +19,7 @@ import org.bolabaden.outrider.support.names.HostName;
  * @param dead the dead nodes, each with its last sign of life
  * @param pools the hosts that were reported as pools, each with the time of the report
  */
-record OwnersFile(Optional<NodeName> self, Map<NodeName, Instant> dead, Map<String, Instant> pools) {
+public record OwnersFile(Optional<NodeName> self, Map<NodeName, Instant> dead, Map<String, Instant> pools) {
     private static final String NAME = "owners.json";
     private static final JsonFile<Stored> FILE = JsonFile.of(Stored.class, "owners");
 
@@ -37,13 +37,13 @@ record OwnersFile(Optional<NodeName> self, Map<NodeName, Instant> dead, Map<Stri
      * Reads {@code owners.json}; the result is empty if it is missing or broken. Dead nodes are then detected anew, and
      * {@code route_pooled} events are repeated.
      */
-    static OwnersFile read(Path stateDirectory) {
+    public static OwnersFile read(Path stateDirectory) {
         return FILE.readIfIntact(stateDirectory.resolve(NAME), Stored::toOwners)
                 .orElse(new OwnersFile(Optional.empty(), Map.of(), Map.of()));
     }
 
     /** Writes the file atomically. It is on the disk when this method returns. */
-    void write(Path stateDirectory) throws IOException {
+    public void write(Path stateDirectory) throws IOException {
         Map<String, Instant> deaths = new TreeMap<>();
         dead.forEach((node, alive) -> deaths.put(node.value(), alive));
         FILE.write(stateDirectory.resolve(NAME), new Stored(self.map(NodeName::value), deaths, new TreeMap<>(pools)));

@@ -1,7 +1,6 @@
 package org.bolabaden.outrider.fleet.discovery;
 
 import java.net.InetAddress;
-import java.net.URI;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -12,83 +11,46 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.EdgeScheme;
 import org.bolabaden.outrider.config.registry.NodeName;
+import org.bolabaden.outrider.config.registry.NodeSettings;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.fleet.discovery.passthrough.OwnNames;
 import org.bolabaden.outrider.fleet.discovery.passthrough.PassFleet;
-import org.bolabaden.outrider.fleet.discovery.passthrough.PassThrough;
-import org.bolabaden.outrider.fleet.discovery.passthrough.PassedOffers;
+import org.bolabaden.outrider.fleet.discovery.passthrough.PassedRouting;
 import org.bolabaden.outrider.fleet.discovery.ways.KnownHops;
 import org.bolabaden.outrider.fleet.ownership.NameOwners;
 import org.bolabaden.outrider.fleet.ownership.NodeStates;
 import org.bolabaden.outrider.fleet.traefik.HopRouters;
-import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
+import org.bolabaden.outrider.health.drain.DrainTarget;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.names.HostResolver;
-import org.bolabaden.outrider.support.observe.LastResult;
 
-/** Connects {@link PassThrough} with what discovery knows of this node's Traefik and of the fleet. */
-final class PassedNames {
-    private final PassThrough through;
-    private final Runnable onOffersChanged;
+/** Gives the decision on passed names what discovery knows of this node's Traefik and of the fleet. Pure. */
+public final class PassedNames {
 
-    // Only the poller's thread uses this field.
-    private Optional<Judgement> last = Optional.empty();
-    // Only discovery's thread uses the next two fields.
-    private final LastResult<PassFleet> fleets = new LastResult<>();
-    private PassedOffers lastOffers;
-
-    /** Cached result, reused until the configuration or the rules change. */
-    private record Judgement(OwnSharing policy, Optional<String> visitors, OwnNames names) {}
+    private PassedNames() {}
 
     /**
-     * Wraps a {@link PassThrough}.
+     * Works out which names this node's Traefik offers for passing through.
      *
-     * @param onOffersChanged is run when this node's offers of passed names have changed
+     * @param resolved the addresses of the nodes that are given by name
      */
-    PassedNames(PassThrough through, Runnable onOffersChanged) {
-        this.through = through;
-        this.onOffersChanged = onOffersChanged;
-        this.lastOffers = through.offers();
-    }
-
-    PassThrough through() {
-        return through;
-    }
-
-    /**
-     * Works out which names this node's Traefik offers for passing through, and hands them to {@link PassThrough}.
-     * Other nodes reach this Traefik at {@code url}.
-     */
-    void take(TraefikConfig traefik, URI url, Configuration now, Map<String, List<InetAddress>> resolved) {
-        Registry registry = now.registry();
+    public static OwnNames own(TraefikReading traefik, Configuration files, Map<String, List<InetAddress>> resolved) {
+        Registry registry = files.registry();
+        NodeSettings settings = files.settings();
         OwnSharing policy = new OwnSharing(
-                new LocalOnlyRules(registry.nameOf(now.settings().node()), registry.discovery(), traefik),
+                new LocalOnlyRules(registry.nameOf(settings.node()), registry.discovery(), traefik.config()),
                 new NameOwners(registry, NodeStates.ALL_ALIVE),
-                NodeAddresses.of(now.settings(), registry, resolved),
-                HopRouters.canBeWritten(now.settings().templates()));
-        Optional<String> visitors = NodeEdge.find(url, now.settings().traefik(), traefik.entryPoints())
+                NodeAddresses.of(settings, registry, resolved),
+                HopRouters.canBeWritten(settings.templates()));
+        Optional<String> visitors = NodeEdge.find(
+                        traefik.edge(), settings.traefik(), traefik.config().entryPoints())
                 .names()
                 .secure();
-        Judgement judged = last.filter(known ->
-                        known.policy().equals(policy) && known.visitors().equals(visitors))
-                .orElseGet(() -> new Judgement(policy, visitors, new OwnNames(traefik, visitors, policy)));
-        last = Optional.of(judged);
-        through.take(judged.names());
+        return new OwnNames(traefik.config(), visitors, policy);
     }
 
-    /** Brings the pass-through routers in line with the nodes' offers. */
-    void follow(Configuration now, HopChoices fleet) {
-        through.follow(
-                fleets.of(List.of(now, fleet), () -> fleet(now.registry(), fleet)),
-                now.settings().templates());
-        PassedOffers offers = through.offers();
-        if (!offers.equals(lastOffers)) {
-            lastOffers = offers;
-            onOffersChanged.run();
-        }
-    }
-
-    private static PassFleet fleet(Registry files, HopChoices fleet) {
+    /** Describes the other nodes, as far as passing connections through needs it. */
+    public static PassFleet fleet(Registry files, HopChoices fleet, Set<DrainTarget> drained) {
         Set<String> claimed = fleet.offers().values().stream()
                 .flatMap(PassedNames::claimedHosts)
                 .collect(Collectors.toSet());
@@ -108,7 +70,8 @@ final class PassedNames {
                 fleet.nodes().peers().keySet(),
                 peers,
                 refused,
-                fleet.nodes().ofAll());
+                fleet.nodes().ofAll(),
+                drained);
     }
 
     private static Stream<String> claimedHosts(NodeOffers nodeOffers) {
@@ -138,7 +101,7 @@ final class PassedNames {
      * Returns the routers that no other node serves: the HTTP routers of the list that are not passed through, and the
      * TCP and UDP routers that are not.
      */
-    List<LocalOnlyRouter> home(List<LocalOnlyRouter> byHttp) {
+    public static List<LocalOnlyRouter> home(List<LocalOnlyRouter> byHttp, PassedRouting through) {
         return Stream.concat(
                         byHttp.stream().filter(one -> !through.hasJudged(one.router()) || isPlain(one)),
                         through.kept().stream()

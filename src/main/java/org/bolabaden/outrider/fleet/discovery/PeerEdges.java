@@ -23,13 +23,13 @@ import org.bolabaden.outrider.support.names.HostName;
  *
  * @param resolved the addresses of host names
  */
-record PeerEdges(NodeSettings settings, Registry registry, Map<String, List<InetAddress>> resolved) {
+public record PeerEdges(NodeSettings settings, Registry registry, Map<String, List<InetAddress>> resolved) {
 
     /**
      * Returns the host names to resolve before the nodes' reported edges can be compared with their configured
      * addresses.
      */
-    static Set<String> names(NodeSettings settings, Registry registry, Map<NodeName, NodeOffers> offers) {
+    public static Set<String> names(NodeSettings settings, Registry registry, Map<NodeName, NodeOffers> offers) {
         PeerEdges unresolved = new PeerEdges(settings, registry, Map.of());
         Set<String> names = new TreeSet<>(Set.of(NodeAddresses.ownHost(settings, registry)));
         PeerList.of(settings, registry)

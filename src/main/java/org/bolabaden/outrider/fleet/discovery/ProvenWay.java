@@ -23,7 +23,7 @@ import org.bolabaden.outrider.support.names.HostResolver;
  * @param addresses the addresses of its edge
  * @param through the entry points that this node reaches through its HAProxy
  */
-record ProvenWay(
+public record ProvenWay(
         NodeName node,
         NodeOffers said,
         List<InetAddress> addresses,

@@ -4,29 +4,25 @@ import java.time.Instant;
 import java.util.EnumMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.bolabaden.outrider.config.registry.EdgeScheme;
 import org.bolabaden.outrider.config.registry.NodeName;
-import org.bolabaden.outrider.config.registry.NodeSettings;
-import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.fleet.ownership.Claim;
-import org.bolabaden.outrider.fleet.ownership.HeardClaims;
 import org.bolabaden.outrider.fleet.traefik.model.Reach;
 import org.bolabaden.outrider.fleet.traefik.model.Rule;
 
 /**
  * Converts each route that a node offers into a {@link Claim}, the form in which routes compete for a host name. Pure.
  */
-final class RouteClaims {
+public final class RouteClaims {
     private RouteClaims() {}
 
     /**
      * Returns each offered route under its claim to a host name. Leaves out routes that were removed over ten minutes
      * ago, and hosts that some node's TLS options keep from being shared.
      */
-    static Map<Claim, OfferedRoute> of(Map<NodeName, NodeOffers> offersByNode, Instant now) {
+    public static Map<Claim, OfferedRoute> of(Map<NodeName, NodeOffers> offersByNode, Instant now) {
         Set<String> closed = new HashSet<>();
         offersByNode.values().forEach(offers -> closed.addAll(offers.closed()));
         Map<Claim, OfferedRoute> claims = new LinkedHashMap<>();
@@ -37,16 +33,6 @@ final class RouteClaims {
                         .isEmpty())
                 .forEach(route -> claims.putIfAbsent(claim(node, route), route)));
         return claims;
-    }
-
-    /**
-     * Returns the nodes' claims to host names, ignoring peers that report their Traefik at an address which is not
-     * their own.
-     */
-    static HeardClaims heard(NodeSettings settings, Registry files, SharedServices.Known known, Instant now) {
-        Map<NodeName, NodeOffers> accepted =
-                HopChoices.of(settings, files, known.offers(), known.hops()).offers();
-        return new HeardClaims(List.copyOf(of(accepted, now).keySet()), known.nodes());
     }
 
     private static Claim claim(NodeName node, OfferedRoute route) {

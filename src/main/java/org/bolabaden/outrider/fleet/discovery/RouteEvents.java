@@ -8,7 +8,9 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.config.registry.NodeName;
 import org.bolabaden.outrider.config.registry.ServiceName;
+import org.bolabaden.outrider.fleet.ownership.Refusal;
 import org.bolabaden.outrider.support.observe.Event;
+import org.bolabaden.outrider.support.observe.FaultTracker;
 import org.bolabaden.outrider.support.observe.ShownRule;
 
 /** Makes the events for changes of the routes that all nodes share. Pure. */
@@ -41,6 +43,20 @@ final class RouteEvents {
             }
         });
         return events;
+    }
+
+    /** Returns {@code route_moved} for each host that has newly passed from a dead node to a living one. */
+    static List<Event> moved(List<Refusal> before, List<Refusal> after) {
+        Map<String, String> replaced = replaced(after);
+        return FaultTracker.Changes.between(replaced(before).keySet(), replaced.keySet()).begun().stream()
+                .map(host -> Event.warn("route_moved").service(host).reason(replaced.getOrDefault(host, "")))
+                .toList();
+    }
+
+    private static Map<String, String> replaced(List<Refusal> refused) {
+        return refused.stream()
+                .filter(refusal -> refusal.kind() == Refusal.Kind.REPLACED)
+                .collect(Collectors.toMap(refusal -> refusal.claim().host(), Refusal::reason, (first, _) -> first));
     }
 
     private static String contest(SharedRoute route) {

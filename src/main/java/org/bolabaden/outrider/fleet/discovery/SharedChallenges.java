@@ -1,70 +1,69 @@
 package org.bolabaden.outrider.fleet.discovery;
 
-import io.vertx.core.Vertx;
-import java.io.IOException;
 import java.net.InetAddress;
+import java.net.URI;
 import java.util.Collection;
+import java.util.List;
 import java.util.Optional;
 import org.bolabaden.outrider.config.registry.NodeSettings;
 import org.bolabaden.outrider.fleet.traefik.ChallengeRouters;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.names.HostName;
 
-/** Keeps the HTTP-01 relay and Traefik's routers to it, as long as Traefik lets other routers answer its challenges. */
-final class SharedChallenges implements AutoCloseable {
-    private final ChallengeRelay relay;
-    private volatile Optional<String> fault = Optional.empty();
+/** Whether this node answers the HTTP-01 challenges of the others' Traefiks. It does while its own lets other routers answer them. Pure. */
+public sealed interface SharedChallenges {
 
-    SharedChallenges(Vertx vertx) {
-        this.relay = new ChallengeRelay(vertx);
-    }
+    /** Traefik was not read yet, so the relay and its routers stay as they are. */
+    record Undecided() implements SharedChallenges {}
+
+    /** This node has neither the relay nor its routers. */
+    record None() implements SharedChallenges {}
 
     /**
-     * Opens or closes the relay and writes or removes its routers, as the settings require.
+     * The {@link ChallengeRelay} is wanted.
      *
-     * @param traefik the settings of this node's Traefik
-     * @param own this node's offers
-     * @param all the offers of all nodes
+     * @param api the address of Outrider's API, beside which it listens
+     * @param host the host at which Traefik reaches it
+     * @param edges the nodes' edges for plain HTTP
+     * @param entryPoints the entry points at which Traefik answers challenges
      */
-    void keep(NodeSettings settings, EdgeSettings traefik, NodeOffers own, Collection<NodeOffers> all) {
-        try {
-            if (traefik.sharedChallenges().isEmpty() || own.plainEdge().isEmpty()) {
-                ChallengeRouters.remove(settings.templates());
-                relay.close();
-            } else {
-                Endpoint api = settings.api().listen();
-                int port = relay.open(
-                        api,
-                        all.stream()
-                                .flatMap(offers -> offers.plainEdge().stream())
-                                .distinct()
-                                .toList());
-                boolean everywhere = HostName.isAddress(api.host())
-                        && InetAddress.ofLiteral(api.host()).isAnyLocalAddress();
-                ChallengeRouters.write(
-                        settings.templates(),
-                        traefik.sharedChallenges(),
-                        new Endpoint(everywhere ? Endpoint.of(own.edge()).host() : api.host(), port),
-                        traefik.oldRules(),
-                        all.stream().allMatch(offers -> offers.mark().isPresent()));
-            }
-            fault = Optional.empty();
-        } catch (IOException failed) {
-            fault = Optional.of(
-                    "this node answers no HTTP-01 challenge of the others: " + failed.getMessage()
-                            + "; expected that Outrider may write into Traefik's directory, and listen at the address of api.listen");
-        } catch (InterruptedException stopped) {
-            Thread.currentThread().interrupt();
+    record Relayed(
+            Endpoint api, String host, List<URI> edges, List<String> entryPoints, boolean oldRules, boolean marked)
+            implements SharedChallenges {
+
+        /** Returns the routers to a relay that listens at that port. */
+        public ChallengeRouters routers(int port) {
+            return new ChallengeRouters(entryPoints, new Endpoint(host, port), oldRules, marked);
         }
     }
 
-    /** Returns why the relay or its routers could not be set up. */
-    Optional<String> fault() {
-        return fault;
-    }
-
-    @Override
-    public void close() {
-        relay.close();
+    /**
+     * Decides from this node's Traefik and the nodes' offers.
+     *
+     * @param traefik the settings of this node's Traefik; empty if it was never read
+     */
+    static SharedChallenges of(NodeSettings settings, Optional<EdgeAdvice> traefik, HopChoices fleet) {
+        if (traefik.isEmpty() || fleet.own().isEmpty()) {
+            return new Undecided();
+        }
+        EdgeSettings edge = traefik.get().edge();
+        NodeOffers own = fleet.own().orElseThrow();
+        if (edge.sharedChallenges().isEmpty() || own.plainEdge().isEmpty()) {
+            return new None();
+        }
+        Endpoint api = settings.api().listen();
+        boolean everywhere = HostName.isAddress(api.host())
+                && InetAddress.ofLiteral(api.host()).isAnyLocalAddress();
+        Collection<NodeOffers> all = fleet.offers().values();
+        return new Relayed(
+                api,
+                everywhere ? Endpoint.of(own.edge()).host() : api.host(),
+                all.stream()
+                        .flatMap(offers -> offers.plainEdge().stream())
+                        .distinct()
+                        .toList(),
+                edge.sharedChallenges(),
+                edge.oldRules(),
+                all.stream().allMatch(offers -> offers.mark().isPresent()));
     }
 }

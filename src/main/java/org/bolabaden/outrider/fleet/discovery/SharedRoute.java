@@ -19,7 +19,7 @@ import org.bolabaden.outrider.config.registry.ServiceName;
  * @param listed the nodes that services.yaml gives the host to; empty if it names none
  * @param copies the owners' {@code X-Outrider-Copies} setting for the host
  */
-record SharedRoute(
+public record SharedRoute(
         ServiceName name,
         Map<NodeName, OfferedRoute> owners,
         Map<NodeName, OfferedRoute> apart,

@@ -1,6 +1,5 @@
 package org.bolabaden.outrider.fleet.discovery;
 
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -16,6 +15,7 @@ import java.util.stream.Collectors;
 import org.bolabaden.outrider.config.registry.Copies;
 import org.bolabaden.outrider.config.registry.EdgeScheme;
 import org.bolabaden.outrider.config.registry.NodeName;
+import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.ServiceName;
 import org.bolabaden.outrider.fleet.ownership.Claim;
 import org.bolabaden.outrider.fleet.ownership.NameOwners;
@@ -29,18 +29,23 @@ import org.bolabaden.outrider.fleet.ownership.Refusal;
  * @param routes sorted by the names of their services
  * @param refused the claims that get no visitors from other nodes
  */
-record SharedRoutes(List<SharedRoute> routes, List<Refusal> refused) {
+public record SharedRoutes(List<SharedRoute> routes, List<Refusal> refused) {
 
     private static final int LONGEST_NAME = 253;
 
-    /** Merges the offers of all nodes into shared routes. */
-    static SharedRoutes of(Map<NodeName, NodeOffers> offersByNode, NameOwners owners, Instant now) {
-        Map<Claim, OfferedRoute> offered = RouteClaims.of(offersByNode, now);
-        Ownership ownership = owners.of(offered.keySet());
+    /**
+     * Names the routes that have won their hosts.
+     *
+     * @param offered the route behind each claim by Traefik's labels
+     * @param owners the result of the contest between both kinds of label
+     * @param files the registry of services.yaml, with the services of Outrider's own labels
+     */
+    public static SharedRoutes of(Map<Claim, OfferedRoute> offered, Ownership owners, Registry files) {
+        Ownership ownership = owners.ofTraefik();
         Map<String, List<Refusal>> refused = ownership.refused().stream()
                 .collect(Collectors.groupingBy(refusal -> refusal.claim().host()));
         Map<String, Copies> copies = copies(ownership);
-        Set<ServiceName> taken = new HashSet<>(owners.files().services().keySet());
+        Set<ServiceName> taken = new HashSet<>(files.services().keySet());
         List<SharedRoute> routes = new ArrayList<>();
         for (List<Claim> twins : oldestFirst(ownership)) {
             String host = twins.getFirst().host();
@@ -51,7 +56,7 @@ record SharedRoutes(List<SharedRoute> routes, List<Refusal> refused) {
                     name,
                     byNode(twins, offered, said == Copies.ONE_AT_A_TIME ? new LinkedHashMap<>() : new TreeMap<>()),
                     byNode(apart(twins, refused.getOrDefault(host, List.of())), offered, new TreeMap<>()),
-                    owners.files().discovery().of(host).nodes(),
+                    files.discovery().of(host).nodes(),
                     said));
         }
         routes.sort(Comparator.comparing(SharedRoute::name));

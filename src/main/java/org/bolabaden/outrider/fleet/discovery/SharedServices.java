@@ -1,6 +1,5 @@
 package org.bolabaden.outrider.fleet.discovery;
 
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -31,7 +30,8 @@ import org.bolabaden.outrider.fleet.ownership.Refusal;
  * @param refused the containers, on any node, that were refused the host name they ask for
  * @param registry the files' registry plus the services of the routes; unchanged if nothing is discovered
  */
-record SharedServices(List<SharedRoute> routes, List<Unserved> unserved, List<Refusal> refused, Registry registry) {
+public record SharedServices(
+        List<SharedRoute> routes, List<Unserved> unserved, List<Refusal> refused, Registry registry) {
 
     /**
      * Discovery's knowledge of the fleet.
@@ -41,7 +41,7 @@ record SharedServices(List<SharedRoute> routes, List<Unserved> unserved, List<Re
      * @param authorities the certificates of {@code discovery.ca_file}
      * @param nodes which nodes are dead or renamed
      */
-    record Known(
+    public record Known(
             Map<NodeName, NodeOffers> offers,
             Map<String, OwnContainer> containers,
             KnownHops hops,
@@ -51,16 +51,11 @@ record SharedServices(List<SharedRoute> routes, List<Unserved> unserved, List<Re
     /**
      * Adds a service for each shared route to the registry. Pure.
      *
-     * @param files the registry of services.yaml
+     * @param files the registry of services.yaml, with the services of Outrider's own labels
      */
-    static SharedServices of(NodeSettings settings, Registry files, Known known, Instant now) {
-        if (settings.discovery().isEmpty()) {
-            return new SharedServices(List.of(), List.of(), List.of(), files);
-        }
-        HopChoices hops = HopChoices.of(settings, files, known.offers(), known.hops());
-
+    public static SharedServices of(
+            NodeSettings settings, Registry files, Known known, HopChoices hops, SharedRoutes all) {
         NameOwners owners = new NameOwners(files, known.nodes());
-        SharedRoutes all = SharedRoutes.of(hops.offers(), owners, now);
         RefusedClaims refused = new RefusedClaims(hops.self(), all.routes(), all.refused());
         Map<String, HostOffers> hosts = HostOffers.byHost(hops.self(), hops.offers());
         refused.removeFrom(hosts);

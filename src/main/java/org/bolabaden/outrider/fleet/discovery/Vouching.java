@@ -18,7 +18,7 @@ public final class Vouching {
      *
      * @param changed is run when the set of routes changes, to notify the peers
      */
-    Vouching(Runnable changed) {
+    public Vouching(Runnable changed) {
         this.changed = changed;
     }
 

@@ -19,8 +19,9 @@ import org.bolabaden.outrider.config.registry.Section;
 import org.bolabaden.outrider.config.registry.ServiceName;
 import org.bolabaden.outrider.fleet.docker.NodeContainers.NotReached;
 import org.bolabaden.outrider.fleet.ownership.Claim;
-import org.bolabaden.outrider.fleet.ownership.HeardClaims;
 import org.bolabaden.outrider.fleet.ownership.NameOwners;
+import org.bolabaden.outrider.fleet.ownership.NodeStates;
+import org.bolabaden.outrider.fleet.ownership.Ownership;
 import org.bolabaden.outrider.fleet.ownership.Refusal;
 
 /**
@@ -29,7 +30,7 @@ import org.bolabaden.outrider.fleet.ownership.Refusal;
  * loser of a name gets a longer one, such as {@code PROJECT-NAME}; the loser of a port is not served.
  * {@link NameOwners} decides who gets a host name. Pure.
  */
-final class ContainerContest {
+public final class ContainerContest {
     private final Registry registry;
     private final Set<String> hosts;
     private final List<Refusal> lost = new ArrayList<>();
@@ -37,25 +38,36 @@ final class ContainerContest {
     private final SortedMap<String, ContainerPool> named = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
     private final List<NotReached> refused = new ArrayList<>();
 
-    private ContainerContest(Registry registry, HeardClaims traefik) {
+    private ContainerContest(Registry registry, Ownership hostOwners) {
         this.registry = registry;
-        this.hosts = traefik.claims().stream().map(Claim::host).collect(Collectors.toSet());
+        this.hosts = Stream.concat(
+                        hostOwners.served().stream().flatMap(List::stream),
+                        hostOwners.refused().stream().map(Refusal::claim))
+                .filter(claim -> claim.source() == Claim.Source.TRAEFIK)
+                .map(Claim::host)
+                .collect(Collectors.toSet());
         registry.services()
                 .values()
                 .forEach(service ->
                         service.port().ifPresent(port -> ports.put(port, service.name() + " of services.yaml")));
     }
 
-    static ContainerContest of(Registry registry, Map<NodeName, List<PublishedService>> offers, HeardClaims traefik) {
-        ContainerContest contest = new ContainerContest(registry, traefik);
-        PublishedHosts owned = PublishedHosts.of(registry, offers, traefik);
+    /**
+     * Settles the conflicts between these containers.
+     *
+     * @param hostOwners the owners of the host names, by both kinds of label
+     */
+    public static ContainerContest of(
+            Registry registry, Map<NodeName, List<PublishedService>> offers, Ownership hostOwners, NodeStates nodes) {
+        ContainerContest contest = new ContainerContest(registry, hostOwners);
+        PublishedHosts owned = PublishedHosts.of(offers, hostOwners);
         contest.lost.addAll(owned.contested());
         contest.refused.addAll(owned.refused());
         List<ContainerPool> pools = ContainerPool.of(owned.offers());
         // Name the HTTP services first: their name is their host name, while a TCP service can be renamed in a
         // conflict.
         pools.stream()
-                .flatMap(pool -> pool.inItsPlace(pools, traefik.nodes()).stream())
+                .flatMap(pool -> pool.inItsPlace(pools, nodes).stream())
                 .distinct()
                 .sorted(Comparator.comparing(pool -> pool.offer().section() == Section.TCP))
                 .forEach(contest::enter);
@@ -63,7 +75,7 @@ final class ContainerContest {
     }
 
     /** Returns the claims that lost a host name in a conflict between Traefik's labels and {@code outrider.http}. */
-    List<Refusal> contested() {
+    public List<Refusal> contested() {
         return List.copyOf(lost);
     }
 
@@ -77,7 +89,7 @@ final class ContainerContest {
     }
 
     /** Returns the containers that become no service, with the reasons. */
-    List<NotReached> refused() {
+    public List<NotReached> refused() {
         return List.copyOf(refused);
     }
 

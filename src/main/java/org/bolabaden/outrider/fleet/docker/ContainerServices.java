@@ -20,7 +20,6 @@ import org.bolabaden.outrider.config.registry.ServiceName;
 import org.bolabaden.outrider.config.registry.StatusRanges;
 import org.bolabaden.outrider.config.registry.UpstreamTls;
 import org.bolabaden.outrider.config.registry.Weight;
-import org.bolabaden.outrider.fleet.ownership.HeardClaims;
 import org.bolabaden.outrider.support.names.Endpoint;
 
 /**
@@ -30,12 +29,12 @@ import org.bolabaden.outrider.support.names.Endpoint;
  * @param self this node, as the registry calls it
  * @param ports the ports that are free on this node; HAProxy listens at no other
  */
-record ContainerServices(Registry registry, NodeName self, Set<Integer> ports) {
+public record ContainerServices(Registry registry, NodeName self, Set<Integer> ports) {
     /** Returns the registry with the containers' services added; unchanged if there are none. */
-    Registry with(Map<NodeName, List<PublishedService>> offers, HeardClaims traefik) {
+    public Registry with(ContainerContest contest) {
         Map<ServiceName, Service> all = new LinkedHashMap<>(registry.services());
         StringBuilder mark = new StringBuilder();
-        ContainerContest.of(registry, offers, traefik).served().forEach((name, pool) -> {
+        contest.served().forEach((name, pool) -> {
             Service service = service(name, pool);
             all.put(name, service);
             mark.append(name).append(service.port()).append(service.backends()).append(service.ownBinds());

@@ -10,8 +10,8 @@ import org.bolabaden.outrider.fleet.docker.NodeContainers.NotReached;
  * The containers that the other nodes report, divided into those that this release understands and those that it does
  * not. Pure.
  */
-record HeardContainers(Map<NodeName, List<PublishedService>> said) {
-    Map<NodeName, List<PublishedService>> understood() {
+public record HeardContainers(Map<NodeName, List<PublishedService>> said) {
+    public Map<NodeName, List<PublishedService>> understood() {
         Map<NodeName, List<PublishedService>> understood = new TreeMap<>(said);
         understood.replaceAll((node, services) -> services.stream()
                 .filter(service -> service.unknownKeys().isEmpty())
@@ -19,7 +19,7 @@ record HeardContainers(Map<NodeName, List<PublishedService>> said) {
         return understood;
     }
 
-    List<NotReached> refused() {
+    public List<NotReached> refused() {
         return said.entrySet().stream()
                 .flatMap(node -> node.getValue().stream()
                         .filter(service -> !service.unknownKeys().isEmpty())

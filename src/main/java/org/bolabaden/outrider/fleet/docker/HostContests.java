@@ -8,30 +8,33 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.fleet.ownership.Refusal;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.observe.Event;
+import org.bolabaden.outrider.support.observe.FaultTracker;
 
 /**
  * The host names in conflict because both a Traefik label and an {@code outrider.http} label ask for them. Pure.
  *
  * @param reasons for each host name, why the losing label was refused
  */
-record HostContests(Map<String, String> reasons) {
-    static HostContests of(List<Refusal> lost) {
+public record HostContests(Map<String, String> reasons) {
+    /** The state in which no host name is contested. */
+    public static final HostContests NONE = new HostContests(Map.of());
+
+    public static HostContests of(List<Refusal> lost) {
         return new HostContests(lost.stream()
                 .collect(Collectors.toMap(refusal -> refusal.claim().host(), Refusal::reason, (first, _) -> first)));
     }
 
-    Stream<Event> since(HostContests before) {
+    public Stream<Event> since(HostContests before) {
+        FaultTracker.Changes<String> hosts = FaultTracker.Changes.between(before.reasons.keySet(), reasons.keySet());
         return Stream.concat(
-                reasons.keySet().stream()
-                        .filter(host -> !before.reasons.containsKey(host))
+                hosts.begun().stream()
                         .map(host ->
                                 Event.warn("route_contested").service(host).reason(reasons.getOrDefault(host, ""))),
-                before.reasons.keySet().stream()
-                        .filter(host -> !reasons.containsKey(host))
+                hosts.ended().stream()
                         .map(host -> Event.info("route_settled").service(host).reason("one kind of label has it now")));
     }
 
-    List<Cause> causes(Instant now) {
+    public List<Cause> causes(Instant now) {
         return reasons.entrySet().stream()
                 .map(host -> Cause.ofConfiguration(
                         "owner",

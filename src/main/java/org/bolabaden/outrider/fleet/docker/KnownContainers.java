@@ -10,10 +10,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.NodeName;
-import org.bolabaden.outrider.config.registry.NodeSettings;
-import org.bolabaden.outrider.config.registry.Registry;
-import org.bolabaden.outrider.fleet.ownership.HeardClaims;
 import org.bolabaden.outrider.support.files.JsonFile;
 import org.bolabaden.outrider.support.json.JsonRecord;
 import org.bolabaden.outrider.support.json.JsonTrees;
@@ -29,7 +28,7 @@ import org.bolabaden.outrider.support.names.HostName;
  */
 public record KnownContainers(Map<NodeName, List<PublishedService>> services, Set<Integer> ports) {
     /** The state in which no container is known. */
-    static final KnownContainers NONE = new KnownContainers(Map.of(), Set.of());
+    public static final KnownContainers NONE = new KnownContainers(Map.of(), Set.of());
 
     private static final String NAME = "containers.json";
     private static final JsonFile<Stored> FILE = JsonFile.of(Stored.class, "containers");
@@ -55,27 +54,40 @@ public record KnownContainers(Map<NodeName, List<PublishedService>> services, Se
     }
 
     /**
-     * Returns the registry with the containers' services as the sidecar last saved them, for commands that render files
-     * without it.
+     * Chooses the ports that HAProxy binds: those that were free when they were first wanted. One port that is taken would keep HAProxy
+     * from loading its whole file.
+     *
+     * @param bound the ports that were chosen last
+     * @param free further ports at which no program listens
      */
-    public static Registry added(NodeSettings settings, Registry files, HeardClaims traefik) {
-        try {
-            KnownContainers known = settings.discovery().isEmpty() ? NONE : read(settings.stateDir());
-            return new ContainerServices(files, files.nameOf(settings.node()), known.ports())
-                    .with(known.services(), traefik);
-        } catch (IOException unreadable) {
-            // A command goes on without the containers' services if containers.json is unreadable. The sidecar reports
-            // it.
-            return files;
-        }
+    public static KnownContainers binding(
+            Map<NodeName, List<PublishedService>> services, Set<Integer> bound, Set<Integer> free) {
+        return new KnownContainers(
+                services,
+                services.values().stream()
+                        .flatMap(List::stream)
+                        .map(PublishedService::port)
+                        .filter(port -> bound.contains(port) || free.contains(port))
+                        .collect(Collectors.toSet()));
     }
 
-    static KnownContainers read(Path stateDirectory) throws IOException {
+    /** Returns the containers whose port another program has on this node. */
+    public Stream<NodeContainers.NotReached> atTakenPorts() {
+        return services.values().stream()
+                .flatMap(List::stream)
+                .filter(service -> service.port() > 0 && !ports.contains(service.port()))
+                .map(service -> new NodeContainers.NotReached(
+                        service.name(),
+                        "port " + service.port(),
+                        "another program listens there on this node, expected a port that is free on each"));
+    }
+
+    public static KnownContainers read(Path stateDirectory) throws IOException {
         return FILE.read(stateDirectory.resolve(NAME), Stored::toKnown).orElse(NONE);
     }
 
     /** Writes the file atomically. It is on the disk when this method returns. */
-    void write(Path stateDirectory) throws IOException {
+    public void write(Path stateDirectory) throws IOException {
         List<OfNode> nodes = services.entrySet().stream()
                 .map(one -> OfNode.of(one.getKey(), one.getValue()))
                 .toList();

@@ -1,18 +1,16 @@
 package org.bolabaden.outrider.fleet.docker;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.NodeName;
-import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.Section;
 import org.bolabaden.outrider.fleet.docker.NodeContainers.NotReached;
 import org.bolabaden.outrider.fleet.ownership.Claim;
-import org.bolabaden.outrider.fleet.ownership.HeardClaims;
 import org.bolabaden.outrider.fleet.ownership.NameOwners;
 import org.bolabaden.outrider.fleet.ownership.Ownership;
 import org.bolabaden.outrider.fleet.ownership.Refusal;
@@ -24,20 +22,27 @@ import org.bolabaden.outrider.fleet.ownership.Refusal;
  * @param offers each node's containers, without those that were refused their host name
  * @param refusals the refused requests for these host names, from either kind of label
  */
-record PublishedHosts(Map<NodeName, List<PublishedService>> offers, List<Refusal> refusals) {
-    static PublishedHosts of(Registry registry, Map<NodeName, List<PublishedService>> offers, HeardClaims traefik) {
-        List<Claim> claims = new ArrayList<>();
-        offers.forEach((node, services) ->
-                services.stream().filter(PublishedHosts::isHost).forEach(offer -> claims.add(claim(node, offer))));
-        Set<String> hosts = claims.stream().map(Claim::host).collect(Collectors.toSet());
-        traefik.claims().stream().filter(claim -> hosts.contains(claim.host())).forEach(claims::add);
-        Ownership ownership = new NameOwners(registry, traefik.nodes()).of(claims);
+public record PublishedHosts(Map<NodeName, List<PublishedService>> offers, List<Refusal> refusals) {
+    /** Returns the claims that the containers with {@code outrider.http} make. */
+    public static Stream<Claim> claims(Map<NodeName, List<PublishedService>> offers) {
+        return offers.entrySet().stream()
+                .flatMap(node -> node.getValue().stream()
+                        .filter(PublishedHosts::isHost)
+                        .map(offer -> claim(node.getKey(), offer)));
+    }
+
+    static PublishedHosts of(Map<NodeName, List<PublishedService>> offers, Ownership ownership) {
+        Set<String> hosts = claims(offers).map(Claim::host).collect(Collectors.toSet());
         Set<Claim> served = ownership.served().stream().flatMap(List::stream).collect(Collectors.toSet());
         Map<NodeName, List<PublishedService>> owned = new TreeMap<>(offers);
         owned.replaceAll((node, services) -> services.stream()
                 .filter(offer -> !isHost(offer) || served.contains(claim(node, offer)))
                 .toList());
-        return new PublishedHosts(owned, ownership.refused());
+        return new PublishedHosts(
+                owned,
+                ownership.refused().stream()
+                        .filter(refusal -> hosts.contains(refusal.claim().host()))
+                        .toList());
     }
 
     /** Returns the claims that lost a host name in a conflict between Traefik's labels and {@code outrider.http}. */

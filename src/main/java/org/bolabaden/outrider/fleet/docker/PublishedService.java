@@ -2,6 +2,7 @@ package org.bolabaden.outrider.fleet.docker;
 
 import java.time.Instant;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import org.bolabaden.outrider.config.registry.Section;
 import org.bolabaden.outrider.support.names.HostName;
@@ -94,7 +95,17 @@ public record PublishedService(
                 && (project.isEmpty() || other.project.isEmpty() || project.equals(other.project));
     }
 
-    PublishedService since(Instant when) {
+    /** Returns the text that tells this container's service from the others of its node. Copies on other nodes have the same. */
+    public String key() {
+        return String.join(
+                " ",
+                "outrider." + section.key(),
+                name.toLowerCase(Locale.ROOT),
+                project.orElse(""),
+                String.valueOf(port));
+    }
+
+    public PublishedService since(Instant when) {
         return new PublishedService(section, name, port, published, gone, project, when, unknownKeys);
     }
 

@@ -9,14 +9,15 @@ import org.bolabaden.outrider.config.registry.NodeName;
  * Recognises by its address a node that was renamed in services.yaml, so that its containers stay known until it
  * reports them under its new name. Pure.
  */
-final class RenamedNodes {
+public final class RenamedNodes {
     private RenamedNodes() {}
 
     /**
      * Returns a copy of the map with each renamed node's entry moved to its new name. The entry of a node that had an
      * address and was removed from services.yaml is dropped.
      */
-    static <T> Map<NodeName, T> carry(Map<NodeName, T> byNode, Map<NodeName, Node> before, Map<NodeName, Node> after) {
+    public static <T> Map<NodeName, T> carry(
+            Map<NodeName, T> byNode, Map<NodeName, Node> before, Map<NodeName, Node> after) {
         Map<NodeName, T> carried = new TreeMap<>(byNode);
         byNode.forEach((former, value) -> {
             Node was = before.get(former);

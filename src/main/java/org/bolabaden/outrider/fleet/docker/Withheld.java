@@ -8,37 +8,47 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.DiscoveryRules;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.support.names.HostName;
 
 /**
- * The hosts and routers that Outrider's own labels keep from being shared. Traefik drops a stopped container's router
- * later than Docker reports the stop. So each name is withheld a little longer, or it would be offered to the other
- * nodes in that moment. Not thread-safe.
+ * The hosts and routers that Outrider's own labels keep from being shared. Traefik drops a stopped container's router later than Docker
+ * reports the stop. So each name is withheld a little longer, or it would be offered to the other nodes in that moment. Immutable and pure.
+ *
+ * @param running the names of the running containers
+ * @param stopped the names of those that have just stopped, each with the time
  */
-final class Withheld {
+public record Withheld(Set<String> running, Map<String, Instant> stopped) {
+
+    /** The state in which nothing is withheld. */
+    public static final Withheld NONE = new Withheld(Set.of(), Map.of());
+
     private static final Duration AFTER_THE_STOP = Duration.ofSeconds(10);
 
-    private final Map<String, Instant> stopped = new HashMap<>();
-    private Set<String> running = Set.of();
+    /** Takes the names that the running containers' labels keep from being shared now. */
+    public Withheld after(Set<String> present, Instant now) {
+        Map<String, Instant> lately = new HashMap<>(stopped);
+        running.forEach(name -> lately.put(name, now));
+        lately.keySet().removeAll(present);
+        lately.values().removeIf(since -> since.plus(AFTER_THE_STOP).isBefore(now));
+        return new Withheld(present, lately);
+    }
 
-    /**
-     * Records the host and router names that running containers' labels keep from being shared with other nodes.
-     * Returns them sorted, together with those of containers that have just stopped.
-     */
-    List<String> with(Set<String> now, Instant at) {
-        running.forEach(name -> stopped.put(name, at));
-        running = now;
-        stopped.values().removeIf(since -> since.plus(AFTER_THE_STOP).isBefore(at));
-        return Stream.concat(now.stream(), stopped.keySet().stream())
-                .distinct()
+    /** Returns all withheld names, sorted. */
+    public List<String> names() {
+        return Stream.concat(running.stream(), stopped.keySet().stream())
                 .sorted()
                 .toList();
     }
 
-    /** Returns the registry with these hosts and routers excluded from sharing. */
-    static Registry from(Registry files, List<String> names) {
+    /** Returns the configuration with these hosts and routers excluded from sharing. */
+    public static Configuration from(Configuration files, List<String> names) {
+        return names.isEmpty() ? files : new Configuration(files.settings(), from(files.registry(), names), files.at());
+    }
+
+    private static Registry from(Registry files, List<String> names) {
         DiscoveryRules rules = files.discovery();
         Stream<String> hosts = names.stream().filter(HostName::isValid).map(host -> "!" + host);
         return new Registry(

@@ -1,6 +1,9 @@
 package org.bolabaden.outrider.fleet.ownership;
 
 import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /**
  * The claims that serve their hosts, and those that were refused.
@@ -12,5 +15,18 @@ public record Ownership(List<List<Claim>> served, List<Refusal> refused) {
     public Ownership {
         served = List.copyOf(served);
         refused = List.copyOf(refused);
+    }
+
+    /** Returns the claims by Traefik's labels, to the hosts that no container has won by {@code outrider.http}. */
+    public Ownership ofTraefik() {
+        Set<String> taken = served.stream()
+                .map(List::getFirst)
+                .filter(claim -> claim.source() == Claim.Source.OUTRIDER)
+                .map(Claim::host)
+                .collect(Collectors.toSet());
+        Predicate<Claim> counts = claim -> claim.source() == Claim.Source.TRAEFIK && !taken.contains(claim.host());
+        return new Ownership(
+                served.stream().filter(twins -> counts.test(twins.getFirst())).toList(),
+                refused.stream().filter(refusal -> counts.test(refusal.claim())).toList());
     }
 }

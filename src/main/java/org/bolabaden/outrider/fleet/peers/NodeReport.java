@@ -13,6 +13,7 @@ import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.fleet.certificates.CertificateReport;
 import org.bolabaden.outrider.fleet.discovery.NodeOffers;
 import org.bolabaden.outrider.fleet.docker.PublishedService;
+import org.bolabaden.outrider.fleet.routing.AgeReport;
 import org.bolabaden.outrider.health.drain.DrainId;
 import org.bolabaden.outrider.health.drain.LocalDrains;
 import org.bolabaden.outrider.health.drain.RemainingSessions;
@@ -38,6 +39,7 @@ import org.bolabaden.outrider.health.verdicts.Verdict;
  * @param vouched the keys of its routes whose containers it checks and finds healthy
  * @param certificates the certificates that it holds; empty without {@code certificates:}
  * @param edition the registry that it offers to its peers; empty unless distribution.yaml has {@code method: peers}
+ * @param ages what it says about the ages of claims
  */
 public record NodeReport(
         NodeName node,
@@ -55,7 +57,8 @@ public record NodeReport(
         Map<String, String> deadProxies,
         Set<String> vouched,
         Optional<CertificateReport> certificates,
-        Optional<Edition> edition) {
+        Optional<Edition> edition,
+        AgeReport ages) {
     public NodeReport {
         containers = List.copyOf(containers);
         notUp = Map.copyOf(notUp);
@@ -94,7 +97,8 @@ public record NodeReport(
                 Map.of(),
                 Set.of(),
                 Optional.empty(),
-                Optional.empty());
+                Optional.empty(),
+                AgeReport.NONE);
     }
 
     /**
@@ -113,6 +117,11 @@ public record NodeReport(
             copy.containers = published;
             copy.deadProxies = dead;
         });
+    }
+
+    /** Returns a copy with these ages of claims. */
+    public NodeReport remembering(AgeReport told) {
+        return NodeReportCopy.of(this, copy -> copy.ages = told);
     }
 
     /** Returns a copy with these certificates. */

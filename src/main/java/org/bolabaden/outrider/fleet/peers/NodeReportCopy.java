@@ -11,6 +11,7 @@ import org.bolabaden.outrider.config.registry.NodeName;
 import org.bolabaden.outrider.fleet.certificates.CertificateReport;
 import org.bolabaden.outrider.fleet.discovery.NodeOffers;
 import org.bolabaden.outrider.fleet.docker.PublishedService;
+import org.bolabaden.outrider.fleet.routing.AgeReport;
 import org.bolabaden.outrider.health.drain.DrainId;
 import org.bolabaden.outrider.health.drain.LocalDrains;
 import org.bolabaden.outrider.health.drain.RemainingSessions;
@@ -29,6 +30,7 @@ final class NodeReportCopy {
     Set<String> vouched;
     Optional<CertificateReport> certificates;
     Optional<Edition> edition;
+    AgeReport ages;
 
     private NodeReportCopy(NodeReport original) {
         node = original.node();
@@ -42,6 +44,7 @@ final class NodeReportCopy {
         vouched = original.vouched();
         certificates = original.certificates();
         edition = original.edition();
+        ages = original.ages();
     }
 
     /** Returns a copy of the report, with the parts that {@code change} assigns. */
@@ -64,6 +67,7 @@ final class NodeReportCopy {
                 copy.deadProxies,
                 copy.vouched,
                 copy.certificates,
-                copy.edition);
+                copy.edition,
+                copy.ages);
     }
 }

@@ -24,6 +24,8 @@ import org.bolabaden.outrider.config.registry.NodeName;
 import org.bolabaden.outrider.fleet.certificates.CertificateReportJson;
 import org.bolabaden.outrider.fleet.discovery.OffersJson;
 import org.bolabaden.outrider.fleet.docker.PublishedServicesJson;
+import org.bolabaden.outrider.fleet.routing.AgeReport;
+import org.bolabaden.outrider.fleet.routing.AgeReportJson;
 import org.bolabaden.outrider.health.drain.Drain;
 import org.bolabaden.outrider.health.drain.DrainId;
 import org.bolabaden.outrider.health.drain.DrainJson;
@@ -46,6 +48,7 @@ public final class NodeReportJson {
     private static final String CONTAINERS = "containers";
     private static final String DEAD_PROXIES = "dead_proxies";
     private static final String VOUCHED = "vouched";
+    private static final String AGES = "ages";
     private static final String EDITION = "edition";
     private static final String CERTIFICATES = "certificates";
 
@@ -80,6 +83,9 @@ public final class NodeReportJson {
                 .sorted(Comparator.comparing(entry -> entry.getKey().value()))
                 .forEach(entry -> peers.put(entry.getKey().value(), entry.getValue()));
         view.offers().ifPresent(offers -> OffersJson.write(offers, root.putObject(DISCOVERED)));
+        if (!view.ages().equals(AgeReport.NONE)) {
+            AgeReportJson.write(view.ages(), root.putObject(AGES));
+        }
         if (!view.containers().isEmpty()) {
             PublishedServicesJson.write(view.containers(), root.putArray(CONTAINERS));
         }
@@ -136,7 +142,8 @@ public final class NodeReportJson {
                                 proxy -> text(root.path(DEAD_PROXIES).path(proxy)))),
                 bounded(root.path(VOUCHED)).valueStream().map(JsonNode::asText).collect(Collectors.toUnmodifiableSet()),
                 CertificateReportJson.read(root.path(CERTIFICATES)),
-                Edition.read(root.path(EDITION).asText()));
+                Edition.read(root.path(EDITION).asText()),
+                AgeReportJson.read(root.path(AGES)));
     }
 
     private static String text(JsonNode node) {

@@ -14,6 +14,8 @@ import java.util.stream.Collectors;
 import org.bolabaden.outrider.config.registry.NodeName;
 import org.bolabaden.outrider.fleet.discovery.NodeOffers;
 import org.bolabaden.outrider.fleet.docker.PublishedService;
+import org.bolabaden.outrider.fleet.routing.AgeReport;
+import org.bolabaden.outrider.fleet.routing.PeerFacts;
 import org.bolabaden.outrider.health.drain.Drain;
 import org.bolabaden.outrider.health.drain.DrainId;
 import org.bolabaden.outrider.health.drain.DrainSource;
@@ -227,6 +229,15 @@ public final class Peers implements DrainSource {
             }
         });
         return all;
+    }
+
+    /** Returns what the routing needs of the peers' reports. */
+    public PeerFacts facts() {
+        Map<NodeName, AgeReport> ages = new LinkedHashMap<>();
+        members.forEach((node, member) -> member.view()
+                .filter(view -> member.heard().isPresent())
+                .ifPresent(view -> ages.put(node, view.ages())));
+        return new PeerFacts(offers(), containers(), ages);
     }
 
     /** Returns the published containers of each peer that was heard since this process began. */

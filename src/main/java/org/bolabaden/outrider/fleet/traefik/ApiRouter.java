@@ -24,13 +24,15 @@ final class ApiRouter {
 
     private final ApiKey key;
     private final ApiEntryPoints entryPoints;
+    private final RouterWriter writer;
     private Optional<Written> last = Optional.empty();
     private List<InetAddress> sources = List.of(InetAddress.getLoopbackAddress());
     private boolean unlogged;
 
-    private record Written(Path file, String text) {}
+    private record Written(Path file, ApiRouterFile routers) {}
 
-    ApiRouter(ApiKey key, ApiEntryPoints entryPoints) {
+    ApiRouter(ApiKey key, ApiEntryPoints entryPoints, RouterWriter writer) {
+        this.writer = writer;
         this.key = key;
         this.entryPoints = entryPoints;
     }
@@ -43,7 +45,8 @@ final class ApiRouter {
     void keep(Path rendered, NodeSettings.Traefik settings, List<InetAddress> addresses) throws IOException {
         Path file = RouterFile.API.beside(rendered);
         if (last.isEmpty() && Files.isReadable(file)) {
-            entryPoints.resume(ApiRouterFile.entryPoints(new String(Files.readAllBytes(file), StandardCharsets.UTF_8)));
+            entryPoints.resume(
+                    ApiRouterFile.entryPointsIn(new String(Files.readAllBytes(file), StandardCharsets.UTF_8)));
         }
         sources = addresses;
         writeIfChanged(rendered, settings);
@@ -61,10 +64,10 @@ final class ApiRouter {
         Path file = RouterFile.API.beside(rendered);
         Written next = new Written(
                 file,
-                ApiRouterFile.text(key, sources, entryPoints.names(settings), entryPoints.needsDefaults(), unlogged));
+                new ApiRouterFile(key, sources, entryPoints.names(settings), entryPoints.needsDefaults(), unlogged));
         if (!last.equals(Optional.of(next)) || !Files.exists(file)) {
             try {
-                RouterFile.API.write(rendered, next.text());
+                writer.keep(List.of(rendered), next.routers());
             } catch (IOException refused) {
                 throw new IOException(ApiHealth.ROUTER_NOT_WRITTEN + " in " + file.getParent(), refused);
             }

@@ -9,7 +9,7 @@ import org.bolabaden.outrider.fleet.traefik.model.FileAdapter;
 import org.bolabaden.outrider.fleet.traefik.model.Kind;
 
 /**
- * The text of {@code outrider-api.yaml}: a router to Traefik's API for this machine and this process alone. It holds no secret.
+ * The content of {@code outrider-api.yaml}: a router to Traefik's API for this machine and this process alone. It holds no secret.
  *
  * <ul>
  *   <li>The rule is a {@code Host} alone. That reads the same in both rule syntaxes and causes no warning. No other router can take a
@@ -17,8 +17,15 @@ import org.bolabaden.outrider.fleet.traefik.model.Kind;
  *   <li>The TLS options are its own, so that the default ones ({@code sniStrict}, client certificates) do not refuse the handshake.
  *   <li>The router has TLS at each of its entry points. A plain entry point then accepts TLS for this host, and its redirect does not apply.
  * </ul>
+ *
+ * @param sources this machine's addresses
+ * @param entryPoints the entry points at which the router listens
+ * @param atDefaults true if it listens at Traefik's default entry points too
+ * @param unlogged true to keep the router out of the access log; Traefik before 3.3 drops all files if it meets that key
  */
-final class ApiRouterFile {
+record ApiRouterFile(
+        ApiKey key, List<InetAddress> sources, List<String> entryPoints, boolean atDefaults, boolean unlogged)
+        implements OwnRouters {
     static final String NAME = RouterFile.API.fileName();
 
     /**
@@ -39,19 +46,13 @@ final class ApiRouterFile {
      */
     static final int NOT_LOCAL = 412;
 
-    private ApiRouterFile() {}
+    @Override
+    public RouterFile file() {
+        return RouterFile.API;
+    }
 
-    /**
-     * Returns the text of the file.
-     *
-     * @param sources this machine's addresses
-     * @param entryPoints the entry points at which the router listens
-     * @param atDefaults true if it listens at Traefik's default entry points too
-     * @param unlogged true to keep the router out of the access log; Traefik before 3.3 drops all files if it meets
-     *     that key
-     */
-    static String text(
-            ApiKey key, List<InetAddress> sources, List<String> entryPoints, boolean atDefaults, boolean unlogged) {
+    @Override
+    public String text() {
         List<String> local = sources.stream().map(InetAddress::getHostAddress).toList();
         RouterFileText file = new RouterFileText(
                         "its own way to Traefik's API. Host name and password are new at each start.")
@@ -76,7 +77,7 @@ final class ApiRouterFile {
     }
 
     /** Returns the entry points that the text of such a file names. */
-    static List<String> entryPoints(String text) {
+    static List<String> entryPointsIn(String text) {
         return FileAdapter.read(NAME, text).http().routers().values().stream()
                 .flatMap(router -> router.entryPoints().stream())
                 .distinct()

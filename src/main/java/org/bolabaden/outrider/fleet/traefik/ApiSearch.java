@@ -24,7 +24,7 @@ final class ApiSearch {
     // The address of Traefik's API if its settings have only `api: {insecure: true}`.
     private static final URI USUAL = URI.create("http://127.0.0.1:8080");
 
-    private final OwnWayToApi own = new OwnWayToApi();
+    private final OwnWayToApi own;
     private Optional<TraefikApi> answering = Optional.empty();
     private List<URI> searched = List.of();
     private Map<String, String> sentKey = Map.of();
@@ -49,6 +49,10 @@ final class ApiSearch {
         boolean silent() {
             return silent;
         }
+    }
+
+    ApiSearch(RouterWriter writer) {
+        this.own = new OwnWayToApi(writer);
     }
 
     /** The address that the settings give for the API. */

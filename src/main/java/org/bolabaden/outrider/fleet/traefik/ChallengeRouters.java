@@ -1,21 +1,25 @@
 package org.bolabaden.outrider.fleet.traefik;
 
-import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import org.bolabaden.outrider.config.registry.Hops;
-import org.bolabaden.outrider.config.registry.NodeSettings;
 import org.bolabaden.outrider.fleet.traefik.model.Kind;
 import org.bolabaden.outrider.support.names.Endpoint;
 
 /**
- * Writes outrider-acme.yaml: the Traefik routers that let a node pass an ACME HTTP-01 challenge, whichever node the
+ * The Traefik routers that let a node pass an ACME HTTP-01 challenge, whichever node the
  * certificate authority connects to.
  *
  * <p>They send the challenge request to Outrider, which asks all nodes for the answer. While Outrider is down, Traefik
  * answers its own challenges as it does without these routers.
+ *
+ * @param entryPoints the entry points at which Traefik answers challenges
+ * @param relay the address at which Outrider answers challenges
+ * @param oldRules true if Traefik reads rules in the syntax of Traefik 2
+ * @param marked true if all nodes mark their requests, so that {@link #HEADER} need not count from a visitor
  */
-public final class ChallengeRouters {
+public record ChallengeRouters(List<String> entryPoints, Endpoint relay, boolean oldRules, boolean marked)
+        implements OwnRouters {
     /** The path at which a certificate authority fetches an HTTP-01 challenge. */
     public static final String PATH = "/.well-known/acme-challenge/";
     /** The header that marks Outrider's own challenge requests, so that Traefik does not send them back to Outrider. */
@@ -31,37 +35,13 @@ public final class ChallengeRouters {
     private static final String OWN_HANDLER = "acme-http@internal";
     private static final int PRIORITY = 1_000_000;
 
-    private ChallengeRouters() {}
-
-    /**
-     * Writes the challenge routers into Traefik's directory.
-     *
-     * @param entryPoints the entry points at which Traefik answers challenges
-     * @param relay the address at which Outrider answers challenges
-     * @param oldRules true if Traefik reads rules in the syntax of Traefik 2
-     * @param marked true if all nodes mark their requests, so that {@link #HEADER} need not count from a visitor
-     * @throws IOException when the file cannot be written
-     */
-    public static void write(
-            List<NodeSettings.Template> templates,
-            List<String> entryPoints,
-            Endpoint relay,
-            boolean oldRules,
-            boolean marked)
-            throws IOException {
-        RouterFile.CHALLENGES.keep(templates, text(entryPoints, relay, oldRules, marked));
+    @Override
+    public RouterFile file() {
+        return RouterFile.CHALLENGES;
     }
 
-    /**
-     * Removes the file with the challenge routers, if it exists.
-     *
-     * @throws IOException when the file cannot be removed
-     */
-    public static void remove(List<NodeSettings.Template> templates) throws IOException {
-        RouterFile.CHALLENGES.remove(templates);
-    }
-
-    private static String text(List<String> entryPoints, Endpoint relay, boolean oldRules, boolean marked) {
+    @Override
+    public String text() {
         String header = oldRules ? "Headers" : "Header";
         String ofNode = marked ? " && " + header + "Regexp(`" + Hops.MARK + "`, `^" + Hops.MARK_PREFIX + "`)" : "";
         String path = "PathPrefix(`" + PATH + "`) && ";

@@ -1,6 +1,5 @@
 package org.bolabaden.outrider.fleet.traefik;
 
-import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -11,15 +10,20 @@ import org.bolabaden.outrider.fleet.traefik.model.Kind;
 import org.bolabaden.outrider.support.names.Endpoint;
 
 /**
- * Writes the Traefik routers with which nodes test their connections to each other, in a file of their own.
+ * The Traefik routers with which nodes test their connections to each other, in a file of their own.
  *
  * <p>A node sends a TLS ClientHello with a special server name, one for each property to test. If the router
  * {@code :hop:proof} matches, Traefik closes the connection, which means yes; a TLS answer means no. No name leads to
  * an application: {@code :hop:listener} forwards to HAProxy, which takes the ClientHello for a bad request.
  *
  * <p>They are TCP routers, because a login or an address list at the entry point would answer before any HTTP router.
+ *
+ * @param entryPoints the entry points for visitors
+ * @param nodes the addresses of all nodes
+ * @param listener where HAProxy listens for the PROXY hop; empty if it does not
  */
-public final class HopRouters {
+public record HopRouters(List<String> entryPoints, List<String> nodes, Optional<Endpoint> listener)
+        implements OwnRouters {
     /**
      * The TLS server name that tests whether an address is an entry point for visitors. Traefik closes the connection
      * only if it is.
@@ -46,40 +50,18 @@ public final class HopRouters {
 
     private static final int PRIORITY = 1_000_000;
 
-    private HopRouters() {}
-
     /** Returns true if Outrider writes files for a Traefik, so that the hop routers can be written beside them. */
     public static boolean canBeWritten(List<NodeSettings.Template> templates) {
         return !ProviderFiles.rendered(templates).isEmpty();
     }
 
-    /**
-     * Writes the hop routers into Traefik's directory.
-     *
-     * @param entryPoints the entry points for visitors
-     * @param nodes the addresses of all nodes
-     * @param listener where HAProxy listens for the PROXY hop; empty if it does not
-     * @throws IOException when the file cannot be written
-     */
-    public static void write(
-            List<NodeSettings.Template> templates,
-            List<String> entryPoints,
-            List<String> nodes,
-            Optional<Endpoint> listener)
-            throws IOException {
-        RouterFile.HOP.keep(templates, text(entryPoints, nodes, listener));
+    @Override
+    public RouterFile file() {
+        return RouterFile.HOP;
     }
 
-    /**
-     * Removes the file of Traefik routers with which nodes test their connections to each other, if it exists.
-     *
-     * @throws IOException when the file cannot be removed
-     */
-    public static void remove(List<NodeSettings.Template> templates) throws IOException {
-        RouterFile.HOP.remove(templates);
-    }
-
-    private static String text(List<String> entryPoints, List<String> nodes, Optional<Endpoint> listener) {
+    @Override
+    public String text() {
         String rule = Stream.concat(
                         Stream.of("HostSNI(`" + DOOR + "`)", from(SOURCE, MADE_UP)),
                         nodes.stream().map(node -> from(NODE, node)))

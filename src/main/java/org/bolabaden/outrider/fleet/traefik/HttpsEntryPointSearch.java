@@ -19,8 +19,12 @@ import org.bolabaden.outrider.config.registry.NodeSettings;
  * API's answer is used only if it shows such an entry point.
  */
 final class HttpsEntryPointSearch {
-    private final TraefikReader reader = new TraefikReader(new ApiHealth(event -> {}));
+    private final TraefikReader reader;
     private boolean pending;
+
+    HttpsEntryPointSearch(RouterWriter writer) {
+        this.reader = new TraefikReader(new ApiHealth(event -> {}), writer);
+    }
 
     /**
      * Returns a snapshot from Traefik's API if it shows an HTTPS entry point that leaves TLS to its routers. Otherwise

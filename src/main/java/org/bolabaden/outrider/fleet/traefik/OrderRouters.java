@@ -1,7 +1,5 @@
 package org.bolabaden.outrider.fleet.traefik;
 
-import java.io.IOException;
-import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -14,39 +12,27 @@ import org.bolabaden.outrider.support.names.Endpoint;
 /**
  * The routers that lead an authority's HTTP-01 challenges to Outrider. They exist only while a node of the fleet orders, and only for the
  * names that it orders, so that a container or a resolver that gets certificates of its own is left alone.
+ * One router is for HTTP, and one for HTTPS in case HTTP is redirected.
+ *
+ * @param names valid host names
+ * @param listener where Outrider answers challenges
+ * @param running Traefik's configuration, as far as its API has shown it
  */
-public final class OrderRouters {
+public record OrderRouters(NodeSettings.Traefik traefik, List<String> names, Endpoint listener, TraefikConfig running)
+        implements OwnRouters {
     private static final String NAME = ":acme:order";
 
     // The priority of the routers for ACME challenges: above any that a label is likely to set, and within what Traefik
     // allows on every machine.
     private static final int PRIORITY = 2_000_000_000;
 
-    private OrderRouters() {}
-
-    /**
-     * Writes the Traefik routers that send HTTP-01 challenges to Outrider, for the host names whose certificates are
-     * being ordered.
-     *
-     * @param names valid host names
-     * @param listener where Outrider answers challenges
-     * @param running Traefik's configuration, as far as its API has shown it
-     */
-    public static void write(NodeSettings settings, Collection<String> names, Endpoint listener, TraefikConfig running)
-            throws IOException {
-        RouterFile.ORDERS.keep(settings.templates(), text(settings.traefik(), names, listener, running));
+    @Override
+    public RouterFile file() {
+        return RouterFile.ORDERS;
     }
 
-    /** Removes outrider-orders.yaml, the Traefik routers for the challenges of certificate orders, if it exists. */
-    public static void remove(NodeSettings settings) throws IOException {
-        RouterFile.ORDERS.remove(settings.templates());
-    }
-
-    /**
-     * Returns the YAML of two routers for ACME challenges: one for HTTP, and one for HTTPS in case HTTP is redirected.
-     */
-    static String text(
-            NodeSettings.Traefik traefik, Collection<String> names, Endpoint listener, TraefikConfig running) {
+    @Override
+    public String text() {
         String rule = names.stream()
                 .map(OwnRouter::hostByPattern)
                 .collect(Collectors.joining(" || ", "PathPrefix(`" + ChallengeRouters.PATH + "`) && (", ")"));

@@ -34,13 +34,13 @@ final class OwnWayToApi {
 
     private record Refusal(long at, ApiWays ways, String why) {}
 
-    OwnWayToApi() {
-        this(ApiRouter.PATIENCE, AFTER_REFUSAL);
+    OwnWayToApi(RouterWriter writer) {
+        this(writer, ApiRouter.PATIENCE, AFTER_REFUSAL);
     }
 
-    OwnWayToApi(Duration patience, Duration afterRefusal) {
+    OwnWayToApi(RouterWriter writer, Duration patience, Duration afterRefusal) {
         this.entryPoints = new ApiEntryPoints(patience);
-        this.router = new ApiRouter(key, entryPoints);
+        this.router = new ApiRouter(key, entryPoints, writer);
         this.afterRefusal = afterRefusal;
     }
 

@@ -25,7 +25,8 @@ import org.bolabaden.outrider.support.names.Endpoint;
  * @param oldRules whether Traefik reads rules as Traefik 2 did
  */
 public record PassedRouters(
-        List<Tcp> tcp, List<Misdirected> misdirected, Map<Integer, String> proofs, long mark, boolean oldRules) {
+        List<Tcp> tcp, List<Misdirected> misdirected, Map<Integer, String> proofs, long mark, boolean oldRules)
+        implements OwnRouters {
     private static final String PREFIX = ":passed:";
     private static final String MISDIRECTED = ":passed:misdirected";
     private static final String CLOSED = ":passed:closed:";
@@ -45,15 +46,6 @@ public record PassedRouters(
     /** Returns the server name whose connections Traefik closes at the entry point with that port, and at no other. */
     public static String door(int port) {
         return "port-" + port + ".outrider.invalid";
-    }
-
-    /** Writes the text into Traefik's directory, or removes the file if there is no text. */
-    public static void keep(List<NodeSettings.Template> templates, Optional<String> text) throws IOException {
-        if (text.isPresent()) {
-            RouterFile.PASSED.keep(templates, text.get());
-        } else {
-            RouterFile.PASSED.remove(templates);
-        }
     }
 
     /** Returns true if the file in Traefik's directory passes connections to another node. */
@@ -87,6 +79,12 @@ public record PassedRouters(
         return !tcp.isEmpty() || !proofs.isEmpty();
     }
 
+    @Override
+    public RouterFile file() {
+        return RouterFile.PASSED;
+    }
+
+    @Override
     public String text() {
         RouterFileText file =
                 new RouterFileText("these connections are passed through to the nodes that have their names.");

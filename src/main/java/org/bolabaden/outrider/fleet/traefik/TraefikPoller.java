@@ -6,7 +6,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.DiscoverySettings;
@@ -38,15 +37,14 @@ public final class TraefikPoller implements Stage {
     private static final Duration LONGEST_TURN = Duration.ofMinutes(2);
 
     private final Supplier<Configuration> files;
+    private final Discovering discovery;
     private final ApiHealth health;
     private final TraefikReader reader;
     private final TlsChallengeCache tlsChallenge = new TlsChallengeCache();
-    private final HttpsEntryPointSearch door = new HttpsEntryPointSearch();
+    private final HttpsEntryPointSearch door;
     private final Worker worker;
     private final AllRouters allRouters = new AllRouters(this::wakeUp);
     private volatile Planning planner = (snapshot, pending) -> {};
-    private volatile Discovering discovery = (traefik, version, edge, now, challenge) -> {};
-    private volatile Consumer<TraefikApi> asker = api -> {};
     private Optional<Configuration> readBy = Optional.empty();
     private long read = System.nanoTime() - PACE.toNanos();
     private long paced = read;
@@ -75,17 +73,23 @@ public final class TraefikPoller implements Stage {
                 URI edge,
                 Configuration now,
                 BooleanSupplier tlsChallenge);
+
+        /** May ask the API for more. It is called every second while the API answers. */
+        default void ask(TraefikApi api) {}
     }
 
     /**
      * Creates a poller that reads nothing until it is started.
      *
      * @param files supplies Outrider's present configuration
+     * @param writer takes Outrider's own router to the API
      */
-    public TraefikPoller(Supplier<Configuration> files, EventSink events) {
+    public TraefikPoller(Supplier<Configuration> files, RouterWriter writer, Discovering discovery, EventSink events) {
         this.files = files;
         this.health = new ApiHealth(events);
-        this.reader = new TraefikReader(health);
+        this.reader = new TraefikReader(health, writer);
+        this.door = new HttpsEntryPointSearch(writer);
+        this.discovery = discovery;
         this.worker = new Worker(
                 "traefik-poller",
                 LONGEST_TURN,
@@ -100,16 +104,6 @@ public final class TraefikPoller implements Stage {
 
     public void planWith(Planning listener) {
         planner = listener;
-    }
-
-    /**
-     * Connects discovery; call it before the start.
-     *
-     * @param everySecond may ask the API for more, on the poller's thread
-     */
-    public void discoverWith(Discovering listener, Consumer<TraefikApi> everySecond) {
-        discovery = listener;
-        asker = everySecond;
     }
 
     public ApiHealth health() {
@@ -180,7 +174,7 @@ public final class TraefikPoller implements Stage {
         }
         if (due) {
             paced = began;
-            reader.api().ifPresent(asker);
+            reader.api().ifPresent(discovery::ask);
         }
         Duration left = BETWEEN_LOOKS.minusNanos(System.nanoTime() - began);
         if (left.isNegative()) {

@@ -10,14 +10,15 @@ import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 
 /** Reads the user's files and Traefik's API into snapshots. While the API fails, its last answer counts. Not thread-safe. */
 final class TraefikReader {
-    private final ApiSearch search = new ApiSearch();
+    private final ApiSearch search;
     private final ProviderFiles files = new ProviderFiles();
     private final TraefikLists lists = new TraefikLists();
     private final ApiHealth health;
     private volatile TraefikSnapshot last = TraefikSnapshot.NOTHING;
     private Optional<JsonNode> counts = Optional.empty();
 
-    TraefikReader(ApiHealth health) {
+    TraefikReader(ApiHealth health, RouterWriter writer) {
+        this.search = new ApiSearch(writer);
         this.health = health;
     }
 

@@ -15,12 +15,12 @@ import org.bolabaden.outrider.config.registry.BackendId;
 import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.NodeName;
 import org.bolabaden.outrider.config.registry.Stage;
-import org.bolabaden.outrider.fleet.discovery.DiscoveryStage;
 import org.bolabaden.outrider.fleet.discovery.WatchedBackend;
 import org.bolabaden.outrider.fleet.discovery.ways.CheckStreak;
 import org.bolabaden.outrider.fleet.discovery.ways.EdgeFollower;
 import org.bolabaden.outrider.fleet.discovery.ways.EdgeState;
 import org.bolabaden.outrider.fleet.discovery.ways.EdgeWatcher;
+import org.bolabaden.outrider.fleet.routing.RoutingStage;
 import org.bolabaden.outrider.health.probe.FailureReason;
 import org.bolabaden.outrider.health.probe.ProbeEngine;
 import org.bolabaden.outrider.health.probe.ProbeListener;
@@ -41,7 +41,7 @@ public final class ContainerWatch implements ProbeListener, Stage {
     // latency and flap penalty. Changes are reported without that wait.
     private static final int RESTING_INTERVALS = 5;
 
-    private final DiscoveryStage discovery;
+    private final RoutingStage discovery;
     private final HealthTracker health;
     private final ProbeListener judge;
     private final ProbeMetrics counts;
@@ -65,7 +65,7 @@ public final class ContainerWatch implements ProbeListener, Stage {
      * @param judge receives the backends' check results, both real and inferred
      * @param counts counts the checks that were really made
      */
-    public ContainerWatch(DiscoveryStage discovery, HealthTracker health, ProbeListener judge, ProbeMetrics counts) {
+    public ContainerWatch(RoutingStage discovery, HealthTracker health, ProbeListener judge, ProbeMetrics counts) {
         this.discovery = discovery;
         this.edges = discovery.links().edges();
         this.health = health;

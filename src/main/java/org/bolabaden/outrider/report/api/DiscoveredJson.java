@@ -146,7 +146,7 @@ public final class DiscoveredJson {
                         .flatMap(service -> route(service).stream())
                         .toList(),
                 Stream.concat(
-                                stages.containers().notReached().stream()
+                                stages.discovery().notReached().stream()
                                         .map(one -> new Home(one.container(), one.label(), one.reason())),
                                 status.home().stream()
                                         .map(home -> new Home(home.router(), ShownRule.of(home.rule()), home.reason())))

@@ -8,10 +8,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
-import org.bolabaden.outrider.fleet.discovery.DiscoveryStage;
 import org.bolabaden.outrider.fleet.discovery.NodeOffers;
 import org.bolabaden.outrider.fleet.peers.NodeReport;
 import org.bolabaden.outrider.fleet.peers.PeerExchange;
+import org.bolabaden.outrider.fleet.routing.RoutingStage;
 import org.bolabaden.outrider.report.stages.Stages;
 import org.jspecify.annotations.Nullable;
 
@@ -29,7 +29,7 @@ class WaitingPeers {
     private static final Pattern MILLIS = Pattern.compile("[0-9]{1,9}");
 
     private final Vertx vertx;
-    private final DiscoveryStage discovery;
+    private final RoutingStage discovery;
     private final Set<Waiting> waiting = ConcurrentHashMap.newKeySet();
 
     private record Waiting(Context loop, Runnable next) {}

@@ -17,6 +17,7 @@ import org.bolabaden.outrider.apply.haproxy.ActualState;
 import org.bolabaden.outrider.apply.haproxy.HaproxyStage;
 import org.bolabaden.outrider.apply.haproxy.RemainingSessionsCounter;
 import org.bolabaden.outrider.apply.haproxy.SessionCount;
+import org.bolabaden.outrider.apply.proxyfiles.ProxyFiles;
 import org.bolabaden.outrider.apply.render.OutputStage;
 import org.bolabaden.outrider.apply.traefik.RunningTraefik;
 import org.bolabaden.outrider.config.distribution.DistributionStage;
@@ -27,11 +28,12 @@ import org.bolabaden.outrider.config.registry.NodeSettings;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.running.RegistryStage;
-import org.bolabaden.outrider.fleet.discovery.DiscoveryStage;
-import org.bolabaden.outrider.fleet.docker.ContainerStage;
 import org.bolabaden.outrider.fleet.peers.CheckSharingStage;
 import org.bolabaden.outrider.fleet.peers.NodeReport;
 import org.bolabaden.outrider.fleet.peers.PeerStage;
+import org.bolabaden.outrider.fleet.routing.OwnReport;
+import org.bolabaden.outrider.fleet.routing.Routing;
+import org.bolabaden.outrider.fleet.routing.RoutingStage;
 import org.bolabaden.outrider.fleet.traefik.TraefikMetrics;
 import org.bolabaden.outrider.health.drain.DrainStage;
 import org.bolabaden.outrider.health.outliers.OutlierStage;
@@ -70,8 +72,7 @@ public record Stages(
         DistributionStage distribution,
         EditionStage editions,
         RegistryStage registry,
-        ContainerStage containers,
-        DiscoveryStage discovery,
+        RoutingStage discovery,
         RecentChecks recentChecks,
         CheckSharingStage sharing,
         HealthTracker health,
@@ -84,6 +85,7 @@ public record Stages(
         PublicRecords records,
         PlannerThread planner,
         LatestPlan planned,
+        ProxyFiles proxyFiles,
         OutputStage outputs,
         Optional<HaproxyStage> haproxy,
         RunningTraefik traefik,
@@ -178,7 +180,9 @@ public record Stages(
 
     /** What this node tells its peers of itself. Asks HAProxy while something is drained. */
     public NodeReport report() {
-        Configuration running = running();
+        Routing routing = discovery.routing();
+        Configuration running = routing.running();
+        OwnReport own = routing.report();
         NodeReport report = NodeReport.of(
                 running.settings().node(),
                 version,
@@ -189,7 +193,8 @@ public record Stages(
                 drains.own().toldAt(Instant.now()),
                 RemainingSessionsCounter.of(drains.inForce(), running.registry(), this::busy),
                 peers.fleet());
-        return report.offering(discovery.own(), containers.own(), deadProxies())
+        return report.offering(own.offers(), own.containers(), deadProxies())
+                .remembering(own.ages())
                 .vouching(discovery.vouching().routes())
                 .holding(certificates.report())
                 .publishing(editions.edition());

@@ -16,6 +16,7 @@ import java.security.cert.Certificate;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
@@ -179,5 +180,12 @@ public final class PemFiles {
 
     private static String text(Path file) throws IOException {
         return new String(PlainFile.bytes(file, LARGEST), StandardCharsets.ISO_8859_1);
+    }
+
+    /** Returns DER as a block of PEM text with that label. */
+    public static String block(String kind, byte[] content) {
+        String lines = Base64.getMimeEncoder(64, "\n".getBytes(StandardCharsets.US_ASCII))
+                .encodeToString(content);
+        return "-----BEGIN " + kind + "-----\n" + lines + "\n-----END " + kind + "-----\n";
     }
 }

@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.List;
 import org.bolabaden.outrider.apply.haproxy.HaproxyVersion;
 import org.bolabaden.outrider.apply.haproxy.RuntimeSocket;
+import org.bolabaden.outrider.apply.proxyfiles.StartedFiles;
 import org.bolabaden.outrider.blackbox.Pki;
 import org.bolabaden.outrider.support.process.FreePorts;
 import org.junit.jupiter.api.Tag;
@@ -35,7 +36,7 @@ class HaproxyCertificateSocketTest {
                 .keyed();
         KeyedCertificate wild = authority.issue("*.example.net").keyed();
         Path certificates = directory.resolve("outrider-certificates");
-        HaproxyCertificateDirectory.write(certificates, List.of());
+        StartedFiles.WRITER.keepForHaproxy(certificates, List.of());
         RuntimeSocket runtime = new RuntimeSocket(directory.resolve("s").toString(), Duration.ofSeconds(30));
         HaproxyCertificateSocket socket = new HaproxyCertificateSocket(runtime, certificates);
         Process haproxy = start(version, certificates);

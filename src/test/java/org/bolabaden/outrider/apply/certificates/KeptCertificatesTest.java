@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import org.bolabaden.outrider.apply.proxyfiles.StartedFiles;
 import org.bolabaden.outrider.config.registry.CertificatePlaces;
 import org.bolabaden.outrider.fleet.Fleet;
 import org.bolabaden.outrider.fleet.certificates.CertificateReport;
@@ -90,8 +91,8 @@ class KeptCertificatesTest {
     void aLostStateDirectoryIsRestoredFromEitherProxy() throws IOException {
         Path traefik = CertificatePlaces.traefikFileBeside(rendered());
         Path haproxy = directory.resolve("haproxy");
-        TraefikCertificateFile.write(rendered(), List.of(shop), port);
-        HaproxyCertificateDirectory.write(haproxy, List.of(shop));
+        StartedFiles.WRITER.keepForTraefik(rendered(), CertificateText.forProxies(List.of(shop)), port);
+        StartedFiles.WRITER.keepForHaproxy(haproxy, CertificateText.forProxies(List.of(shop)));
 
         for (Path delivered : List.of(traefik, haproxy)) {
             DirectoryListing.delete(directory.resolve("state"));
@@ -104,7 +105,7 @@ class KeptCertificatesTest {
     void aCertificateWhoseFileWasEmptiedIsRestoredFromTheProxy() throws IOException {
         Path traefik = CertificatePlaces.traefikFileBeside(rendered());
         start().take(shop, Instant.now());
-        TraefikCertificateFile.write(rendered(), List.of(shop), port);
+        StartedFiles.WRITER.keepForTraefik(rendered(), CertificateText.forProxies(List.of(shop)), port);
         Files.writeString(
                 directory
                         .resolve("state/certificates/held")
@@ -121,7 +122,7 @@ class KeptCertificatesTest {
         Path file = CertificatePlaces.traefikFileBeside(rendered());
         Files.setAttribute(directory, "unix:mode", Integer.parseInt(octal, 8));
 
-        TraefikCertificateFile.write(rendered(), List.of(shop), port);
+        StartedFiles.WRITER.keepForTraefik(rendered(), CertificateText.forProxies(List.of(shop)), port);
 
         assertThat(mode(file)).isEqualTo(expected);
     }
@@ -135,7 +136,7 @@ class KeptCertificatesTest {
         Files.setAttribute(Files.createFile(rendered()), "unix:gid", traefik);
         Files.setAttribute(rendered(), "unix:mode", 0640);
 
-        TraefikCertificateFile.write(rendered(), List.of(shop), port);
+        StartedFiles.WRITER.keepForTraefik(rendered(), CertificateText.forProxies(List.of(shop)), port);
 
         Path keys = CertificatePlaces.traefikFileBeside(rendered());
         assertThat(mayRead(keys, traefik, traefik)).as("Traefik reads").isTrue();
@@ -148,7 +149,7 @@ class KeptCertificatesTest {
         Files.setAttribute(directory, "unix:mode", 0755);
         Files.setAttribute(Files.createFile(rendered()), "unix:mode", Integer.parseInt(routersMode, 8));
 
-        TraefikCertificateFile.write(rendered(), List.of(shop), port);
+        StartedFiles.WRITER.keepForTraefik(rendered(), CertificateText.forProxies(List.of(shop)), port);
 
         assertThat(mode(CertificatePlaces.traefikFileBeside(rendered()))).isEqualTo("rw-------");
     }
@@ -171,12 +172,13 @@ class KeptCertificatesTest {
             await().atMost(Duration.ofMinutes(1))
                     .until(() -> SocketOwners.read(port).isListening());
 
-            assertThatThrownBy(() -> TraefikCertificateFile.write(rendered(), List.of(shop), port))
+            assertThatThrownBy(() -> StartedFiles.WRITER.keepForTraefik(
+                            rendered(), CertificateText.forProxies(List.of(shop)), port))
                     .hasMessageContaining("runs as user 65534");
             assertThat(file).doesNotExist();
 
             Files.setAttribute(directory, "unix:mode", 02750);
-            TraefikCertificateFile.write(rendered(), List.of(shop), port);
+            StartedFiles.WRITER.keepForTraefik(rendered(), CertificateText.forProxies(List.of(shop)), port);
             assertThat(file).exists();
         } finally {
             listener.destroyForcibly();

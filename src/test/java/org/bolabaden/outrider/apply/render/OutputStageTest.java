@@ -71,6 +71,7 @@ class OutputStageTest {
                         new HaproxyMetrics(meters, plan -> {}),
                         traefik),
                 event -> {},
+                plan -> {},
                 delivered -> {},
                 traefik);
         stage.start();

@@ -14,8 +14,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
+import org.bolabaden.outrider.apply.proxyfiles.StartedFiles;
 import org.bolabaden.outrider.blackbox.Debian;
-import org.bolabaden.outrider.config.registry.NodeSettings;
 import org.bolabaden.outrider.fleet.traefik.ChallengeRouters;
 import org.bolabaden.outrider.fleet.traefik.TraefikProcess;
 import org.bolabaden.outrider.support.names.Endpoint;
@@ -78,16 +78,9 @@ class ChallengeRelayTest {
                                         other.getAddress().getPort())
                                 .map(edge -> URI.create("http://127.0.0.1:" + edge))
                                 .toList());
-                ChallengeRouters.write(
-                        List.of(new NodeSettings.Template(
-                                "builtin:traefik-http",
-                                traefik.provided().resolve("outrider.yaml"),
-                                List.of(),
-                                List.of())),
-                        List.of("web"),
-                        new Endpoint("127.0.0.1", port),
-                        false,
-                        true);
+                StartedFiles.WRITER.keep(
+                        List.of(traefik.provided().resolve("outrider.yaml")),
+                        new ChallengeRouters(List.of("web"), new Endpoint("127.0.0.1", port), false, true));
 
                 await().atMost(Duration.ofSeconds(30)).until(() -> get(traefik, TOKEN), (PROOF + " 200")::equals);
                 assertThat(get(traefik, "u".repeat(43))).isEqualTo(" 404");

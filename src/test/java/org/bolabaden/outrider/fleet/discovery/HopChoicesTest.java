@@ -67,7 +67,7 @@ class HopChoicesTest {
                 "version: 1\nnodes: {node1: {address: 10.8.0.1}, node2: {address: 10.8.0.2}, node3: {address: 10.8.0.3}}\n");
         ConfigurationDirectory files = new ConfigurationDirectory(directory, Map.of());
         KnownHops known = new KnownHops("k", Map.of(), proofs, "", through, Map.of());
-        return SharedServices.of(
+        return SharedServicesFixture.shared(
                 files.settings(),
                 files.registry(files.settings()),
                 new SharedServices.Known(offers, Map.of(), known, "", NodeStates.ALL_ALIVE),

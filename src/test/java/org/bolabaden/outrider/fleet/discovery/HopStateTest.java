@@ -16,6 +16,7 @@ import org.bolabaden.outrider.fleet.discovery.ways.HopProof;
 import org.bolabaden.outrider.fleet.discovery.ways.HopsFile;
 import org.bolabaden.outrider.fleet.discovery.ways.KnownHops;
 import org.bolabaden.outrider.fleet.discovery.ways.NodeDoor;
+import org.bolabaden.outrider.fleet.traefik.OwnFiles;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -64,21 +65,18 @@ class HopStateTest {
         NodeSettings settings = withAuthorityFile();
 
         String text = new NodeAuthorities().text(settings);
-        NodeAuthorities.keepCopy(settings, text);
 
         assertThat(text).isEqualTo(CERTIFICATE);
-        assertThat(directory.resolve("outrider-nodes.pem")).hasContent(CERTIFICATE);
-    }
-
-    @Test
-    void haproxysCopyOfANewAuthorityFileExistsBeforeAHopMayNameIt() throws Exception {
-        Files.writeString(directory.resolve("ca.pem"), CERTIFICATE);
-        NodeDoor door = new NodeDoor(Offers.OTHER, EdgeScheme.HTTPS);
-        HopProof proof = new HopProof(new Endpoint("10.8.0.2", 443), true, false, true);
-        KnownHops proven = new KnownHops("key", Map.of(), Map.of(door, proof), "", Set.of(door), Map.of());
-
-        assertThat(new AuthoritiesCopy().usable(withAuthorityFile(), proven)).isEqualTo(proven);
-        assertThat(directory.resolve("outrider-nodes.pem")).hasContent(CERTIFICATE);
+        HopProof carrying = new HopProof(new Endpoint("10.8.0.2", 443), true, false, true);
+        KnownHops proven = new KnownHops(
+                "key",
+                Map.of(),
+                Map.of(new NodeDoor(Offers.OTHER, EdgeScheme.HTTPS), carrying),
+                "",
+                Set.of(),
+                Map.of());
+        assertThat(NodeAuthorities.wantedCopy(settings, proven, text))
+                .contains(new OwnFiles.Authorities(directory.resolve("outrider-nodes.pem"), CERTIFICATE));
     }
 
     private NodeSettings withAuthorityFile() throws Exception {

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.bolabaden.outrider.config.registry.Copies;
 import org.bolabaden.outrider.config.registry.EdgeScheme;
 import org.bolabaden.outrider.config.registry.EntryPoints;
 import org.bolabaden.outrider.config.registry.NodeName;
@@ -14,29 +15,29 @@ import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.RouteGuard;
 import org.bolabaden.outrider.fleet.discovery.ways.KnownHops;
 import org.bolabaden.outrider.fleet.discovery.ways.Links;
-import org.bolabaden.outrider.fleet.ownership.NameOwners;
 import org.bolabaden.outrider.fleet.ownership.NodeStates;
+import org.bolabaden.outrider.fleet.routing.HostOwners;
 
 /** Routes as nodes offer them, with good defaults. The fleet has node1 at 10.8.0.1 and node2 at 10.8.0.2. */
-final class Offers {
-    static final Instant NOW = Instant.parse("2026-01-01T12:00:00Z");
-    static final NodeName HERE = new NodeName("node1");
-    static final NodeName OTHER = new NodeName("node2");
+public final class Offers {
+    public static final Instant NOW = Instant.parse("2026-01-01T12:00:00Z");
+    public static final NodeName HERE = new NodeName("node1");
+    public static final NodeName OTHER = new NodeName("node2");
     static final NodeAddresses NODES = new NodeAddresses(
             Map.of(OTHER, List.of(InetAddress.ofLiteral("10.8.0.2"))), List.of(InetAddress.ofLiteral("10.8.0.1")));
 
     private Offers() {}
 
     /** Returns a route for the whole host that has existed for an hour. */
-    static OfferedRoute route(String host) {
+    public static OfferedRoute route(String host) {
         return route(host, "Host(`" + host + "`)", "app", 8080, NOW.minusSeconds(3600));
     }
 
-    static OfferedRoute route(String host, String rule, String router, int port, Instant since) {
+    public static OfferedRoute route(String host, String rule, String router, int port, Instant since) {
         return route(host, rule, router, port, since, rule.length());
     }
 
-    static OfferedRoute route(String host, String rule, String router, int port, Instant since, int priority) {
+    public static OfferedRoute route(String host, String rule, String router, int port, Instant since, int priority) {
         return new OfferedRoute(
                 router + "@docker",
                 router,
@@ -55,6 +56,11 @@ final class Offers {
 
     static OfferedRoute since(OfferedRoute route, Instant first) {
         return route(route.host(), route.rule(), route.service(), route.port(), first, priority(route));
+    }
+
+    /** Returns the route as one whose copies serve one at a time. */
+    public static OfferedRoute inTurn(OfferedRoute route, Instant since) {
+        return route.with(Copies.ONE_AT_A_TIME).since(since);
     }
 
     static int priority(OfferedRoute route) {
@@ -114,7 +120,7 @@ final class Offers {
     }
 
     /** The offers of a node whose Traefik is at that address. */
-    static NodeOffers at(String address, OfferedRoute... routes) {
+    public static NodeOffers at(String address, OfferedRoute... routes) {
         return new NodeOffers(
                 URI.create("https://" + address + ":443"),
                 Optional.of(URI.create("http://" + address)),
@@ -128,7 +134,12 @@ final class Offers {
 
     /** Returns the shared routes when all nodes are alive and services.yaml is empty. */
     static List<SharedRoute> shared(Map<NodeName, NodeOffers> words, Instant now) {
-        return SharedRoutes.of(words, new NameOwners(Registry.EMPTY, NodeStates.ALL_ALIVE), now)
+        return shared(words, NodeStates.ALL_ALIVE, now);
+    }
+
+    static List<SharedRoute> shared(Map<NodeName, NodeOffers> words, NodeStates nodes, Instant now) {
+        HostOwners owners = HostOwners.of(Registry.EMPTY, words, Map.of(), nodes, now);
+        return SharedRoutes.of(owners.routes(), owners.ownership(), Registry.EMPTY)
                 .routes();
     }
 

@@ -98,10 +98,8 @@ class RequestRoutersTest {
                 """);
         ConfigurationDirectory files = new ConfigurationDirectory(directory, Map.of());
         NodeSettings settings = files.settings();
-        return DiscoveredState.of(
+        return SharedServicesFixture.state(
                 new Configuration(settings, files.registry(settings), NOW),
-                new SharedServices.Known(offers, Map.of(), KnownHops.NOTHING, "", NodeStates.ALL_ALIVE),
-                Optional.empty(),
-                NOW);
+                new SharedServices.Known(offers, Map.of(), KnownHops.NOTHING, "", NodeStates.ALL_ALIVE));
     }
 }

@@ -16,9 +16,7 @@ import java.util.List;
 import java.util.Map;
 import org.bolabaden.outrider.config.registry.Copies;
 import org.bolabaden.outrider.config.registry.NodeName;
-import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.fleet.discovery.SharedServicesFixture.Report;
-import org.bolabaden.outrider.fleet.ownership.NameOwners;
 import org.bolabaden.outrider.fleet.ownership.NodeStates;
 import org.junit.jupiter.api.Test;
 
@@ -68,8 +66,7 @@ class SharedRoutesOrderTest {
     void aDeadNodeDoesNotContestTheContainerThatReplacedIt() {
         NodeStates dead = new NodeStates(Map.of(OTHER, NOW.minusSeconds(60)), Map.of());
 
-        assertThat(SharedRoutes.of(fleet(node1(LATE), node2(PAGES)), new NameOwners(Registry.EMPTY, dead), NOW)
-                        .routes())
+        assertThat(Offers.shared(fleet(node1(LATE), node2(PAGES)), dead, NOW))
                 .singleElement()
                 .satisfies(route -> {
                     assertThat(route.nodes()).containsExactly(HERE);

@@ -7,6 +7,7 @@ import static org.bolabaden.outrider.fleet.discovery.Offers.OTHER;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -17,6 +18,7 @@ import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.EdgeScheme;
 import org.bolabaden.outrider.config.registry.NodeName;
 import org.bolabaden.outrider.config.registry.NodeSettings;
+import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
 import org.bolabaden.outrider.config.registry.load.ConfigurationFiles;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
@@ -25,6 +27,7 @@ import org.bolabaden.outrider.fleet.discovery.passthrough.PassedJson;
 import org.bolabaden.outrider.fleet.discovery.ways.KnownHops;
 import org.bolabaden.outrider.fleet.discovery.ways.Links;
 import org.bolabaden.outrider.fleet.ownership.NodeStates;
+import org.bolabaden.outrider.fleet.routing.HostOwners;
 import org.bolabaden.outrider.fleet.traefik.model.Rule;
 
 /** Builds what three nodes report for shop.example.org, and what node1 makes of it. */
@@ -85,8 +88,7 @@ final class SharedServicesFixture {
                             home,
                             offers.readTimeout(),
                             facts,
-                            offers.passed(),
-                            List.of()));
+                            offers.passed()));
         }
     }
 
@@ -163,10 +165,22 @@ final class SharedServicesFixture {
                         services)
                 .read();
         NodeSettings settings = files.settings();
-        return DiscoveredState.of(
+        return state(
                 new Configuration(settings, files.registry(settings), NOW),
-                new SharedServices.Known(fleet(reports), Map.of(), KnownHops.NOTHING, "", NodeStates.ALL_ALIVE),
-                Optional.empty(),
-                NOW);
+                new SharedServices.Known(fleet(reports), Map.of(), KnownHops.NOTHING, "", NodeStates.ALL_ALIVE));
+    }
+
+    static DiscoveredState state(Configuration files, SharedServices.Known known) {
+        HopChoices choices = HopChoices.of(files.settings(), files.registry(), known.offers(), known.hops());
+        return DiscoveredState.of(
+                files, known, choices, shared(files.settings(), files.registry(), known, NOW), Optional.empty(), NOW);
+    }
+
+    /** Takes the steps of the routing decision that concern Traefik's labels. */
+    static SharedServices shared(NodeSettings settings, Registry files, SharedServices.Known known, Instant now) {
+        HopChoices choices = HopChoices.of(settings, files, known.offers(), known.hops());
+        HostOwners owners = HostOwners.of(files, choices.offers(), Map.of(), known.nodes(), now);
+        return SharedServices.of(
+                settings, files, known, choices, SharedRoutes.of(owners.routes(), owners.ownership(), files));
     }
 }

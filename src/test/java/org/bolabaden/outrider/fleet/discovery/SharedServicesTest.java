@@ -46,7 +46,7 @@ class SharedServicesTest {
                 "version: 1\nnodes: {node_1: {address: 10.8.0.1}, node2: {address: 10.8.0.2}}\n" + http);
         ConfigurationDirectory files = new ConfigurationDirectory(directory, Map.of());
         NodeSettings settings = files.settings();
-        return SharedServices.of(
+        return SharedServicesFixture.shared(
                         settings,
                         files.registry(settings),
                         new SharedServices.Known(words, containers, KnownHops.NOTHING, "", NodeStates.ALL_ALIVE),

@@ -42,7 +42,7 @@ class UnknownOfferTest {
                 KnownHops.NOTHING,
                 "",
                 NodeStates.ALL_ALIVE);
-        return SharedServices.of(settings, files.registry(settings), known, Offers.NOW);
+        return SharedServicesFixture.shared(settings, files.registry(settings), known, Offers.NOW);
     }
 
     @ParameterizedTest

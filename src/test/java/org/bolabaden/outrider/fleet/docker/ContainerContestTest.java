@@ -14,7 +14,6 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.NodeName;
 import org.bolabaden.outrider.config.registry.Registry;
-import org.bolabaden.outrider.fleet.ownership.HeardClaims;
 import org.bolabaden.outrider.fleet.ownership.NodeStates;
 import org.junit.jupiter.api.Test;
 
@@ -23,7 +22,7 @@ class ContainerContestTest {
     private static final ObjectMapper JSON = new ObjectMapper();
 
     private final Map<NodeName, List<PublishedService>> offers = new TreeMap<>();
-    private HeardClaims traefik = HeardClaims.NONE;
+    private NodeStates nodes = NodeStates.ALL_ALIVE;
     private Instant now = Instant.parse("2026-01-01T00:00:00Z");
 
     private static String db(String project, String label, int published) {
@@ -49,7 +48,7 @@ class ContainerContestTest {
 
     private List<String> services() {
         return new ContainerServices(Registry.EMPTY, new NodeName("node3"), Set.of())
-                .with(offers, traefik).services().values().stream()
+                .with(Contests.of(Registry.EMPTY, offers, nodes)).services().values().stream()
                         .map(service -> service.port().orElseThrow() + " " + service.backends())
                         .toList();
     }
@@ -68,8 +67,7 @@ class ContainerContestTest {
     void aDeadNodesPortGoesToTheProjectThatIsStartedAfterItsDeathAndToNoEarlierOne() throws IOException {
         runs("node2", db("shop", "5432", 15432));
         runs("node1", db("blog", "5432", 15432));
-        traefik =
-                new HeardClaims(List.of(), new NodeStates(Map.of(new NodeName("node2"), now.plusSeconds(1)), Map.of()));
+        nodes = new NodeStates(Map.of(new NodeName("node2"), now.plusSeconds(1)), Map.of());
         assertThat(services()).containsExactly("5432 [db/node2:15432]");
 
         runs("node1", db("blog", "5432", 15432), db("shop-rescue", "5432", 15433));
@@ -83,7 +81,7 @@ class ContainerContestTest {
         runs("node1", db("blog", "5432", 15432));
 
         assertThat(services()).containsExactly("5432 [db/node2:15432]");
-        assertThat(ContainerContest.of(Registry.EMPTY, offers, HeardClaims.NONE).refused())
+        assertThat(Contests.of(Registry.EMPTY, offers, nodes).refused())
                 .singleElement()
                 .asString()
                 .contains("db of the project blog on node1", "db of the project shop on node2 has that port");

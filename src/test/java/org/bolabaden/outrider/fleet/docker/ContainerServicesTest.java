@@ -15,7 +15,6 @@ import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.ServiceName;
 import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
 import org.bolabaden.outrider.fleet.docker.Container.Port;
-import org.bolabaden.outrider.fleet.ownership.HeardClaims;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -44,7 +43,7 @@ class ContainerServicesTest {
                 tcp: {mail: {port: 25, backends: ["node1:2525"]}}
                 """);
         ConfigurationDirectory files = new ConfigurationDirectory(directory, Map.of());
-        return new ContainerServices(files.registry(files.settings()), ONE, Set.of(6379)).with(words, HeardClaims.NONE);
+        return Contests.served(new ContainerServices(files.registry(files.settings()), ONE, Set.of(6379)), words);
     }
 
     @Test

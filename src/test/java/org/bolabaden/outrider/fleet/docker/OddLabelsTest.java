@@ -23,7 +23,6 @@ import org.bolabaden.outrider.config.registry.NodeName;
 import org.bolabaden.outrider.config.registry.NodeSettings;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
-import org.bolabaden.outrider.fleet.ownership.HeardClaims;
 import org.bolabaden.outrider.fuzz.Checks;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -188,7 +187,7 @@ class OddLabelsTest {
                         false,
                         Optional.empty())))
                 .offers();
-        Registry before = services.with(Map.of(NODE, good), HeardClaims.NONE);
+        Registry before = Contests.served(services, Map.of(NODE, good));
         int added = 0;
         for (int seed = 1; seed <= ROUNDS; seed++) {
             Random random = new Random(seed * 0x9E3779B97F4A7C15L);
@@ -201,8 +200,8 @@ class OddLabelsTest {
                             .offers(),
                     told);
 
-            Registry after = services.with(
-                    Map.of(NODE, good, new NodeName("node2"), PublishedServicesJson.read(told)), HeardClaims.NONE);
+            Registry after = Contests.served(
+                    services, Map.of(NODE, good, new NodeName("node2"), PublishedServicesJson.read(told)));
 
             assertThat(after.services()).as("%s", list).containsAllEntriesOf(before.services());
             assertThat(after.backends()).as("%s", list).extracting(Backend::id).doesNotHaveDuplicates();

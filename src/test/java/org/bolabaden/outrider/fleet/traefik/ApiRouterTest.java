@@ -20,6 +20,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.bolabaden.outrider.apply.proxyfiles.StartedFiles;
 import org.bolabaden.outrider.config.registry.MachineAddresses;
 import org.bolabaden.outrider.config.registry.NodeSettings;
 import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
@@ -50,7 +51,7 @@ class ApiRouterTest {
             """;
     private static final String LOGIN = GUARDS.formatted("basicAuth: {users: ['me:$apr1$x$y']}");
 
-    private OwnWayToApi own = new OwnWayToApi(Duration.ofHours(1), Duration.ZERO);
+    private OwnWayToApi own = new OwnWayToApi(StartedFiles.WRITER, Duration.ofHours(1), Duration.ZERO);
 
     private static TraefikProcess.Builder traefik() {
         return TraefikProcess.traefik().entryPoint("websecure").oftenChanged();
@@ -120,7 +121,7 @@ class ApiRouterTest {
     void theFileAndTraefiksLogHoldNothingThatOpensTheApi() throws IOException {
         ApiKey key = ApiKey.random();
         try (TraefikProcess traefik = traefik()
-                .file(ApiRouterFile.NAME, ApiRouterFile.text(key, List.of(LOOPBACK), List.of(), true, false))
+                .file(ApiRouterFile.NAME, new ApiRouterFile(key, List.of(LOOPBACK), List.of(), true, false).text())
                 .start()) {
             traefik.awaitRouter(":api");
             Way way = ways(traefik.port("websecure")).direct().getFirst();
@@ -213,7 +214,7 @@ class ApiRouterTest {
 
     @Test
     void anEntryPointThatIsNotAmongTheDefaultOnesIsFoundByItsUsualName() throws IOException {
-        own = new OwnWayToApi(Duration.ofSeconds(3), Duration.ZERO);
+        own = new OwnWayToApi(StartedFiles.WRITER, Duration.ofSeconds(3), Duration.ZERO);
         try (TraefikProcess traefik =
                 traefik().options("web", "asDefault: true").start()) {
             assertThat(awaitApi(traefik, "websecure").version()).isPresent();
@@ -225,7 +226,7 @@ class ApiRouterTest {
         Files.writeString(directory.resolve("watcher.yaml"), "node: n1\ntraefik: {https_entrypoint: front}\n");
         NodeSettings settings = new ConfigurationDirectory(directory, Map.of()).settings();
         ApiEntryPoints entryPoints = new ApiEntryPoints(Duration.ZERO);
-        ApiRouter router = new ApiRouter(ApiKey.random(), entryPoints);
+        ApiRouter router = new ApiRouter(ApiKey.random(), entryPoints, StartedFiles.WRITER);
 
         for (int tries = 0; tries < 6; tries++) {
             entryPoints.ignored();
@@ -249,7 +250,7 @@ class ApiRouterTest {
 
     @Test
     void whileTraefikIsAbsentNoFileIsMade(@TempDir Path directory) throws IOException {
-        own = new OwnWayToApi(Duration.ZERO, Duration.ZERO);
+        own = new OwnWayToApi(StartedFiles.WRITER, Duration.ZERO, Duration.ZERO);
         ApiWays nowhere = ways(FreePorts.next());
 
         Path file = directory.resolve(ApiRouterFile.NAME);
@@ -258,9 +259,9 @@ class ApiRouterTest {
         }
         assertThat(file).doesNotExist();
 
-        RouterFile.API.write(
-                directory.resolve("outrider.yaml"),
-                ApiRouterFile.text(ApiKey.random(), List.of(LOOPBACK), List.of(), true, false));
+        StartedFiles.WRITER.keep(
+                List.of(directory.resolve("outrider.yaml")),
+                new ApiRouterFile(ApiKey.random(), List.of(LOOPBACK), List.of(), true, false));
         for (int tries = 0; tries < 10; tries++) {
             assertThatThrownBy(() -> find(directory, nowhere))
                     .matches(failure -> TraefikApi.isSilence((IOException) failure));
@@ -274,7 +275,7 @@ class ApiRouterTest {
         Path rendered = Files.writeString(elsewhere.resolve("outrider.yaml"), "");
         Files.setPosixFilePermissions(rendered, PosixFilePermissions.fromString(mode));
 
-        new ApiRouter(ApiKey.random(), new ApiEntryPoints(ApiRouter.PATIENCE))
+        new ApiRouter(ApiKey.random(), new ApiEntryPoints(ApiRouter.PATIENCE), StartedFiles.WRITER)
                 .keep(rendered, NodeSettings.Traefik.DEFAULT, List.of(LOOPBACK));
 
         assertThat(mode(elsewhere)).isEqualTo(mode);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.util.List;
+import org.bolabaden.outrider.apply.proxyfiles.StartedFiles;
 import org.bolabaden.outrider.blackbox.Debian;
 import org.bolabaden.outrider.config.registry.NodeSettings;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
@@ -25,7 +26,7 @@ class OrderRoutersTest {
     @ParameterizedTest
     @ValueSource(strings = {"v2", "v3"})
     void anOrderTakesTheChallengesOfItsOwnNamesAlone(String syntax) throws IOException {
-        String text = OrderRouters.text(
+        OrderRouters routers = new OrderRouters(
                 NodeSettings.Traefik.DEFAULT,
                 List.of("fleet.test"),
                 new Endpoint("127.0.0.1", FreePorts.next()),
@@ -33,7 +34,7 @@ class OrderRoutersTest {
         try (TraefikProcess traefik = TraefikProcess.traefik()
                 .settings("core: {defaultRuleSyntax: " + syntax + "}")
                 .start()) {
-            RouterFile.ORDERS.write(traefik.provided().resolve("outrider.yaml"), text);
+            StartedFiles.WRITER.keep(List.of(traefik.provided().resolve("outrider.yaml")), routers);
             traefik.awaitRouter(":acme:order");
 
             assertThat(List.of("fleet.test", "Fleet.Test:80"))

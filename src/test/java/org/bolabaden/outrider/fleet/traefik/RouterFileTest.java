@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.bolabaden.outrider.apply.proxyfiles.StartedFiles;
 import org.bolabaden.outrider.apply.traefik.check.ProvidedFile;
 import org.bolabaden.outrider.fleet.traefik.model.Kind;
 import org.junit.jupiter.api.Test;
@@ -18,6 +19,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Faults that a router of Outrider's own cannot have. */
 class RouterFileTest {
     private static final String RULE = "Host(`a.example.org`)";
+
+    private record Printed(RouterFile file, String text) implements OwnRouters {}
 
     private static String file(String service, String entryPoint) {
         return new RouterFileText("a test.")
@@ -53,17 +56,18 @@ class RouterFileTest {
         String text = file("noop@internal", odd);
 
         assertThat(ProvidedFile.isTemplated(text)).isFalse();
-        assertThat(ApiRouterFile.entryPoints(text)).containsExactly(odd);
+        assertThat(ApiRouterFile.entryPointsIn(text)).containsExactly(odd);
     }
 
     @Test
     void aTextThatTraefikWouldRefuseLeavesTheFileAsItWas(@TempDir Path directory) throws IOException {
         Path rendered = directory.resolve("outrider.yaml");
         String good = file("noop@internal", "web");
-        RouterFile.HOP.write(rendered, good);
+        StartedFiles.WRITER.keep(List.of(rendered), new Printed(RouterFile.HOP, good));
 
         assertThatIOException()
-                .isThrownBy(() -> RouterFile.HOP.write(rendered, file(":missing", "web")))
+                .isThrownBy(() -> StartedFiles.WRITER.keep(
+                        List.of(rendered), new Printed(RouterFile.HOP, file(":missing", "web"))))
                 .withMessageContainingAll("outrider-hop.yaml:", ":missing");
         assertThat(RouterFile.HOP.beside(rendered)).hasContent(good);
     }

@@ -59,9 +59,12 @@ class TraefikPollerTest {
             NodeSettings settings = new ConfigurationDirectory(directory, Map.of()).settings();
             Configuration configuration = new Configuration(settings, Registry.EMPTY, Instant.EPOCH);
             List<TraefikConfig> discovered = new CopyOnWriteArrayList<>();
-            try (TraefikPoller poller = new TraefikPoller(() -> configuration, event -> {})) {
+            try (TraefikPoller poller = new TraefikPoller(
+                    () -> configuration,
+                    RouterWriter.NONE,
+                    (config, version, edge, now, challenge) -> discovered.add(config),
+                    event -> {})) {
                 RunningTraefik planner = RunningTraefik.following(poller, () -> settings, () -> {}, event -> {});
-                poller.discoverWith((config, version, edge, now, challenge) -> discovered.add(config), api -> {});
                 poller.start();
 
                 await().atMost(PATIENCE)

@@ -3,6 +3,8 @@ package org.bolabaden.outrider.apply.certificates.order;
 import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.net.InetAddress;
+import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.function.Supplier;
@@ -12,6 +14,8 @@ import org.bolabaden.outrider.config.registry.Node;
 import org.bolabaden.outrider.config.registry.NodeSettings;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.fleet.traefik.OrderRouters;
+import org.bolabaden.outrider.fleet.traefik.RouterFile;
+import org.bolabaden.outrider.fleet.traefik.RouterWriter;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.names.HostName;
@@ -25,10 +29,12 @@ import org.bolabaden.outrider.support.observe.EventSink;
 final class ChallengeDoor implements AutoCloseable {
     private final ChallengeListener listener;
     private final Supplier<Optional<TraefikConfig>> traefik;
+    private final RouterWriter writer;
     private final EventSink events;
     private Optional<String> fault = Optional.empty();
 
-    ChallengeDoor(Vertx vertx, Supplier<Optional<TraefikConfig>> traefik, EventSink events) {
+    ChallengeDoor(Vertx vertx, Supplier<Optional<TraefikConfig>> traefik, RouterWriter writer, EventSink events) {
+        this.writer = writer;
         this.traefik = traefik;
         this.listener = new ChallengeListener(vertx);
         this.events = events;
@@ -38,6 +44,7 @@ final class ChallengeDoor implements AutoCloseable {
     void keep(Configuration running, SortedMap<String, String> thumbprintsByName) throws InterruptedException {
         NodeSettings settings = running.settings();
         Optional<Endpoint> at = CertificateSettings.challengeListener(settings);
+        List<Path> rendered = RouterFile.rendered(settings.templates());
         listener.answerFor(thumbprintsByName);
         try {
             if (at.isPresent()) {
@@ -46,13 +53,15 @@ final class ChallengeDoor implements AutoCloseable {
                 listener.close();
             }
             if (at.isPresent() && !thumbprintsByName.isEmpty()) {
-                OrderRouters.write(
-                        settings,
-                        thumbprintsByName.keySet(),
-                        forTraefik(at.get(), running),
-                        traefik.get().orElse(TraefikConfig.EMPTY));
+                writer.keep(
+                        rendered,
+                        new OrderRouters(
+                                settings.traefik(),
+                                List.copyOf(thumbprintsByName.keySet()),
+                                forTraefik(at.get(), running),
+                                traefik.get().orElse(TraefikConfig.EMPTY)));
             } else {
-                OrderRouters.remove(settings);
+                writer.remove(rendered, RouterFile.ORDERS);
             }
             fault = Optional.empty();
         } catch (IOException failed) {

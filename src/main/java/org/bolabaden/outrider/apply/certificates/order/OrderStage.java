@@ -19,12 +19,14 @@ import org.bolabaden.outrider.config.registry.Stage;
 import org.bolabaden.outrider.fleet.certificates.CertificateReport;
 import org.bolabaden.outrider.fleet.certificates.NameSet;
 import org.bolabaden.outrider.fleet.discovery.NodeOffers;
+import org.bolabaden.outrider.fleet.traefik.RouterWriter;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
 import org.bolabaden.outrider.support.observe.Heartbeat;
 import org.bolabaden.outrider.support.observe.SampledMeters;
 import org.bolabaden.outrider.support.observe.Worker;
+import org.junit.jupiter.api.Order;
 
 /**
  * Orders the fleet's certificates while watcher.yaml has {@code certificates.email}; without it the stage is idle.
@@ -64,6 +66,7 @@ public final class OrderStage implements Stage, CertificateOrderer {
             AccountProofs proofs,
             Supplier<Optional<NodeOffers>> offers,
             Supplier<Optional<TraefikConfig>> traefik,
+            RouterWriter routers,
             Path stateDirectory,
             Vertx publicVertx,
             EventSink events,
@@ -73,6 +76,7 @@ public final class OrderStage implements Stage, CertificateOrderer {
                 proofs,
                 offers,
                 traefik,
+                routers,
                 stateDirectory,
                 publicVertx,
                 events,
@@ -85,6 +89,7 @@ public final class OrderStage implements Stage, CertificateOrderer {
             AccountProofs proofs,
             Supplier<Optional<NodeOffers>> offers,
             Supplier<Optional<TraefikConfig>> traefik,
+            RouterWriter routers,
             Path stateDirectory,
             Vertx publicVertx,
             EventSink events,
@@ -97,7 +102,7 @@ public final class OrderStage implements Stage, CertificateOrderer {
         this.ways = ways;
         this.files = new OrderFiles(stateDirectory, events);
         this.outcomes = new OrderEvents(events);
-        this.door = new ChallengeDoor(publicVertx, traefik, events);
+        this.door = new ChallengeDoor(publicVertx, traefik, routers, events);
         Consumer<Throwable> fault =
                 bug -> events.emit(Event.error("certificate_order_fault").reason(bug.toString()));
         this.orderer = new Worker("certificate-orders", LONGEST_ROUND, AT_REST, Duration.ZERO, this::order, fault);

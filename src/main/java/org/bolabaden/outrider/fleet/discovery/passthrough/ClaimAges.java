@@ -6,36 +6,52 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Remembers since when this node has had a router for each TLS server name. Older twins are preferred, so a name that
- * returns within ten minutes keeps its age.
+ * Since when this node has had a router for each TLS server name. Older twins are preferred, so a name that returns within ten minutes
+ * keeps its age. Immutable and pure.
+ *
+ * @param claims this node's present claims, with their ages
+ * @param gone since when each remembered name has been missing
  */
-final class ClaimAges {
+public record ClaimAges(List<NameClaim> claims, Map<SniName, Instant> since, Map<SniName, Instant> gone) {
+
     private static final Duration KEPT = Duration.ofMinutes(10);
 
-    private final Map<SniName, Instant> since = new HashMap<>();
-    private final Map<SniName, Instant> gone = new HashMap<>();
-
-    /** Restores since when this node has had each TLS server name, from the claims that an earlier process saved. */
-    ClaimAges(List<NameClaim> known) {
-        known.forEach(claim -> since.put(claim.name(), claim.since()));
+    /** Starts with the claims that an earlier process saved. */
+    public static ClaimAges restored(List<NameClaim> known) {
+        return new ClaimAges(
+                known,
+                known.stream().collect(Collectors.toMap(NameClaim::name, NameClaim::since, (first, _) -> first)),
+                Map.of());
     }
 
-    /**
-     * Returns this node's claims to TLS server names, each stamped with the time since which it has had a router for
-     * the name.
-     */
-    List<NameClaim> of(Collection<NameClaim> claims, Instant now) {
-        Set<SniName> present = claims.stream().map(NameClaim::name).collect(Collectors.toSet());
-        since.keySet().removeIf(name -> gone.getOrDefault(name, now).plus(KEPT).isBefore(now));
-        since.keySet().forEach(name -> gone.putIfAbsent(name, now));
-        gone.keySet().removeIf(name -> present.contains(name) || !since.containsKey(name));
-        Instant first = Instant.ofEpochMilli(now.toEpochMilli());
-        return claims.stream()
-                .map(claim -> claim.with(claim.standing(), since.computeIfAbsent(claim.name(), any -> first)))
+    /** Takes the names that this node's Traefik has now. */
+    public ClaimAges after(OwnNames names, Instant now) {
+        return after(names.claims(), now);
+    }
+
+    ClaimAges after(Collection<NameClaim> present, Instant now) {
+        Map<SniName, Instant> ages = new HashMap<>(since);
+        ages.keySet().removeIf(name -> gone.getOrDefault(name, now).plus(KEPT).isBefore(now));
+        Map<SniName, Instant> missing = new HashMap<>();
+        ages.keySet().forEach(name -> missing.put(name, gone.getOrDefault(name, now)));
+        for (NameClaim claim : present) {
+            missing.remove(claim.name());
+            ages.putIfAbsent(claim.name(), Instant.ofEpochMilli(now.toEpochMilli()));
+        }
+        return new ClaimAges(dated(present, ages), ages, missing);
+    }
+
+    /** Returns these claims of this node with their ages. */
+    List<NameClaim> dated(Collection<NameClaim> own) {
+        return dated(own, since);
+    }
+
+    private static List<NameClaim> dated(Collection<NameClaim> own, Map<SniName, Instant> ages) {
+        return own.stream()
+                .map(claim -> claim.with(claim.standing(), ages.getOrDefault(claim.name(), claim.since())))
                 .toList();
     }
 }

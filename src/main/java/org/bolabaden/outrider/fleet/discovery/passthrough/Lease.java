@@ -9,7 +9,7 @@ import org.bolabaden.outrider.config.registry.NodeName;
  * @param id the asking node's serial when it asked
  * @param depth how many nodes a connection may have passed before it reaches the asking node
  */
-record Lease(SniName name, NodeName node, long id, int depth) {
+public record Lease(SniName name, NodeName node, long id, int depth) {
     Lease atMost(int otherDepth) {
         return new Lease(name, node, id, Math.min(depth, otherDepth));
     }

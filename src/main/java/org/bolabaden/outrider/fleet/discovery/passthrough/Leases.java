@@ -36,11 +36,11 @@ import org.bolabaden.outrider.config.registry.NodeName;
  * @param ending those that it no longer wants, while Traefik may still have their routers
  * @param retired the serial at which a lease last began to end; the router file carries it
  */
-record Leases(long serial, List<Lease> asked, List<Lease> ending, List<Lease> granted, long retired) {
+public record Leases(long serial, List<Lease> asked, List<Lease> ending, List<Lease> granted, long retired) {
     static final Leases NONE = new Leases(0, List.of(), List.of(), List.of(), 0);
     private static final int DEEPEST = 2;
 
-    Leases {
+    public Leases {
         asked = List.copyOf(asked);
         ending = List.copyOf(ending);
         granted = List.copyOf(granted);

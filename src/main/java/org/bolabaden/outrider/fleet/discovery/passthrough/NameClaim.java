@@ -57,6 +57,11 @@ public record NameClaim(
                         && (!byAddress || condition.equals(other.condition)));
     }
 
+    /** Returns this claim as one whose container the other nodes pass over for a twin. */
+    NameClaim down() {
+        return standing == Standing.SERVING ? with(Standing.DOWN, since) : this;
+    }
+
     boolean isShared() {
         return standing == Standing.SERVING || standing == Standing.DOWN;
     }

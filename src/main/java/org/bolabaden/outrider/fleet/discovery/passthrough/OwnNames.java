@@ -27,7 +27,6 @@ public final class OwnNames {
     private final SharingPolicy policy;
     private final RouterFaults faults;
     private final boolean oldRules;
-    private final boolean udp;
     private final Map<SniName, NameClaim> claims = new TreeMap<>();
     private final Map<SniName, List<Endpoint>> containers = new HashMap<>();
     private final Set<KeptRouter> kept = new LinkedHashSet<>();
@@ -44,7 +43,6 @@ public final class OwnNames {
         this.policy = policy;
         this.faults = new RouterFaults(config, new ChainResolver(config), visitors);
         this.oldRules = config.oldRules().orElse(false);
-        this.udp = config.entryPoints().values().stream().anyMatch(EntryPoint::udp);
         config.tcp()
                 .routers()
                 .values()
@@ -178,9 +176,5 @@ public final class OwnNames {
 
     boolean oldRules() {
         return oldRules;
-    }
-
-    boolean listensForUdp() {
-        return udp;
     }
 }

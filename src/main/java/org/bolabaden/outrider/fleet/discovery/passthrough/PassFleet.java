@@ -7,6 +7,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.config.registry.NodeName;
+import org.bolabaden.outrider.health.drain.DrainTarget;
 import org.bolabaden.outrider.support.names.Endpoint;
 
 /**
@@ -17,13 +18,15 @@ import org.bolabaden.outrider.support.names.Endpoint;
  * @param refused for each node, including this one, the hosts that it claims but that services.yaml or a node's name
  *     gives to others
  * @param addresses the addresses of all nodes
+ * @param drained the targets of the drains in force
  */
 public record PassFleet(
         NodeName self,
         Set<NodeName> members,
         Map<NodeName, Peer> peers,
         Map<NodeName, Set<String>> refused,
-        List<String> addresses) {
+        List<String> addresses,
+        Set<DrainTarget> drained) {
 
     /**
      * Another node, with the TLS server names that it offers for passing through.
@@ -40,6 +43,12 @@ public record PassFleet(
         return refused.getOrDefault(node, Set.of()).contains(name.host());
     }
 
+    boolean isDrained(NodeName node, SniName name) {
+        return !drained.isEmpty()
+                && (drained.contains(new DrainTarget.OfNode(node))
+                        || drained.contains(new DrainTarget.OfBackend(name.at(node))));
+    }
+
     Map<NodeName, Leases> leases() {
         Map<NodeName, Leases> all = new TreeMap<>();
         members.forEach(node -> all.put(node, Leases.NONE));
@@ -53,7 +62,10 @@ public record PassFleet(
                 .flatMap(peer -> peer.getValue().offers().claims().stream()
                         .filter(claim ->
                                 claim.standing() != NameClaim.Standing.OWN && !isRefused(peer.getKey(), claim.name()))
-                        .map(claim -> new Claimant(peer.getKey(), peer.getValue(), claim)))
+                        .map(claim -> new Claimant(
+                                peer.getKey(),
+                                peer.getValue(),
+                                isDrained(peer.getKey(), claim.name()) ? claim.down() : claim)))
                 .sorted(Claimant.FIRST)
                 .collect(Collectors.groupingBy(claimant -> claimant.claim().name()));
     }

@@ -2,83 +2,108 @@ package org.bolabaden.outrider.fleet.discovery.passthrough;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Stream;
+import java.util.OptionalLong;
 import org.bolabaden.outrider.config.registry.NodeSettings;
 import org.bolabaden.outrider.fleet.discovery.ways.EdgeWatcher;
 import org.bolabaden.outrider.fleet.traefik.PassedRouters;
 import org.bolabaden.outrider.fleet.traefik.TraefikApi;
-import org.bolabaden.outrider.support.names.Endpoint;
+import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
+import org.bolabaden.outrider.support.files.StateFile;
 import org.bolabaden.outrider.support.observe.EventSink;
 import org.bolabaden.outrider.support.observe.Worker;
 
-/** Keeps this node's claims, leases and pass-through routers up to date. */
+/** The source of the {@link PassFacts}: it saves the leases, tests connections, and asks Traefik what it has loaded. */
 public final class PassThrough implements AutoCloseable {
-    private final InstantSource clock;
+
+    private final List<NodeSettings.Template> templates;
     private final Runnable changed;
-    private final ClaimAges ages;
-    private final LeaseKeeper keeper;
+    private final PassedFile disk;
+    private final StateFile kept;
     private final PassChecks checks;
 
-    private volatile Optional<OwnNames> local = Optional.empty();
-    private volatile List<NameClaim> claims;
+    private volatile PassedFile.Content stored;
+    private volatile OptionalLong loaded = OptionalLong.empty();
+    private volatile boolean purging;
     private volatile List<KeptRouter> udp = List.of();
-    private volatile List<PassedName> names = List.of();
 
     // Only the poller's thread uses this field.
-    private boolean udpDue;
-    // Only the thread that calls follow uses this field.
-    private Optional<Planned> last = Optional.empty();
+    private Optional<TraefikConfig> unasked = Optional.empty();
 
-    private record Planned(OwnNames local, List<NameClaim> claims, PassFleet fleet, PassPlan plan) {}
+    // Only the thread that decides uses this field.
+    private Optional<PassPlan> tested = Optional.empty();
 
     /**
-     * Starts with the state of an earlier process, and changes nothing until Traefik has been read.
+     * Starts with the leases of an earlier process. If they are lost while Traefik's directory has routers for them, those routers are
+     * purged first.
      *
-     * @param known the last offers of that process
-     * @param changed is run when {@link #follow} has something to do
+     * @param changed is run when the facts have changed
      */
     public PassThrough(
             Path stateDirectory,
-            PassedOffers known,
+            List<NodeSettings.Template> templates,
             EdgeWatcher edges,
             Runnable changed,
-            EventSink events,
-            InstantSource clock) {
-        this.clock = clock;
+            EventSink events) {
+        this.templates = templates;
         this.changed = changed;
-        this.claims = known.claims();
-        this.ages = new ClaimAges(claims);
-        this.keeper = new LeaseKeeper(stateDirectory, events);
-        this.checks = new PassChecks(keeper.stored().proven(), edges, changed, events);
+        this.disk = PassedFile.in(stateDirectory);
+        this.kept = new StateFile(events, "no further name is passed through, and none moves to another node");
+        this.stored = disk.read();
+        this.checks = new PassChecks(stored.proven(), edges, changed, events);
+        this.purging = stored.leases().serial() == 0 && passesOn(templates);
     }
 
-    /** Takes the names that this node's Traefik claims. Runs on the poller's thread. */
-    public void take(OwnNames own) {
-        claims = ages.of(own.claims(), clock.instant());
-        udpDue = true;
-        if (!local.equals(Optional.of(own))) {
-            local = Optional.of(own);
-            changed.run();
+    /** Returns true if Traefik's directory has routers that pass connections on. Traefik cannot load a file that Outrider cannot read. */
+    private static boolean passesOn(List<NodeSettings.Template> templates) {
+        try {
+            return PassedRouters.passesOn(templates);
+        } catch (IOException unreadable) {
+            return false;
         }
     }
 
+    /** Returns the present facts. Never blocks. */
+    public PassFacts facts() {
+        return new PassFacts(stored, loaded, purging, checks.ways(), checks.down(), udp);
+    }
+
+    /** Has the decision's connections tested, and saves its leases. Returns true if other leases are on the disk now. */
+    public boolean follow(PassedRouting decided) {
+        if (!decided.plan().equals(tested)) {
+            tested = decided.plan();
+            tested.ifPresent(checks::follow);
+        }
+        PassedFile.Content next = decided.toStore();
+        boolean other = !next.equals(stored);
+        if ((other || kept.isBehind()) && kept.write(() -> disk.write(next))) {
+            stored = next;
+            return other;
+        }
+        return false;
+    }
+
+    /** Notes a new reading of Traefik. Runs on the poller's thread. */
+    public void read(TraefikConfig traefik) {
+        unasked = Optional.of(traefik);
+    }
+
     /**
-     * Asks Traefik which version of the pass-through router file it has loaded, and for its UDP routers, each only when
-     * needed. Runs on the poller's thread.
+     * Asks Traefik which version of the router file it has loaded, and for its UDP routers, each only when needed. Runs on the poller's
+     * thread.
      */
     public void ask(TraefikApi api) {
         try {
-            if (keeper.awaitsTraefik()) {
-                keeper.seen(PassedRouters.mark(api));
+            if (purging || !stored.leases().ending().isEmpty()) {
+                boolean inDirectory = purging && passesOn(templates);
+                loaded = PassedRouters.mark(api);
+                purging = purging && (inDirectory || loaded.isPresent());
                 changed.run();
             }
-            if (udpDue) {
-                udp = local.filter(OwnNames::listensForUdp).isPresent() ? udpRouters(api) : List.of();
-                udpDue = false;
+            if (unasked.isPresent()) {
+                udp = unasked.get().listensForUdp() ? udpRouters(api) : List.of();
+                unasked = Optional.empty();
             }
         } catch (IOException unanswered) {
             // Ignored: the poller of Traefik's API reports such failures itself, and calls this method again in a
@@ -95,84 +120,7 @@ public final class PassThrough implements AutoCloseable {
                 .toList();
     }
 
-    /**
-     * Returns what this node tells its peers about passing through: its TLS server names, and the leases that it
-     * requests and grants.
-     */
-    public PassedOffers offers() {
-        return new PassedOffers(checkedClaims(), keeper.stored().leases());
-    }
-
-    private List<NameClaim> checkedClaims() {
-        Set<Endpoint> down = checks.down();
-        return claims.stream()
-                .map(claim -> claim.standing() == NameClaim.Standing.SERVING && isDown(claim.name(), down)
-                        ? claim.with(NameClaim.Standing.DOWN, claim.since())
-                        : claim)
-                .toList();
-    }
-
-    private boolean isDown(SniName name, Set<Endpoint> down) {
-        return local.map(own -> own.containers(name))
-                .filter(all -> !all.isEmpty() && down.containsAll(all))
-                .isPresent();
-    }
-
-    /**
-     * Updates this node's pass-through leases and Traefik routers from what the other nodes report. Blocks on disk
-     * writes; call it from one thread only.
-     */
-    public void follow(PassFleet fleet, List<NodeSettings.Template> templates) {
-        local.ifPresent(own -> {
-            List<NameClaim> now = checkedClaims();
-            Planned planned = last.filter(known -> known.local().equals(own)
-                            && known.claims().equals(now)
-                            && known.fleet().equals(fleet))
-                    .orElseGet(() -> new Planned(own, now, fleet, new PassPlan(own, now, fleet)));
-            last = Optional.of(planned);
-            checks.follow(planned.plan());
-            names = keeper.follow(planned.plan(), checks.ways(), templates, clock.instant());
-        });
-    }
-
-    /**
-     * Removes the pass-through routers, as when discovery is switched off. Only the thread that calls {@link #follow}
-     * may call this.
-     */
-    public void withdraw(List<NodeSettings.Template> templates) {
-        try {
-            PassedRouters.keep(templates, Optional.empty());
-        } catch (IOException stays) {
-            // Ignored: the next call tries again to remove the router file.
-        }
-    }
-
-    /**
-     * Returns for each TLS server name that is passed through where this node sends its connections, or why it cannot.
-     */
-    public List<PassedName> names() {
-        return names;
-    }
-
-    /** This node's routers that are not passed through. */
-    public List<KeptRouter> kept() {
-        return Stream.concat(local.stream().flatMap(own -> own.kept().stream()), udp.stream())
-                .toList();
-    }
-
-    /**
-     * Returns true if pass-through accounts for that HTTP router: its connections are passed through, or {@link #kept}
-     * says why not.
-     */
-    public boolean hasJudged(String httpRouter) {
-        return local.filter(own -> own.hasJudged(httpRouter)).isPresent();
-    }
-
-    /** Returns why the file with the pass-through routers cannot be written. */
-    public Optional<String> fault() {
-        return keeper.fault();
-    }
-
+    /** Returns the thread of the connection tests, which the caller starts. */
     public Worker worker() {
         return checks.worker();
     }

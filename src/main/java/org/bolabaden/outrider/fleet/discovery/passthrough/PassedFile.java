@@ -15,7 +15,7 @@ import org.bolabaden.outrider.support.names.Endpoint;
  * The file {@code passed.json} in the state directory. It holds the pass-through leases and the peers' entry points
  * that passed the connection test, so that a restart changes no router.
  */
-record PassedFile(Path path) {
+public record PassedFile(Path path) {
     private static final JsonFile<Stored> FILE = JsonFile.of(Stored.class, "leases");
 
     @RegisterForReflection
@@ -44,7 +44,7 @@ record PassedFile(Path path) {
     @RegisterForReflection
     private record TestedPort(String address, int port, int entryPort) {}
 
-    record Content(Leases leases, Set<PortProofs.Way> proven) {
+    public record Content(Leases leases, Set<PortProofs.Way> proven) {
         static final Content NOTHING = new Content(Leases.NONE, Set.of());
     }
 

@@ -1,5 +1,10 @@
 package org.bolabaden.outrider.fleet.discovery.passthrough;
 
+import org.bolabaden.outrider.config.registry.BackendId;
+import org.bolabaden.outrider.config.registry.NodeName;
+import org.bolabaden.outrider.config.registry.ServiceName;
+import org.bolabaden.outrider.support.names.Endpoint;
+
 /**
  * A TLS server name at one entry point.
  *
@@ -19,5 +24,10 @@ public record SniName(String host, int port) implements Comparable<SniName> {
     @Override
     public String toString() {
         return host + ":" + port;
+    }
+
+    /** Returns the name of that node's copy as a backend, by which it is drained. */
+    public BackendId at(NodeName node) {
+        return new BackendId(new ServiceName(host), new Endpoint(node.value(), port));
     }
 }

@@ -61,6 +61,11 @@ public record TraefikConfig(
         }
     }
 
+    /** Returns true if an entry point is for UDP. */
+    public boolean listensForUdp() {
+        return entryPoints.values().stream().anyMatch(EntryPoint::udp);
+    }
+
     public Routing of(Protocol protocol) {
         return protocol == Protocol.HTTP ? http : tcp;
     }

@@ -16,6 +16,7 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.apply.certificates.CertificateStage;
 import org.bolabaden.outrider.apply.certificates.KeyedCertificate;
 import org.bolabaden.outrider.apply.dns.update.TextPropagation;
+import org.bolabaden.outrider.apply.proxyfiles.StartedFiles;
 import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.NodeName;
 import org.bolabaden.outrider.config.registry.NodeSettings;
@@ -64,12 +65,13 @@ final class OrderingNode implements AutoCloseable, CertificatePeers {
         NodeSettings settings = files.settings();
         Configuration running = new Configuration(settings, files.registry(settings), Instant.now());
         AuthorityClock clock = new AuthorityClock(Clock.offset(Clock.systemUTC(), clockError));
-        CertificateStage held = new CertificateStage(this, Optional::empty, events::add, clock);
+        CertificateStage held = new CertificateStage(this, StartedFiles.WRITER, Optional::empty, events::add, clock);
         orders = new OrderStage(
                 held,
                 AccountProofsTest.under("the token"),
                 Optional::empty,
                 Optional::empty,
+                StartedFiles.WRITER,
                 settings.stateDir(),
                 vertx,
                 events::add,

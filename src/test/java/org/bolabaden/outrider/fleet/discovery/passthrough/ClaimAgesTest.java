@@ -15,18 +15,20 @@ class ClaimAgesTest {
     private static final Instant START = Instant.parse("2026-03-01T12:00:00Z");
     private static final List<NameClaim> CLAIMS = List.of(tcpClaim(Standing.SERVING));
 
-    private final ClaimAges ages = new ClaimAges(List.of());
+    private ClaimAges ages = ClaimAges.restored(List.of());
 
     private static Instant minute(int minute) {
         return START.plus(Duration.ofMinutes(minute));
     }
 
     private Instant presentAt(Instant now) {
-        return ages.of(CLAIMS, now).getFirst().since();
+        ages = ages.after(CLAIMS, now);
+        return ages.claims().getFirst().since();
     }
 
     private void absentAt(Instant now) {
-        assertThat(ages.of(List.of(), now)).isEmpty();
+        ages = ages.after(List.of(), now);
+        assertThat(ages.claims()).isEmpty();
     }
 
     @Test
@@ -65,9 +67,9 @@ class ClaimAgesTest {
 
     @Test
     void aRestartKeepsTheAgeAndTakesTheRestOfTheClaimFromTraefik() {
-        ClaimAges restarted = new ClaimAges(ages.of(CLAIMS, START));
+        ClaimAges restarted = ClaimAges.restored(ages.after(CLAIMS, START).claims());
 
-        assertThat(restarted.of(List.of(tcpClaim(Standing.DOWN)), minute(60)))
+        assertThat(restarted.after(List.of(tcpClaim(Standing.DOWN)), minute(60)).claims())
                 .extracting(NameClaim::standing, NameClaim::since)
                 .containsExactly(tuple(Standing.DOWN, START));
     }

@@ -87,13 +87,16 @@ final class NodeTraefik {
         return this;
     }
 
-    OwnNames names() {
-        TraefikConfig config = ApiAdapter.read(
+    TraefikConfig config() {
+        return ApiAdapter.read(
                 list(entryPoints),
                 new ApiAdapter.Lists(http, HTTP_SERVICES, List.of()),
                 new ApiAdapter.Lists(tcp, TCP_SERVICES, List.of()),
                 oldRules);
-        return new OwnNames(config, Optional.of("websecure"), new Policy(writesRouters));
+    }
+
+    OwnNames names() {
+        return new OwnNames(config(), Optional.of("websecure"), new Policy(writesRouters));
     }
 
     private static JsonNode router(String name, String defaults, String keys) {

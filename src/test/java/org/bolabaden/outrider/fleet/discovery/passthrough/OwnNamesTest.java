@@ -180,10 +180,10 @@ class OwnNamesTest {
 
     @Test
     void aNodeListensForUdpOnlyIfAnEntryPointDoes() {
-        assertThat(traefik().names().listensForUdp()).isFalse();
+        assertThat(traefik().config().listensForUdp()).isFalse();
         assertThat(traefik()
                         .entryPoints(WEBSECURE, "{name: dns, address: ':53/udp'}")
-                        .names()
+                        .config()
                         .listensForUdp())
                 .isTrue();
     }

@@ -104,7 +104,7 @@ class PassPlanTest {
         return new PassPlan(
                 local,
                 List.copyOf(local.claims()),
-                new PassFleet(SELF, Set.of(OWNER), Map.of(OWNER, owner), Map.of(), List.of()));
+                new PassFleet(SELF, Set.of(OWNER), Map.of(OWNER, owner), Map.of(), List.of(), Set.of()));
     }
 
     private static void assertClosed(PassPlan.Outcome outcome, String reason) {

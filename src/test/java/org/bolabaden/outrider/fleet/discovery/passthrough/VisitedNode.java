@@ -19,6 +19,7 @@ import org.bolabaden.outrider.fleet.discovery.passthrough.NameClaim.Kind;
 import org.bolabaden.outrider.fleet.discovery.passthrough.NameClaim.Standing;
 import org.bolabaden.outrider.fleet.discovery.ways.PortProofs;
 import org.bolabaden.outrider.fleet.traefik.PassedRouters;
+import org.bolabaden.outrider.health.drain.DrainTarget;
 import org.bolabaden.outrider.support.names.Endpoint;
 
 /**
@@ -40,6 +41,7 @@ final class VisitedNode {
     private final Set<NodeName> notGranting = new HashSet<>();
     private final Set<PortProofs.Way> unproven = new HashSet<>();
     private final Set<PortProofs.Way> silent = new HashSet<>();
+    private final Set<DrainTarget> drained = new HashSet<>();
     private Leases earlier = Leases.NONE;
 
     VisitedNode(NodeTraefik traefik) {
@@ -91,6 +93,11 @@ final class VisitedNode {
     /** Lets services.yaml give the store to other nodes than that one. */
     VisitedNode refuses(NodeName node) {
         refused.put(node, Set.of(HOST));
+        return this;
+    }
+
+    VisitedNode knowsDrained(DrainTarget target) {
+        drained.add(target);
         return this;
     }
 
@@ -148,7 +155,7 @@ final class VisitedNode {
         return new PassPlan(
                 local,
                 List.copyOf(local.claims()),
-                new PassFleet(SELF, Set.copyOf(MEMBERS), peers, refused, List.of("10.8.0.1", "10.8.0.9")));
+                new PassFleet(SELF, Set.copyOf(MEMBERS), peers, refused, List.of("10.8.0.1", "10.8.0.9"), drained));
     }
 
     private PassFleet.Peer peer(NodeName node, List<NameClaim> theirs, Leases asked) {

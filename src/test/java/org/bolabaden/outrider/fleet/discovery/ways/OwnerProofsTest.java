@@ -7,8 +7,10 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.util.List;
 import java.util.Optional;
+import org.bolabaden.outrider.apply.proxyfiles.StartedFiles;
 import org.bolabaden.outrider.config.registry.NodeSettings;
 import org.bolabaden.outrider.fleet.traefik.HopRouters;
+import org.bolabaden.outrider.fleet.traefik.RouterFile;
 import org.bolabaden.outrider.fleet.traefik.TraefikProcess;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.junit.jupiter.api.Tag;
@@ -32,7 +34,9 @@ class OwnerProofsTest {
                 .start()) {
             NodeSettings.Template template = new NodeSettings.Template(
                     "builtin:traefik-http", traefik.provided().resolve("outrider.yaml"), List.of(), List.of());
-            HopRouters.write(List.of(template), List.of(routersAt), List.of(nodeAddress), Optional.empty());
+            StartedFiles.WRITER.keep(
+                    RouterFile.rendered(List.of(template)),
+                    new HopRouters(List.of(routersAt), List.of(nodeAddress), Optional.empty()));
             traefik.write("later.yaml", "http: {routers: {later: {rule: 'Path(`/`)', service: noop@internal}}}");
             traefik.awaitRouter("later");
             return HopTest.ofEntryPoint(new Endpoint("127.0.0.1", traefik.port("web")), true);

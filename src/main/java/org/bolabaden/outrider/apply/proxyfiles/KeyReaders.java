@@ -1,4 +1,4 @@
-package org.bolabaden.outrider.apply.certificates;
+package org.bolabaden.outrider.apply.proxyfiles;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -57,15 +57,18 @@ record KeyReaders(Optional<Integer> group, boolean closed) {
 
     /** Replaces the file, unless it has that text. Its permissions are set in either case. */
     void write(Path file, String text) throws IOException {
-        byte[] content = text.getBytes(StandardCharsets.US_ASCII);
-        if (Files.exists(file) && Arrays.equals(Files.readAllBytes(file), content)) {
+        if (has(file, text)) {
             open(file, "rw-", "r--");
             return;
         }
-        try (AtomicFile.Pending pending = AtomicFile.preparePrivate(file, content)) {
+        try (AtomicFile.Pending pending = AtomicFile.preparePrivate(file, text.getBytes(StandardCharsets.US_ASCII))) {
             open(pending.path(), "rw-", "r--");
             pending.commit();
         }
+    }
+
+    static boolean has(Path file, String text) throws IOException {
+        return Files.exists(file) && Arrays.equals(Files.readAllBytes(file), text.getBytes(StandardCharsets.US_ASCII));
     }
 
     void makeDirectory(Path directory) throws IOException {

@@ -1,4 +1,4 @@
-package org.bolabaden.outrider.apply.certificates;
+package org.bolabaden.outrider.apply.proxyfiles;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.bolabaden.outrider.apply.traefik.check.DynamicConfigurationCheck;
 import org.bolabaden.outrider.config.registry.CertificatePlaces;
 import org.bolabaden.outrider.support.files.DraftDirectory;
 import org.bolabaden.outrider.support.process.SocketOwners;
@@ -26,7 +27,7 @@ final class TraefikCertificateFile {
      * @param rendered the file with Traefik's routers, beside which the certificates go
      * @param port Traefik's HTTPS port, whose listener shows which user Traefik runs as
      */
-    static void write(Path rendered, List<KeyedCertificate> certificates, int port) throws IOException {
+    static void write(Path rendered, List<ProxyCertificate> certificates, int port) throws IOException {
         Path file = CertificatePlaces.traefikFileBeside(rendered);
         if (certificates.isEmpty()) {
             // Delete the file: Traefik would refuse an empty list of certificates, and with it the whole directory.
@@ -40,8 +41,14 @@ final class TraefikCertificateFile {
             throw new IOException("the proxy at port " + port + " runs as user " + stranger.get()
                     + ", who may not read the keys; give " + file.getParent() + " to its group, with mode 2750");
         }
+        String text = text(certificates);
+        // The findings are not passed on, since they could quote a key.
+        if (!KeyReaders.has(file, text)
+                && !DynamicConfigurationCheck.problemsOfOwn(file, text).isEmpty()) {
+            throw new IOException("Traefik would refuse the file");
+        }
         DraftDirectory.makeBeside(file);
-        readers.write(file, text(certificates));
+        readers.write(file, text);
     }
 
     /**
@@ -60,11 +67,11 @@ final class TraefikCertificateFile {
         }
     }
 
-    private static String text(List<KeyedCertificate> certificates) {
+    private static String text(List<ProxyCertificate> certificates) {
         StringBuilder text = new StringBuilder(
                 "# Written by Outrider: the certificates of the fleet, with their private keys.\ntls:\n  certificates:\n");
         certificates.forEach(one -> text.append("    ")
-                .append(CertificateText.comment(one))
+                .append(one.comment())
                 .append("    - certFile: |\n")
                 .append(one.chainPem().indent(INDENT))
                 .append("      keyFile: |\n")

@@ -1,4 +1,4 @@
-package org.bolabaden.outrider.apply.certificates;
+package org.bolabaden.outrider.apply.proxyfiles;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -13,6 +13,7 @@ import org.bolabaden.outrider.apply.render.check.OutputCheck;
 import org.bolabaden.outrider.config.registry.CertificatePlaces;
 import org.bolabaden.outrider.support.files.AtomicFile;
 import org.bolabaden.outrider.support.files.DirectoryListing;
+import org.bolabaden.outrider.support.files.FileErrors;
 import org.bolabaden.outrider.support.files.Quoting;
 
 /**
@@ -23,7 +24,8 @@ public final class HaproxyCertificateDirectory {
     // The placeholder's name sorts first, because HAProxy loads in alphabetical order and presents the first
     // certificate for unknown names.
     private static final String PLACEHOLDER = "0-placeholder.pem";
-    static final String PREFIX = "for-";
+    /** What the name of each certificate's file begins with. */
+    public static final String PREFIX = "for-";
 
     private HaproxyCertificateDirectory() {}
 
@@ -55,8 +57,7 @@ public final class HaproxyCertificateDirectory {
             }
             return Optional.empty();
         } catch (IOException failed) {
-            return Optional.of(
-                    directory + ": cannot be made, and certificates: needs it: " + CertificateProblem.words(failed));
+            return Optional.of(directory + ": cannot be made, and certificates: needs it: " + FileErrors.words(failed));
         }
     }
 
@@ -68,13 +69,12 @@ public final class HaproxyCertificateDirectory {
         return readers;
     }
 
-    static void write(Path directory, List<KeyedCertificate> certificates) throws IOException {
+    static void write(Path directory, List<ProxyCertificate> certificates) throws IOException {
         KeyReaders readers = make(directory);
         Set<Path> wanted = new HashSet<>();
-        for (KeyedCertificate certificate : certificates) {
-            Path file = directory.resolve(
-                    CertificateText.fileName(certificate.facts().names()));
-            readers.write(file, CertificateText.write(certificate));
+        for (ProxyCertificate certificate : certificates) {
+            Path file = directory.resolve(certificate.fileName());
+            readers.write(file, certificate.comment() + certificate.chainPem() + certificate.keyPem());
             wanted.add(file);
         }
         for (Path file : DirectoryListing.of(directory)) {

@@ -1,4 +1,4 @@
-package org.bolabaden.outrider.apply.haproxy;
+package org.bolabaden.outrider.apply.proxyfiles;
 
 import java.io.IOException;
 import java.io.InputStream;

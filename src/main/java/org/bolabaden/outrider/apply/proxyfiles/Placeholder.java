@@ -1,4 +1,4 @@
-package org.bolabaden.outrider.apply.certificates;
+package org.bolabaden.outrider.apply.proxyfiles;
 
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
@@ -8,6 +8,7 @@ import java.security.Signature;
 import java.security.spec.ECGenParameterSpec;
 import java.util.HexFormat;
 import org.bolabaden.outrider.support.tls.Der;
+import org.bolabaden.outrider.support.tls.PemFiles;
 
 /**
  * A self-signed certificate for a name that cannot exist. HAProxy refuses an empty directory of certificates, and never
@@ -36,8 +37,8 @@ final class Placeholder {
             signature.initSign(keys.getPrivate());
             signature.update(body);
             byte[] whole = sequence(body, ecdsaWithSha256(), Der.element(BITS, new byte[1], signature.sign()));
-            return KeyedCertificate.pem("CERTIFICATE", whole)
-                    + KeyedCertificate.pem("PRIVATE KEY", keys.getPrivate().getEncoded());
+            return PemFiles.block("CERTIFICATE", whole)
+                    + PemFiles.block("PRIVATE KEY", keys.getPrivate().getEncoded());
         } catch (GeneralSecurityException impossible) {
             throw new IllegalStateException("every Java has ECDSA with P-256", impossible);
         }

@@ -1,0 +1,35 @@
+package org.bolabaden.outrider.fleet.discovery.passthrough;
+
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.Set;
+import org.bolabaden.outrider.fleet.discovery.ways.PortProofs;
+import org.bolabaden.outrider.support.names.Endpoint;
+
+/**
+ * What this node has found out, and saved, for passing connections through.
+ *
+ * @param stored what is on the disk; no lease is reported or used before it is there
+ * @param loaded the version of the router file that Traefik has loaded; empty if none was seen
+ * @param purging true while Traefik may have routers whose leases were lost. They could form a loop, so no lease is granted
+ * @param ways the results of the connection tests to the owners
+ * @param down this node's containers that have stopped taking connections
+ * @param udp this node's UDP routers
+ */
+public record PassFacts(
+        PassedFile.Content stored,
+        OptionalLong loaded,
+        boolean purging,
+        PortProofs.Known ways,
+        Set<Endpoint> down,
+        List<KeptRouter> udp) {
+
+    /** The facts of a node that has saved and tested nothing. */
+    public static final PassFacts NONE = new PassFacts(
+            PassedFile.Content.NOTHING,
+            OptionalLong.empty(),
+            false,
+            new PortProofs.Known(Set.of(), Set.of()),
+            Set.of(),
+            List.of());
+}

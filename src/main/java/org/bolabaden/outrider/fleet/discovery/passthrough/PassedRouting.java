@@ -1,0 +1,108 @@
+package org.bolabaden.outrider.fleet.discovery.passthrough;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.fleet.traefik.PassedRouters;
+import org.bolabaden.outrider.support.names.Endpoint;
+
+/**
+ * Decides this node's claims, leases and routers for the names that are passed through. Immutable and pure.
+ *
+ * <p>Routers and offers follow the leases that are on the disk, as {@link Leases} needs to rule out loops. New leases only go into
+ * {@link #toStore}, and count in the decision after they were saved.
+ */
+public final class PassedRouting {
+
+    private static final long UNSEEN = -1;
+
+    private final Optional<OwnNames> local;
+    private final Optional<PassPlan> plan;
+    private final Optional<PassPlan.Outcome> outcome;
+    private final PassedOffers offers;
+    private final PassedFile.Content toStore;
+    private final PassFacts facts;
+
+    private PassedRouting(
+            Optional<OwnNames> local, List<NameClaim> claims, PassFleet fleet, PassFacts facts, Instant now) {
+        Leases stored = facts.stored().leases();
+        this.local = local;
+        this.facts = facts;
+        this.offers = new PassedOffers(claims, stored);
+        this.plan = local.map(own -> new PassPlan(own, claims, fleet));
+        Optional<PassPlan> acting = facts.purging() ? Optional.empty() : plan;
+        this.outcome = acting.map(known -> known.outcome(stored, facts.ways()));
+        // Without a directory for Traefik there is no router file, and so no router to wait for.
+        long loaded = local.filter(OwnNames::writesRouters).isPresent()
+                ? facts.loaded().orElse(UNSEEN)
+                : stored.retired();
+        this.toStore = acting.map(known -> new PassedFile.Content(
+                        stored.next(known.input(loaded), now), facts.ways().proven()))
+                .orElse(facts.stored());
+    }
+
+    /**
+     * Decides from this node's names and those of the fleet.
+     *
+     * @param local the names of this node's Traefik; empty until it was read, and nothing changes so long
+     */
+    public static PassedRouting decide(
+            Optional<OwnNames> local, ClaimAges ages, PassFleet fleet, PassFacts facts, Instant now) {
+        List<NameClaim> claims = local.map(own -> ages.dated(own.claims()).stream()
+                        .map(claim -> isDown(claim, own, facts) || fleet.isDrained(fleet.self(), claim.name())
+                                ? claim.down()
+                                : claim)
+                        .toList())
+                .orElse(ages.claims());
+        return new PassedRouting(local, claims, fleet, facts, now);
+    }
+
+    private static boolean isDown(NameClaim claim, OwnNames own, PassFacts facts) {
+        List<Endpoint> containers = own.containers(claim.name());
+        return !containers.isEmpty() && facts.down().containsAll(containers);
+    }
+
+    /** Returns false until this node's Traefik was read. Its router file stays as it is so long. */
+    public boolean isDecided() {
+        return local.isPresent();
+    }
+
+    /** Returns the routers for Traefik; empty if it is to have no such file. */
+    public Optional<PassedRouters> routers() {
+        boolean ending = !facts.stored().leases().ending().isEmpty();
+        boolean hasPeers = plan.filter(PassPlan::hasPeers).isPresent();
+        return outcome.map(PassPlan.Outcome::routers).filter(routers -> ending || (hasPeers && !routers.isEmpty()));
+    }
+
+    /** Returns for each passed name where this node sends its connections, or why it cannot. */
+    public List<PassedName> names() {
+        return outcome.map(PassPlan.Outcome::names).orElse(List.of());
+    }
+
+    /** Returns what this node tells its peers: its names, and the leases that it asks for and grants. */
+    public PassedOffers offers() {
+        return offers;
+    }
+
+    /** Returns what has to be on the disk before the next decision. */
+    public PassedFile.Content toStore() {
+        return toStore;
+    }
+
+    /** Returns the connections to test; empty until Traefik was read. */
+    Optional<PassPlan> plan() {
+        return plan;
+    }
+
+    /** Returns this node's routers that are not passed through. */
+    public List<KeptRouter> kept() {
+        return Stream.concat(local.stream().flatMap(own -> own.kept().stream()), facts.udp().stream())
+                .toList();
+    }
+
+    /** Returns true if that HTTP router's connections are passed through, or {@link #kept} says why not. */
+    public boolean hasJudged(String httpRouter) {
+        return local.filter(own -> own.hasJudged(httpRouter)).isPresent();
+    }
+}

@@ -1,0 +1,61 @@
+package org.bolabaden.outrider.fleet.routing;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.time.DateTimeException;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.NodeName;
+import org.bolabaden.outrider.fleet.discovery.RememberedAge;
+import org.bolabaden.outrider.support.names.HostName;
+
+/** Writes and reads an {@link AgeReport} as JSON. An invalid entry is left out, and the others hold. */
+public final class AgeReportJson {
+
+    private static final int MOST = 10_000;
+    private static final String BEGUN = "begun";
+    private static final String REMEMBERED = "remembered";
+
+    private AgeReportJson() {}
+
+    /** Writes the report into a JSON object. */
+    public static void write(AgeReport report, ObjectNode into) {
+        report.begun().ifPresent(begun -> into.put(BEGUN, begun.toString()));
+        report.remembered()
+                .forEach(age -> into.withArrayProperty(REMEMBERED)
+                        .addObject()
+                        .put("node", age.node().value())
+                        .put("claim", age.claim())
+                        .put("since", age.since().toString()));
+    }
+
+    /** Reads a report. A missing object gives {@link AgeReport#NONE}. */
+    public static AgeReport read(JsonNode from) {
+        return new AgeReport(
+                time(from.path(BEGUN)),
+                from.path(REMEMBERED)
+                        .valueStream()
+                        .flatMap(AgeReportJson::age)
+                        .limit(MOST)
+                        .toList());
+    }
+
+    private static Stream<RememberedAge> age(JsonNode from) {
+        String node = from.path("node").asText();
+        if (!HostName.isValid(node)) {
+            return Stream.empty();
+        }
+        return time(from.path("since")).stream()
+                .map(since ->
+                        new RememberedAge(new NodeName(node), from.path("claim").asText(), since));
+    }
+
+    private static Optional<Instant> time(JsonNode from) {
+        try {
+            return from.isTextual() ? Optional.of(Instant.parse(from.asText())) : Optional.empty();
+        } catch (DateTimeException noTime) {
+            return Optional.empty();
+        }
+    }
+}

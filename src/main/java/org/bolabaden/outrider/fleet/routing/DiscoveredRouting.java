@@ -1,0 +1,117 @@
+package org.bolabaden.outrider.fleet.routing;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.fleet.discovery.DiscoveredState;
+import org.bolabaden.outrider.fleet.discovery.EdgeAdvice;
+import org.bolabaden.outrider.fleet.discovery.LocalOnlyRouter;
+import org.bolabaden.outrider.fleet.discovery.MoveCauses;
+import org.bolabaden.outrider.fleet.discovery.PassedNames;
+import org.bolabaden.outrider.fleet.discovery.RequestTaker;
+import org.bolabaden.outrider.fleet.discovery.SharedChallenges;
+import org.bolabaden.outrider.fleet.discovery.TraefikReading;
+import org.bolabaden.outrider.fleet.discovery.passthrough.PassedRouting;
+import org.bolabaden.outrider.fleet.docker.HeardContainers;
+import org.bolabaden.outrider.fleet.docker.HostContests;
+import org.bolabaden.outrider.fleet.docker.NodeContainers.NotReached;
+import org.bolabaden.outrider.support.cause.Cause;
+import org.bolabaden.outrider.support.observe.Event;
+
+/** The details of a decision on a node with discovery: what its stage has to do, and what the operator is told. Immutable. */
+public final class DiscoveredRouting {
+
+    private final FleetFacts facts;
+    private final DiscoveredState state;
+    private final LabelledServices labelled;
+    private final PassedRouting passed;
+    private final SharedChallenges challenges;
+    private final SavedRouting saved;
+    private final RoutingMemory memory;
+
+    DiscoveredRouting(
+            FleetFacts facts,
+            DiscoveredState state,
+            LabelledServices labelled,
+            PassedRouting passed,
+            SharedChallenges challenges,
+            SavedRouting saved,
+            RoutingMemory memory) {
+        this.facts = facts;
+        this.state = state;
+        this.labelled = labelled;
+        this.passed = passed;
+        this.challenges = challenges;
+        this.saved = saved;
+        this.memory = memory;
+    }
+
+    DiscoveredState state() {
+        return state;
+    }
+
+    public PassedRouting passed() {
+        return passed;
+    }
+
+    SharedChallenges challenges() {
+        return challenges;
+    }
+
+    /** Returns what has to be on the disk for the next process. */
+    public SavedRouting saved() {
+        return saved;
+    }
+
+    /** Returns the events for what has changed since an earlier decision, or since the state was saved. */
+    Stream<Event> events(Optional<DiscoveredRouting> before, RoutingMemory remembered) {
+        HostContests contested = before.map(last -> last.labelled.contests()).orElse(HostContests.NONE);
+        if (before.map(last -> last.state).equals(Optional.of(state))) {
+            return labelled.contests().since(contested);
+        }
+        return Stream.of(
+                        before.stream().flatMap(last -> state.eventsSince(last.state)),
+                        remembered.pools.events(state.shared().routes()),
+                        labelled.contests().since(contested))
+                .flatMap(Function.identity());
+    }
+
+    /** Returns the findings on owners, pools and moved nodes for the verdict. */
+    List<Cause> causes(Instant now) {
+        return Stream.of(
+                        labelled.contests().causes(now).stream(),
+                        state.causes(now),
+                        memory.pools.note(state.shared().routes(), now).stream(),
+                        MoveCauses.of(memory.moves, now))
+                .flatMap(Function.identity())
+                .toList();
+    }
+
+    /** Returns the labels of Outrider's own that give no working service on this node, with the reasons. */
+    List<NotReached> notReached() {
+        return Stream.of(
+                        facts.own().docker().stream().flatMap(seen -> seen.home().stream()),
+                        new HeardContainers(facts.peers().containers()).refused().stream(),
+                        labelled.notReached().stream())
+                .flatMap(Function.identity())
+                .distinct()
+                .toList();
+    }
+
+    /** Returns the routers of this node that no other node serves. */
+    List<LocalOnlyRouter> home() {
+        return PassedNames.home(memory.own.home(), passed);
+    }
+
+    /** Returns the advice on the settings of this node's Traefik; empty if it was never read. */
+    Optional<EdgeAdvice> advice() {
+        return facts.own().traefik().map(TraefikReading::advice);
+    }
+
+    /** Returns what gets a request such as {@code example.org/api} at this node, or empty if no router takes it. */
+    Optional<RequestTaker> taker(String asked) {
+        return state.taker(memory.own.home(), asked);
+    }
+}

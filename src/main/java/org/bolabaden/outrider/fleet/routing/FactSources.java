@@ -1,0 +1,210 @@
+package org.bolabaden.outrider.fleet.routing;
+
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Path;
+import java.time.InstantSource;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.Configuration;
+import org.bolabaden.outrider.config.registry.NodeSettings;
+import org.bolabaden.outrider.config.registry.TraefikVersion;
+import org.bolabaden.outrider.fleet.discovery.ChallengeRelay;
+import org.bolabaden.outrider.fleet.discovery.DrainedContainers;
+import org.bolabaden.outrider.fleet.discovery.FleetLinks;
+import org.bolabaden.outrider.fleet.discovery.NodeAuthorities;
+import org.bolabaden.outrider.fleet.discovery.SharedChallenges;
+import org.bolabaden.outrider.fleet.discovery.TraefikReading;
+import org.bolabaden.outrider.fleet.discovery.passthrough.PassThrough;
+import org.bolabaden.outrider.fleet.docker.DockerStage;
+import org.bolabaden.outrider.fleet.docker.NodeContainers;
+import org.bolabaden.outrider.fleet.docker.PublishedService;
+import org.bolabaden.outrider.fleet.traefik.TraefikApi;
+import org.bolabaden.outrider.fleet.traefik.TraefikPoller;
+import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
+import org.bolabaden.outrider.support.observe.EventSink;
+import org.bolabaden.outrider.support.process.SocketOwners;
+
+/** The sources of the {@link FleetFacts}. Each has its own thread, and only replaces its part. */
+final class FactSources implements AutoCloseable {
+
+    private final RoutingStage.Inputs inputs;
+    private final InstantSource clock;
+    private final NodeAuthorities authorities = new NodeAuthorities();
+    private final ChallengeRelay relay;
+
+    final TraefikPoller poller;
+    final DockerStage docker;
+    final FleetLinks links;
+    final PassThrough passing;
+    final DrainedContainers drained;
+
+    private volatile Optional<TraefikReading> traefik = Optional.empty();
+    private volatile OptionalInt relayPort = OptionalInt.empty();
+    private volatile Optional<String> relayFault = Optional.empty();
+
+    /**
+     * Restores what an earlier process knew, and asks nothing yet.
+     *
+     * @param routing supplies the last decision; it is not called before the sources start
+     * @param changed is run when a source has news, and must not block
+     */
+    FactSources(
+            RoutingStage.Inputs inputs,
+            SavedRouting saved,
+            Supplier<Routing> routing,
+            Runnable changed,
+            EventSink events,
+            InstantSource clock) {
+        Path stateDirectory = inputs.stateDirectory();
+        this.inputs = inputs;
+        this.clock = clock;
+        this.relay = new ChallengeRelay(inputs.visitors());
+        this.links = new FleetLinks(
+                inputs.files(),
+                () -> routing.get().memory().offers.routes(),
+                stateDirectory,
+                new FleetLinks.Restored(
+                        saved.links(inputs.files().get()), saved.owners().dead()),
+                changed,
+                events,
+                clock);
+        this.passing = new PassThrough(
+                stateDirectory, inputs.files().get().settings().templates(), links.edges(), changed, events);
+        this.docker = new DockerStage(changed, () -> routing.get().report().containers(), events, clock);
+        this.drained = new DrainedContainers(() -> routing.get().running().registry(), inputs.drains());
+        this.poller = new TraefikPoller(inputs.files(), inputs.routers(), new Readings(changed), events);
+    }
+
+    /** Takes what the poller reads, on the poller's thread. */
+    private final class Readings implements TraefikPoller.Discovering {
+
+        private final Runnable changed;
+
+        Readings(Runnable changed) {
+            this.changed = changed;
+        }
+
+        @Override
+        public void take(
+                TraefikConfig config,
+                Optional<TraefikVersion> version,
+                URI edge,
+                Configuration now,
+                BooleanSupplier tlsChallenge) {
+            long number = traefik.map(TraefikReading::number).orElse(0L) + 1;
+            traefik = Optional.of(TraefikReading.of(number, config, version, edge, now.settings(), tlsChallenge));
+            passing.read(config);
+            changed.run();
+        }
+
+        @Override
+        public void ask(TraefikApi api) {
+            drained.look(api);
+            passing.ask(api);
+        }
+    }
+
+    /** Collects the present facts. It reads a file or two, and waits for no other program. */
+    FleetFacts facts(RoutingMemory memory) {
+        Configuration files = inputs.files().get();
+        PeerFacts peers = inputs.peers().get();
+        Optional<NodeContainers> containers = docker.seen();
+        FleetFacts.OwnNode own = new FleetFacts.OwnNode(
+                traefik,
+                containers,
+                freePorts(memory, peers, containers),
+                authorities.text(files.settings()),
+                inputs.authoritiesFault().get().isEmpty(),
+                relayPort);
+        return new FleetFacts(
+                files,
+                own,
+                peers,
+                new FleetFacts.LinkFacts(links.hops(), links.links(), links.dead()),
+                passing.facts(),
+                inputs.drains().get(),
+                clock.instant());
+    }
+
+    private static Set<Integer> freePorts(RoutingMemory memory, PeerFacts peers, Optional<NodeContainers> own) {
+        return Stream.of(
+                        memory.offers.containers().values(),
+                        peers.containers().values(),
+                        own.map(NodeContainers::offers).stream().toList())
+                .flatMap(Collection::stream)
+                .flatMap(List::stream)
+                .map(PublishedService::port)
+                .filter(port -> port > 0 && !memory.ports.contains(port))
+                .distinct()
+                .filter(FactSources::isFree)
+                .collect(Collectors.toSet());
+    }
+
+    private static boolean isFree(int port) {
+        try {
+            return !SocketOwners.read(port).isListening();
+        } catch (IOException untold) {
+            return true;
+        }
+    }
+
+    /**
+     * Does what must be done before the decision's routers are written: it saves the leases, and opens the relay for challenges.
+     * Returns true if that has changed the facts.
+     */
+    boolean prepare(DiscoveredRouting decided) {
+        OptionalInt before = relayPort;
+        keepRelay(decided.challenges());
+        boolean saved = passing.follow(decided.passed());
+        return saved || !relayPort.equals(before);
+    }
+
+    private void keepRelay(SharedChallenges wanted) {
+        try {
+            if (wanted instanceof SharedChallenges.Relayed relayed) {
+                relayPort = OptionalInt.of(relay.open(relayed.api(), relayed.edges()));
+            } else if (wanted instanceof SharedChallenges.None) {
+                relay.close();
+                relayPort = OptionalInt.empty();
+            }
+            relayFault = Optional.empty();
+        } catch (IOException failed) {
+            relayFault = Optional.of("this node answers no HTTP-01 challenge of the others: " + failed.getMessage()
+                    + "; expected that Outrider may listen at the address of api.listen");
+        } catch (InterruptedException stopped) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /** Returns why the relay for challenges, or HAProxy's copy of the nodes' authorities, is missing. */
+    List<String> faults() {
+        NodeSettings settings = inputs.files().get().settings();
+        Optional<String> copy = NodeAuthorities.isWanted(settings, links.hops())
+                        && authorities.text(settings).isEmpty()
+                ? Optional.of("discovery.ca_file cannot be read, or has no certificate")
+                : inputs.authoritiesFault().get();
+        return Stream.concat(
+                        relayFault.stream(),
+                        copy.stream()
+                                .map(why ->
+                                        "there is no PROXY hop, since HAProxy cannot be given the authorities of the nodes'"
+                                                + " certificates: " + why))
+                .toList();
+    }
+
+    @Override
+    public void close() {
+        docker.close();
+        links.close();
+        passing.close();
+        relay.close();
+    }
+}

@@ -1,0 +1,120 @@
+package org.bolabaden.outrider.fleet.routing;
+
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.Node;
+import org.bolabaden.outrider.config.registry.NodeName;
+import org.bolabaden.outrider.fleet.discovery.ClaimAge;
+import org.bolabaden.outrider.fleet.discovery.NodeOffers;
+import org.bolabaden.outrider.fleet.discovery.OfferHistory;
+import org.bolabaden.outrider.fleet.docker.HeardContainers;
+import org.bolabaden.outrider.fleet.docker.PublishedService;
+import org.bolabaden.outrider.fleet.docker.RenamedNodes;
+
+/**
+ * The latest offers of every node, this one included, by all kinds of label. A node that is out of reach keeps its last ones.
+ * Immutable and pure.
+ *
+ * <p>So does, for ten minutes, a node that answers but reports nothing of its Traefik. Discovery may be off there, or the sidecar has
+ * just started without its state directory. Its Traefik may still serve, and the checks show whether it does.
+ *
+ * @param routes the routes and passed names of each node's Traefik
+ * @param containers the containers with Outrider's own labels
+ * @param nodes the nodes of services.yaml at that time, to recognise those that are renamed later
+ * @param withoutOffers since when each such node has answered without offers
+ */
+record FleetOffers(
+        Map<NodeName, NodeOffers> routes,
+        Map<NodeName, List<PublishedService>> containers,
+        Map<NodeName, Node> nodes,
+        Map<NodeName, Instant> withoutOffers) {
+
+    /**
+     * Takes over what was heard, and forgets the nodes that have left the fleet.
+     *
+     * @param own this node's routes; empty until its Traefik was read
+     */
+    FleetOffers after(
+            Members members,
+            PeerFacts heard,
+            Optional<NodeOffers> own,
+            List<PublishedService> ownContainers,
+            Instant now) {
+        Map<NodeName, NodeOffers> nextRoutes = new TreeMap<>(routes);
+        Map<NodeName, Instant> since = new HashMap<>();
+        heard.offers()
+                .forEach((node, offers) -> offers.ifPresentOrElse(
+                        said -> nextRoutes.put(node, said),
+                        () -> since.put(node, withoutOffers.getOrDefault(node, now))));
+        nextRoutes.keySet().retainAll(members.peers());
+        nextRoutes.keySet().removeAll(overdue(since, now));
+        since.keySet().retainAll(nextRoutes.keySet());
+        own.ifPresent(offers -> nextRoutes.put(members.self(), offers));
+        return new FleetOffers(nextRoutes, containersAfter(members, heard, ownContainers), members.nodes(), since);
+    }
+
+    private Map<NodeName, List<PublishedService>> containersAfter(
+            Members members, PeerFacts heard, List<PublishedService> own) {
+        Map<NodeName, List<PublishedService>> all = RenamedNodes.carry(containers, nodes, members.nodes());
+        all.putAll(new HeardContainers(heard.containers()).understood());
+        all.keySet().retainAll(members.peers());
+        all.put(members.self(), own);
+        all.values().removeIf(List::isEmpty);
+        return all;
+    }
+
+    /** Returns the nodes that have answered without offers for too long. */
+    Set<NodeName> overdue(Instant now) {
+        return overdue(withoutOffers, now);
+    }
+
+    private static Set<NodeName> overdue(Map<NodeName, Instant> since, Instant now) {
+        return since.entrySet().stream()
+                .filter(node -> OfferHistory.isOver(node.getValue(), now))
+                .map(Map.Entry::getKey)
+                .collect(Collectors.toSet());
+    }
+
+    List<PublishedService> containersOf(NodeName node) {
+        return containers.getOrDefault(node, List.of());
+    }
+
+    /** Returns the ages of the claims that running containers make, on all nodes. */
+    Stream<ClaimAge> ages() {
+        return Stream.concat(
+                routes.entrySet().stream().flatMap(node -> ClaimAge.all(node.getKey(), node.getValue())),
+                containers.entrySet().stream()
+                        .flatMap(node -> node.getValue().stream().flatMap(one -> ages(node.getKey(), one))));
+    }
+
+    /** A container with {@code outrider.tcp} competes for its name, and for its port. */
+    private static Stream<ClaimAge> ages(NodeName node, PublishedService container) {
+        if (container.gone().isPresent()) {
+            return Stream.empty();
+        }
+        String name = container.name().toLowerCase(Locale.ROOT);
+        return (container.port() == 0 ? Stream.of(name) : Stream.of(name, "port " + container.port()))
+                .map(wanted -> new ClaimAge(node, container.key(), wanted, container.key(), container.since()));
+    }
+
+    /** Returns these offers with the ages that the node had before it lost its state. */
+    FleetOffers restoring(NodeName node, FormerAges former) {
+        Map<NodeName, NodeOffers> olderRoutes = new TreeMap<>(routes);
+        olderRoutes.computeIfPresent(node, (_, offers) -> ClaimAge.restore(offers, former::of));
+        Map<NodeName, List<PublishedService>> olderContainers = new TreeMap<>(containers);
+        olderContainers.computeIfPresent(
+                node,
+                (_, all) -> all.stream()
+                        .map(one -> one.since(former.of(one.key(), one.since())))
+                        .toList());
+        return new FleetOffers(olderRoutes, olderContainers, nodes, withoutOffers);
+    }
+}

@@ -1,0 +1,304 @@
+package org.bolabaden.outrider.fleet.routing;
+
+import java.net.InetAddress;
+import java.time.Instant;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.bolabaden.outrider.config.registry.Configuration;
+import org.bolabaden.outrider.config.registry.DiscoverySettings;
+import org.bolabaden.outrider.config.registry.NodeName;
+import org.bolabaden.outrider.config.registry.NodeSettings;
+import org.bolabaden.outrider.config.registry.Registry;
+import org.bolabaden.outrider.fleet.discovery.DiscoveredState;
+import org.bolabaden.outrider.fleet.discovery.EdgeAdvice;
+import org.bolabaden.outrider.fleet.discovery.HopChoices;
+import org.bolabaden.outrider.fleet.discovery.NewPools;
+import org.bolabaden.outrider.fleet.discovery.NodeAuthorities;
+import org.bolabaden.outrider.fleet.discovery.NodeMoves;
+import org.bolabaden.outrider.fleet.discovery.NodeOffers;
+import org.bolabaden.outrider.fleet.discovery.OwnOffers;
+import org.bolabaden.outrider.fleet.discovery.OwnersFile;
+import org.bolabaden.outrider.fleet.discovery.PassedNames;
+import org.bolabaden.outrider.fleet.discovery.PeerEdges;
+import org.bolabaden.outrider.fleet.discovery.SharedChallenges;
+import org.bolabaden.outrider.fleet.discovery.SharedRoutes;
+import org.bolabaden.outrider.fleet.discovery.SharedServices;
+import org.bolabaden.outrider.fleet.discovery.TraefikReading;
+import org.bolabaden.outrider.fleet.discovery.passthrough.ClaimAges;
+import org.bolabaden.outrider.fleet.discovery.passthrough.OwnNames;
+import org.bolabaden.outrider.fleet.discovery.passthrough.PassedOffers;
+import org.bolabaden.outrider.fleet.discovery.passthrough.PassedRouting;
+import org.bolabaden.outrider.fleet.discovery.ways.KnownHops;
+import org.bolabaden.outrider.fleet.docker.KnownContainers;
+import org.bolabaden.outrider.fleet.docker.NodeContainers;
+import org.bolabaden.outrider.fleet.docker.PublishedService;
+import org.bolabaden.outrider.fleet.docker.Withheld;
+import org.bolabaden.outrider.fleet.ownership.NodeStates;
+import org.bolabaden.outrider.fleet.traefik.OwnFiles;
+import org.bolabaden.outrider.health.drain.Drain;
+import org.bolabaden.outrider.health.drain.DrainTarget;
+
+/**
+ * Decides who serves each name. {@link #decide} is pure: nodes with the same facts choose the same owners.
+ *
+ * <p>The steps run in one direction, and none reads the result of a later one:
+ *
+ * <ol>
+ *   <li>This node's routers become its offers, without what its labels withhold.
+ *   <li>The peers' offers are added, with the ages that a node has lost.
+ *   <li>The hop to each node is chosen.
+ *   <li>Claims to host names compete, by Traefik's labels and by {@code outrider.http}.
+ *   <li>The winners become services: first those of Outrider's labels, then those of Traefik's.
+ *   <li>The names that cannot end their TLS here are passed through.
+ *   <li>The small files for the proxies follow from all that.
+ * </ol>
+ */
+public final class FleetRouting {
+
+    private final FleetFacts facts;
+    private final RoutingMemory memory;
+    private final Instant now;
+    private final StepResults steps;
+    private final Withheld withheld;
+    private final Configuration files;
+    private final Members members;
+
+    private record Offers(FleetOffers all, FleetAges ages) {}
+
+    private record Awaited(boolean any) {}
+
+    private FleetRouting(FleetFacts facts, RoutingMemory memory) {
+        this.facts = facts;
+        this.memory = memory;
+        this.now = facts.now();
+        this.steps = new StepResults(memory.results);
+        this.withheld = memory.withheld.after(
+                facts.own().docker().map(NodeContainers::withheld).orElse(Set.of()), now);
+        List<String> names = withheld.names();
+        this.files =
+                steps.of(Configuration.class, List.of(facts.files(), names), () -> Withheld.from(facts.files(), names));
+        this.members = steps.of(Members.class, List.of(facts.files()), () -> Members.of(facts.files()));
+    }
+
+    /** Decides from the present facts, and from what the last decision has left. */
+    public static Routing decide(FleetFacts facts, RoutingMemory memory) {
+        NodeSettings settings = facts.files().settings();
+        if (settings.discovery().isEmpty()) {
+            PlannedRouting planned = new PlannedRouting(OwnRouterFiles.none(settings), List.of(), false);
+            return new Routing(facts.files(), planned, OwnReport.NONE, Optional.empty(), memory);
+        }
+        return new FleetRouting(facts, memory).decide();
+    }
+
+    private Routing decide() {
+        OwnOffers own = memory.own.after(
+                facts.own().traefik(), files, resolved(), facts.links().links(), now);
+        Optional<OwnNames> ownNames = ownNames();
+        ClaimAges passedAges =
+                ownNames.map(names -> memory.passedAges.after(names, now)).orElse(memory.passedAges);
+        Offers offers = offers(own, passedAges);
+
+        NodeMoves moves = moves(offers.all());
+        NodeStates nodes = moves.states(facts.links().dead());
+        HopChoices choices = choices(moves);
+
+        HostOwners owners = owners(choices, offers.all(), nodes);
+        LabelledServices labelled = labelled(offers.all(), owners, nodes);
+        DiscoveredState state = state(labelled, moves, choices, owners, own, nodes);
+        PassedRouting passed = passed(ownNames, passedAges, labelled, choices);
+        SharedChallenges challenges = challenges(choices);
+
+        OwnReport report = report(own, passed, offers);
+        NewPools pools = steps.of(
+                NewPools.class,
+                List.of(state),
+                () -> memory.pools.after(state.shared().routes(), now));
+        SavedRouting saved = saved(offers.all(), report, labelled, pools);
+        PlannedRouting planned =
+                new PlannedRouting(ownFiles(choices, moves, challenges, passed), passed.names(), awaitsNodes(moves));
+        RoutingMemory next = new RoutingMemory(
+                withheld,
+                own,
+                passedAges,
+                offers.all(),
+                offers.ages(),
+                moves,
+                labelled.known().ports(),
+                pools,
+                Optional.of(state),
+                steps.kept());
+        DiscoveredRouting details = new DiscoveredRouting(facts, state, labelled, passed, challenges, saved, next);
+        return new Routing(state.running(), planned, report, Optional.of(details), next);
+    }
+
+    private Map<String, List<InetAddress>> resolved() {
+        return facts.links().hops().resolved();
+    }
+
+    private Optional<OwnNames> ownNames() {
+        return facts.own()
+                .traefik()
+                .map(reading -> steps.of(
+                        OwnNames.class,
+                        List.of(reading.config(), reading.edge(), files, resolved()),
+                        () -> PassedNames.own(reading, files, resolved())));
+    }
+
+    private Offers offers(OwnOffers own, ClaimAges passedAges) {
+        Map<NodeName, Instant> dead = facts.links().dead();
+        List<PublishedService> containers = ownContainers();
+        List<Object> expired =
+                List.of(memory.offers.overdue(now), FleetAges.longDead(dead, now), memory.ages.recent(now));
+        List<Object> inputs =
+                List.of(members, facts.peers(), own.offers(), passedAges.claims(), containers, dead, expired);
+        return steps.of(Offers.class, inputs, () -> {
+            Optional<NodeOffers> routes =
+                    own.offers().map(said -> said.with(PassedOffers.NONE.with(passedAges.claims())));
+            FleetAges ages = memory.ages.hearing(facts.peers(), memory.offers, members.self(), dead, now);
+            FleetOffers all =
+                    ages.restored(memory.offers.after(members, facts.peers(), routes, containers, now), members.self());
+            return new Offers(all, ages.telling(all, members.self(), now));
+        });
+    }
+
+    /** Until Docker has answered, the containers that an earlier process knew count. */
+    private List<PublishedService> ownContainers() {
+        if (files.settings().discovery().flatMap(DiscoverySettings::docker).isEmpty()) {
+            return List.of();
+        }
+        return facts.own().docker().map(NodeContainers::offers).orElse(memory.offers.containersOf(members.self()));
+    }
+
+    private NodeMoves moves(FleetOffers offers) {
+        KnownHops hops = facts.links().hops();
+        Instant time = memory.moves.isAtRest() ? Instant.EPOCH : now;
+        return steps.of(
+                NodeMoves.class,
+                List.of(files, offers.routes(), hops, time),
+                () -> memory.moves.after(files, offers.routes(), hops, now));
+    }
+
+    /** HAProxy refuses a file that names a missing copy of the authorities, so there is no PROXY hop without that copy. */
+    private HopChoices choices(NodeMoves moves) {
+        boolean lacksCopy = NodeAuthorities.isWanted(files.settings(), moves.hops())
+                && (facts.own().authorities().isEmpty() || !facts.own().authoritiesCopied());
+        return steps.of(
+                HopChoices.class,
+                List.of(files, moves.offers(), moves.hops(), lacksCopy),
+                () -> HopChoices.of(
+                        files.settings(),
+                        files.registry(),
+                        moves.offers(),
+                        lacksCopy ? moves.hops().withoutKey() : moves.hops()));
+    }
+
+    private HostOwners owners(HopChoices choices, FleetOffers offers, NodeStates nodes) {
+        long forgotten = steps.of(GoneRoutes.class, List.of(choices), () -> GoneRoutes.of(choices.offers()))
+                .forgotten(now);
+        return steps.of(
+                HostOwners.class,
+                List.of(files, choices.offers(), offers.containers(), nodes, forgotten),
+                () -> HostOwners.of(files.registry(), choices.offers(), offers.containers(), nodes, now));
+    }
+
+    private LabelledServices labelled(FleetOffers offers, HostOwners owners, NodeStates nodes) {
+        KnownContainers known = KnownContainers.binding(
+                offers.containers(), memory.ports, facts.own().freePorts());
+        return steps.of(
+                LabelledServices.class,
+                List.of(files, known, owners, nodes),
+                () -> LabelledServices.of(files, members.self(), known, owners.ownership(), nodes));
+    }
+
+    private DiscoveredState state(
+            LabelledServices labelled,
+            NodeMoves moves,
+            HopChoices choices,
+            HostOwners owners,
+            OwnOffers own,
+            NodeStates nodes) {
+        SharedServices.Known known = new SharedServices.Known(
+                moves.offers(), own.containers(), choices.known(), facts.own().authorities(), nodes);
+        return steps.of(DiscoveredState.class, List.of(labelled.files(), choices, owners, known), () -> {
+            Registry registry = labelled.files().registry();
+            SharedRoutes routes = SharedRoutes.of(owners.routes(), owners.ownership(), registry);
+            SharedServices shared = SharedServices.of(files.settings(), registry, known, choices, routes);
+            return DiscoveredState.of(labelled.files(), known, choices, shared, memory.state, now);
+        });
+    }
+
+    private PassedRouting passed(
+            Optional<OwnNames> ownNames, ClaimAges ages, LabelledServices labelled, HopChoices choices) {
+        Set<DrainTarget> drained =
+                facts.drains().all().stream().map(Drain::target).collect(Collectors.toSet());
+        Configuration all = labelled.files();
+        return steps.of(PassedRouting.class, List.of(ownNames, ages, all, choices, facts.passing(), drained), () -> {
+            // A host that a container has won by outrider.http is not passed through, like one of services.yaml.
+            boolean taken = ages.claims().stream()
+                    .anyMatch(claim -> labelled.hasService(claim.name().host()));
+            Optional<OwnNames> names =
+                    taken ? facts.own().traefik().map(reading -> PassedNames.own(reading, all, resolved())) : ownNames;
+            return PassedRouting.decide(
+                    names, ages, PassedNames.fleet(all.registry(), choices, drained), facts.passing(), now);
+        });
+    }
+
+    private SharedChallenges challenges(HopChoices choices) {
+        Optional<EdgeAdvice> traefik = facts.own().traefik().map(TraefikReading::advice);
+        return steps.of(
+                SharedChallenges.class,
+                List.of(files, traefik, choices),
+                () -> SharedChallenges.of(files.settings(), traefik, choices));
+    }
+
+    private OwnReport report(OwnOffers own, PassedRouting passed, Offers offers) {
+        AgeReport ages = offers.ages().report(now);
+        return steps.of(
+                OwnReport.class,
+                List.of(own.offers(), passed.offers(), offers, ages),
+                () -> new OwnReport(
+                        own.offers().map(said -> offers.ages().restored(said.with(passed.offers()))),
+                        offers.all().containersOf(members.self()),
+                        ages));
+    }
+
+    private SavedRouting saved(FleetOffers offers, OwnReport report, LabelledServices labelled, NewPools pools) {
+        OwnersFile owners =
+                new OwnersFile(Optional.of(members.self()), facts.links().dead(), pools.told());
+        return steps.of(SavedRouting.class, List.of(offers, report, labelled, owners), () -> {
+            Map<NodeName, NodeOffers> routes = new TreeMap<>(offers.routes());
+            report.offers().ifPresent(own -> routes.put(members.self(), own));
+            return new SavedRouting(routes, labelled.known(), owners);
+        });
+    }
+
+    private OwnFiles ownFiles(HopChoices choices, NodeMoves moves, SharedChallenges challenges, PassedRouting passed) {
+        String authorities = facts.own().authorities();
+        OptionalInt relayPort = facts.own().relayPort();
+        return steps.of(
+                OwnFiles.class,
+                List.of(files, choices, moves.hops(), challenges, relayPort, passed, authorities),
+                () -> new OwnRouterFiles(files.settings())
+                        .hop(choices.with(moves.hops()))
+                        .challenges(challenges, relayPort)
+                        .passed(passed)
+                        .with(NodeAuthorities.wantedCopy(files.settings(), moves.hops(), authorities)));
+    }
+
+    private boolean awaitsNodes(NodeMoves moves) {
+        return steps.of(Awaited.class, List.of(files, moves, facts.peers().offers()), () -> {
+                    Set<NodeName> answered = new HashSet<>(moves.offers().keySet());
+                    answered.addAll(facts.peers().offers().keySet());
+                    Set<String> names = PeerEdges.names(files.settings(), files.registry(), moves.offers());
+                    return new Awaited(!answered.containsAll(members.peers())
+                            || !moves.hops().resolved().keySet().containsAll(names));
+                })
+                .any();
+    }
+}

@@ -1,0 +1,28 @@
+package org.bolabaden.outrider.fleet.routing;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import org.bolabaden.outrider.config.registry.NodeName;
+import org.bolabaden.outrider.fleet.discovery.NodeOffers;
+import org.bolabaden.outrider.fleet.discovery.OfferHistory;
+
+/**
+ * The times at which the routes went that are still offered. Such a route is forgotten without any news from its node.
+ *
+ * @param times one for each route
+ */
+record GoneRoutes(List<Instant> times) {
+
+    static GoneRoutes of(Map<NodeName, NodeOffers> offers) {
+        return new GoneRoutes(offers.values().stream()
+                .flatMap(node -> node.routes().stream())
+                .flatMap(route -> route.gone().stream())
+                .toList());
+    }
+
+    /** Returns how many of the routes are forgotten by now. */
+    long forgotten(Instant now) {
+        return times.stream().filter(gone -> OfferHistory.isOver(gone, now)).count();
+    }
+}

@@ -1,0 +1,42 @@
+package org.bolabaden.outrider.fleet.routing;
+
+import java.util.List;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.Configuration;
+import org.bolabaden.outrider.config.registry.NodeName;
+import org.bolabaden.outrider.config.registry.Registry;
+import org.bolabaden.outrider.fleet.docker.ContainerContest;
+import org.bolabaden.outrider.fleet.docker.ContainerServices;
+import org.bolabaden.outrider.fleet.docker.HostContests;
+import org.bolabaden.outrider.fleet.docker.KnownContainers;
+import org.bolabaden.outrider.fleet.docker.NodeContainers.NotReached;
+import org.bolabaden.outrider.fleet.ownership.NodeStates;
+import org.bolabaden.outrider.fleet.ownership.Ownership;
+
+/**
+ * The services that containers get by Outrider's own labels. Pure.
+ *
+ * @param files the user's configuration with these services added
+ * @param known the containers, and the ports that HAProxy binds for them here
+ * @param notReached the labels that give no working service on this node, with the reasons
+ * @param contests the hosts for which Traefik's labels ask too
+ */
+record LabelledServices(
+        Configuration files, KnownContainers known, List<NotReached> notReached, HostContests contests) {
+
+    static LabelledServices of(
+            Configuration files, NodeName self, KnownContainers known, Ownership ownership, NodeStates nodes) {
+        ContainerContest contest = ContainerContest.of(files.registry(), known.services(), ownership, nodes);
+        Registry all = new ContainerServices(files.registry(), self, known.ports()).with(contest);
+        return new LabelledServices(
+                all.equals(files.registry()) ? files : new Configuration(files.settings(), all, files.at()),
+                known,
+                Stream.concat(contest.refused().stream(), known.atTakenPorts()).toList(),
+                HostContests.of(contest.contested()));
+    }
+
+    boolean hasService(String host) {
+        return files.registry().services().keySet().stream()
+                .anyMatch(name -> name.value().equalsIgnoreCase(host));
+    }
+}

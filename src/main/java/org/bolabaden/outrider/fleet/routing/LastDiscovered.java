@@ -1,0 +1,42 @@
+package org.bolabaden.outrider.fleet.routing;
+
+import java.time.Instant;
+import org.bolabaden.outrider.config.registry.Configuration;
+import org.bolabaden.outrider.config.registry.NodeMark;
+import org.bolabaden.outrider.config.registry.NodeSettings;
+import org.bolabaden.outrider.config.registry.Registry;
+import org.bolabaden.outrider.fleet.discovery.NodeAuthorities;
+import org.bolabaden.outrider.fleet.discovery.passthrough.PassFacts;
+import org.bolabaden.outrider.fleet.discovery.ways.HopsFile;
+import org.bolabaden.outrider.health.drain.Drains;
+
+/** Decides the routing from the state that the sidecar saved last, for commands that work without it. */
+public final class LastDiscovered {
+
+    private LastDiscovered() {}
+
+    /** Returns the registry with the discovered services added; unchanged if discovery is off. */
+    public static Registry added(NodeSettings settings, Registry registry) {
+        if (settings.discovery().isEmpty()) {
+            return registry;
+        }
+        Instant now = Instant.now();
+        Configuration files = new Configuration(settings, registry, now);
+        // The sidecar reports an unreadable file. A command goes on without that file's services.
+        SavedRouting saved = new RoutingFiles(settings.stateDir(), event -> {}).last();
+        FleetFacts facts = new FleetFacts(
+                files,
+                FleetFacts.OwnNode.unread(new NodeAuthorities().text(settings)),
+                PeerFacts.NONE,
+                new FleetFacts.LinkFacts(
+                        HopsFile.in(settings.stateDir()).read(),
+                        saved.links(files),
+                        saved.owners().dead()),
+                PassFacts.NONE,
+                Drains.NONE,
+                now);
+        return FleetRouting.decide(facts, RoutingMemory.of(saved, files, NodeMark.random(), now))
+                .running()
+                .registry();
+    }
+}

@@ -1,0 +1,17 @@
+package org.bolabaden.outrider.fleet.routing;
+
+import java.util.List;
+import java.util.Optional;
+import org.bolabaden.outrider.fleet.discovery.NodeOffers;
+import org.bolabaden.outrider.fleet.docker.PublishedService;
+
+/**
+ * What this node tells its peers about the names that it has.
+ *
+ * @param offers its routes and passed names; empty if discovery is off, or its Traefik was never read
+ * @param containers its containers with Outrider's own labels
+ */
+public record OwnReport(Optional<NodeOffers> offers, List<PublishedService> containers, AgeReport ages) {
+
+    static final OwnReport NONE = new OwnReport(Optional.empty(), List.of(), AgeReport.NONE);
+}

@@ -1,0 +1,24 @@
+package org.bolabaden.outrider.fleet.routing;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.bolabaden.outrider.config.registry.NodeName;
+import org.bolabaden.outrider.fleet.discovery.NodeOffers;
+import org.bolabaden.outrider.fleet.docker.PublishedService;
+
+/**
+ * The last reports of the peers that were heard since this process began.
+ *
+ * @param offers the routes and passed names of each; empty for a peer that answered without any
+ * @param containers the containers with Outrider's own labels
+ * @param ages what each says about the ages of claims
+ */
+public record PeerFacts(
+        Map<NodeName, Optional<NodeOffers>> offers,
+        Map<NodeName, List<PublishedService>> containers,
+        Map<NodeName, AgeReport> ages) {
+
+    /** The facts before any peer has answered. */
+    public static final PeerFacts NONE = new PeerFacts(Map.of(), Map.of(), Map.of());
+}

@@ -1,0 +1,19 @@
+package org.bolabaden.outrider.fleet.routing;
+
+import java.util.Optional;
+import org.bolabaden.outrider.config.registry.Configuration;
+
+/**
+ * One decision of {@link FleetRouting}: who serves each name, and what this node has to write, tell and keep for that. Immutable.
+ *
+ * @param running the user's configuration, with a service for each name that containers' labels give to the fleet
+ * @param planned what the plan takes besides these services
+ * @param report what this node tells its peers
+ * @param discovered the details; empty if discovery is off
+ */
+public record Routing(
+        Configuration running,
+        PlannedRouting planned,
+        OwnReport report,
+        Optional<DiscoveredRouting> discovered,
+        RoutingMemory memory) {}

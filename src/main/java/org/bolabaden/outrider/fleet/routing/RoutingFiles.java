@@ -1,0 +1,77 @@
+package org.bolabaden.outrider.fleet.routing;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Objects;
+import org.bolabaden.outrider.config.registry.NodeName;
+import org.bolabaden.outrider.fleet.discovery.KnownOffers;
+import org.bolabaden.outrider.fleet.discovery.NodeOffers;
+import org.bolabaden.outrider.fleet.discovery.OwnersFile;
+import org.bolabaden.outrider.fleet.docker.KnownContainers;
+import org.bolabaden.outrider.support.files.StateFile;
+import org.bolabaden.outrider.support.observe.Event;
+import org.bolabaden.outrider.support.observe.EventSink;
+
+/** Reads and writes the state files of a {@link SavedRouting}. One thread at a time may use it. */
+final class RoutingFiles {
+
+    private final Path stateDirectory;
+    private final StateFile routes;
+    private final StateFile containers;
+    private final StateFile owners;
+    private SavedRouting written;
+
+    /** Reads what an earlier process saved. A file that cannot be read is reported, and counts as empty. */
+    RoutingFiles(Path stateDirectory, EventSink events) {
+        this.stateDirectory = stateDirectory;
+        this.routes =
+                new StateFile(events, "after a restart, services of nodes that are out of reach would not be known");
+        this.containers =
+                new StateFile(events, "after a restart, services of containers of other nodes would not be known");
+        this.owners =
+                new StateFile(events, "after a restart, the names of dead nodes would go back to them for a while");
+        this.written = new SavedRouting(
+                readRoutes(stateDirectory, events),
+                readContainers(stateDirectory, events),
+                OwnersFile.read(stateDirectory));
+    }
+
+    private static Map<NodeName, NodeOffers> readRoutes(Path stateDirectory, EventSink events) {
+        try {
+            return KnownOffers.in(stateDirectory).read();
+        } catch (IOException unreadable) {
+            events.emit(Event.warn("state_unreadable")
+                    .reason(unreadable.getMessage() + "; services of labels are known once the nodes answer"));
+            return Map.of();
+        }
+    }
+
+    private static KnownContainers readContainers(Path stateDirectory, EventSink events) {
+        try {
+            return KnownContainers.read(stateDirectory);
+        } catch (IOException unreadable) {
+            events.emit(Event.warn("state_unreadable")
+                    .reason(unreadable.getMessage() + "; services of containers are known once the nodes answer"));
+            return KnownContainers.NONE;
+        }
+    }
+
+    SavedRouting last() {
+        return written;
+    }
+
+    /** Writes each file that has changed, or whose last write failed. */
+    void save(SavedRouting next) {
+        if (!Objects.equals(next.routes(), written.routes()) || routes.isBehind()) {
+            routes.write(() -> KnownOffers.in(stateDirectory).write(next.routes()));
+        }
+        if (!Objects.equals(next.containers(), written.containers()) || containers.isBehind()) {
+            containers.write(() -> next.containers().write(stateDirectory));
+        }
+        if (!Objects.equals(next.owners(), written.owners()) || owners.isBehind()) {
+            owners.write(() -> next.owners().write(stateDirectory));
+        }
+        written = next;
+    }
+}

@@ -1,0 +1,85 @@
+package org.bolabaden.outrider.fleet.routing;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.bolabaden.outrider.config.registry.Configuration;
+import org.bolabaden.outrider.config.registry.NodeMark;
+import org.bolabaden.outrider.config.registry.NodeName;
+import org.bolabaden.outrider.fleet.discovery.DiscoveredState;
+import org.bolabaden.outrider.fleet.discovery.NewPools;
+import org.bolabaden.outrider.fleet.discovery.NodeMoves;
+import org.bolabaden.outrider.fleet.discovery.NodeOffers;
+import org.bolabaden.outrider.fleet.discovery.OwnOffers;
+import org.bolabaden.outrider.fleet.discovery.passthrough.ClaimAges;
+import org.bolabaden.outrider.fleet.docker.PublishedService;
+import org.bolabaden.outrider.fleet.docker.Withheld;
+
+/** What one decision leaves to the next. Immutable. */
+public final class RoutingMemory {
+
+    final Withheld withheld;
+    final OwnOffers own;
+    final ClaimAges passedAges;
+    final FleetOffers offers;
+    final FleetAges ages;
+    final NodeMoves moves;
+    final Set<Integer> ports;
+    final NewPools pools;
+    final Optional<DiscoveredState> state;
+    final StepResults.Kept results;
+
+    RoutingMemory(
+            Withheld withheld,
+            OwnOffers own,
+            ClaimAges passedAges,
+            FleetOffers offers,
+            FleetAges ages,
+            NodeMoves moves,
+            Set<Integer> ports,
+            NewPools pools,
+            Optional<DiscoveredState> state,
+            StepResults.Kept results) {
+        this.withheld = withheld;
+        this.own = own;
+        this.passedAges = passedAges;
+        this.offers = offers;
+        this.ages = ages;
+        this.moves = moves;
+        this.ports = ports;
+        this.pools = pools;
+        this.state = state;
+        this.results = results;
+    }
+
+    /**
+     * Returns the memory with which a process begins.
+     *
+     * @param mark becomes the mark of this node's requests, unless one was saved
+     */
+    public static RoutingMemory of(SavedRouting saved, Configuration files, NodeMark mark, Instant now) {
+        Members members = Members.of(files);
+        Map<NodeName, NodeOffers> routes = saved.routesFor(members.self());
+        Optional<NodeOffers> own = Optional.ofNullable(routes.get(members.self()));
+        Map<NodeName, List<PublishedService>> containers = saved.containers().services();
+        return new RoutingMemory(
+                Withheld.NONE,
+                OwnOffers.restored(own, mark),
+                ClaimAges.restored(own.map(offers -> offers.passed().claims()).orElse(List.of())),
+                new FleetOffers(routes, containers, members.nodes(), Map.of()),
+                routes.isEmpty() && containers.isEmpty() ? FleetAges.withoutState(now) : FleetAges.KEPT,
+                NodeMoves.NONE,
+                saved.containers().ports(),
+                new NewPools(saved.owners().pools()),
+                Optional.empty(),
+                StepResults.Kept.NONE);
+    }
+
+    /** Returns this memory without the results that only save time, for a test that they do no more than that. */
+    public RoutingMemory withoutResults() {
+        return new RoutingMemory(
+                withheld, own, passedAges, offers, ages, moves, ports, pools, state, StepResults.Kept.NONE);
+    }
+}

@@ -1,0 +1,319 @@
+package org.bolabaden.outrider.fleet.routing;
+
+import io.vertx.core.Vertx;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.BackendId;
+import org.bolabaden.outrider.config.registry.Configuration;
+import org.bolabaden.outrider.config.registry.NodeMark;
+import org.bolabaden.outrider.config.registry.NodeName;
+import org.bolabaden.outrider.config.registry.Stage;
+import org.bolabaden.outrider.fleet.discovery.DiscoveredState;
+import org.bolabaden.outrider.fleet.discovery.DiscoveryStatus;
+import org.bolabaden.outrider.fleet.discovery.FleetLinks;
+import org.bolabaden.outrider.fleet.discovery.LivenessTarget;
+import org.bolabaden.outrider.fleet.discovery.LocalOnlyRouter;
+import org.bolabaden.outrider.fleet.discovery.NodeContact;
+import org.bolabaden.outrider.fleet.discovery.NodeOffers;
+import org.bolabaden.outrider.fleet.discovery.RequestTaker;
+import org.bolabaden.outrider.fleet.discovery.Vouching;
+import org.bolabaden.outrider.fleet.discovery.WatchedBackend;
+import org.bolabaden.outrider.fleet.discovery.passthrough.PassedName;
+import org.bolabaden.outrider.fleet.docker.NodeContainers.NotReached;
+import org.bolabaden.outrider.fleet.traefik.RouterWriter;
+import org.bolabaden.outrider.fleet.traefik.TraefikPoller;
+import org.bolabaden.outrider.health.drain.Drains;
+import org.bolabaden.outrider.support.cause.Cause;
+import org.bolabaden.outrider.support.cause.CauseSource;
+import org.bolabaden.outrider.support.observe.Cadence;
+import org.bolabaden.outrider.support.observe.Event;
+import org.bolabaden.outrider.support.observe.EventSink;
+import org.bolabaden.outrider.support.observe.Heartbeat;
+import org.bolabaden.outrider.support.observe.LastResult;
+import org.bolabaden.outrider.support.observe.Worker;
+
+/**
+ * Keeps the running configuration. Its one thread collects the {@link FleetFacts}, has {@link FleetRouting} decide, and hands the
+ * decision on. Every getter reads the last decision, and none blocks. Without {@code discovery:} in watcher.yaml, the running
+ * configuration is that of the files, and this stage starts no thread.
+ */
+public final class RoutingStage implements Stage, CauseSource {
+
+    private static final Duration PACE = Duration.ofSeconds(1);
+    private static final Duration LONGEST_TURN = Duration.ofSeconds(60);
+
+    private final Inputs inputs;
+    private final Followers followers;
+    private final EventSink events;
+    private final RoutingFiles disk;
+    private final FactSources sources;
+    private final Worker worker;
+    private final Object deciding = new Object();
+    private final LastResult<DiscoveryStatus> status = new LastResult<>();
+    private final LastResult<Map<NodeName, LivenessTarget>> targets = new LastResult<>();
+    private final Vouching vouching = new Vouching(this::tellNews);
+
+    private volatile Routing routing;
+    private volatile Runnable newsListener = () -> {};
+    private volatile Runnable watchedListener = () -> {};
+    private boolean started;
+
+    // Only the stage's thread uses this field.
+    private Routing handedOn;
+
+    /**
+     * What the stage reads and uses of the other stages.
+     *
+     * @param files supplies the configuration of the user's files
+     * @param contact supplies which peers answer
+     * @param authoritiesFault supplies why HAProxy's copy of {@code discovery.ca_file} cannot be written
+     * @param routers takes Outrider's own router to Traefik's API
+     * @param visitors the event loop that answers public requests
+     */
+    public record Inputs(
+            Supplier<Configuration> files,
+            Supplier<PeerFacts> peers,
+            Supplier<NodeContact> contact,
+            Supplier<Drains> drains,
+            Supplier<Optional<String>> authoritiesFault,
+            RouterWriter routers,
+            Path stateDirectory,
+            Vertx visitors) {}
+
+    /**
+     * Who is told of a decision, on the stage's thread. None is called before the stage has started.
+     *
+     * @param planner is run when the running configuration or the {@link PlannedRouting} has changed, and may block
+     * @param peers is run when this node's report has changed
+     * @param checker has a backend checked soon
+     */
+    public record Followers(Runnable planner, Runnable peers, Consumer<BackendId> checker) {}
+
+    /** Makes the first decision from what an earlier process knew. Asks neither Traefik, Docker nor a peer yet. */
+    public RoutingStage(Inputs inputs, Followers followers, EventSink events, InstantSource clock) {
+        this.inputs = inputs;
+        this.followers = followers;
+        this.events = events;
+        this.worker = new Worker(
+                "discovery",
+                LONGEST_TURN,
+                PACE,
+                Duration.ZERO,
+                this::turn,
+                bug -> events.emit(Event.error("discovery_fault").reason(bug.toString())));
+        this.disk = new RoutingFiles(inputs.stateDirectory(), events);
+        this.sources = new FactSources(inputs, disk.last(), this::routing, worker::wake, events, clock);
+        RoutingMemory memory = RoutingMemory.of(disk.last(), inputs.files().get(), NodeMark.random(), clock.instant());
+        Routing first = FleetRouting.decide(sources.facts(memory), memory);
+        first.discovered().stream()
+                .flatMap(now -> now.events(Optional.empty(), memory))
+                .forEach(events::emit);
+        this.routing = first;
+        this.handedOn = first;
+    }
+
+    /** Returns the last decision. */
+    public Routing routing() {
+        return routing;
+    }
+
+    /** Returns the user's configuration with the discovered services. */
+    public Configuration running() {
+        return routing.running();
+    }
+
+    /** Decides at once, on the caller's thread, after the user's files have changed. */
+    public void filesChanged() {
+        decide();
+        worker.wake();
+    }
+
+    /** Tells this stage that a peer sent a report, or that the drains have changed. Never blocks. */
+    public void heard() {
+        worker.wake();
+    }
+
+    private Duration turn() {
+        Routing before = handedOn;
+        Routing now = decide();
+        now.discovered().map(DiscoveredRouting::state).ifPresent(this::testLinks);
+        handOn(before, now);
+        handedOn = now;
+        // Saving comes last, so that a slow disk does not delay new routes.
+        now.discovered().map(DiscoveredRouting::saved).ifPresent(disk::save);
+        return Cadence.pause(PACE);
+    }
+
+    private Routing decide() {
+        synchronized (deciding) {
+            Routing before = routing;
+            Routing next = FleetRouting.decide(sources.facts(before.memory()), before.memory());
+            if (next.discovered().map(sources::prepare).orElse(false)) {
+                next = FleetRouting.decide(sources.facts(next.memory()), next.memory());
+            }
+            routing = next;
+            next.discovered().stream()
+                    .flatMap(now -> now.events(before.discovered(), before.memory()))
+                    .forEach(events::emit);
+            return next;
+        }
+    }
+
+    private void testLinks(DiscoveredState state) {
+        sources.links.follow(
+                state.choices(),
+                inputs.contact().get(),
+                targets.of(
+                        List.of(state),
+                        () -> LivenessTarget.ofPeers(
+                                state.files(), state.choices().offers())));
+    }
+
+    private void handOn(Routing before, Routing now) {
+        if (!Objects.equals(now.report(), before.report())) {
+            tellNews();
+            followers.peers().run();
+        }
+        if (!state(now).equals(state(before))) {
+            state(before)
+                    .ifPresent(last ->
+                            state(now).ifPresent(next -> next.movedSince(last).forEach(followers.checker())));
+            watchedListener.run();
+        }
+        if (!Objects.equals(now.running(), before.running()) || !now.planned().equals(before.planned())) {
+            followers.planner().run();
+        }
+    }
+
+    private static Optional<DiscoveredState> state(Routing of) {
+        return of.discovered().map(DiscoveredRouting::state);
+    }
+
+    private void tellNews() {
+        newsListener.run();
+    }
+
+    /** Sets the listener that is run when this node has news for its peers. The listener must not block. */
+    public void onNews(Runnable listener) {
+        newsListener = listener;
+    }
+
+    /** Sets the listener that is run whenever {@link #watched} may have changed. Call it before the start. */
+    public void onWatched(Runnable listener) {
+        watchedListener = listener;
+    }
+
+    /** Returns the reader of this node's Traefik, which is a stage of its own. */
+    public TraefikPoller poller() {
+        return sources.poller;
+    }
+
+    /** Returns what this node's own connections show of the other nodes. */
+    public FleetLinks links() {
+        return sources.links;
+    }
+
+    public Vouching vouching() {
+        return vouching;
+    }
+
+    /** Returns the discovered backends for which the user wrote no check. */
+    public List<WatchedBackend> watched() {
+        return state(routing).map(DiscoveredState::watched).orElse(List.of());
+    }
+
+    /** Returns the least time between two checks of a healthy backend, or empty if its own interval holds. */
+    public Optional<Duration> pace(BackendId backend) {
+        return state(routing).flatMap(state -> state.pace(backend));
+    }
+
+    /** Returns for each drained container of this node whether Traefik still sends it visitors. */
+    public Map<BackendId, Boolean> drainedServing() {
+        return sources.drained.serving();
+    }
+
+    /** Returns this node's offers to its peers, or empty if discovery is off or Traefik was not read yet. */
+    public Optional<NodeOffers> own() {
+        return routing.report().offers();
+    }
+
+    /** Returns the latest offers of every node, this one included. */
+    public Map<NodeName, NodeOffers> told() {
+        return routing.discovered().map(now -> now.saved().routes()).orElse(Map.of());
+    }
+
+    /** Returns the state of each name that any node passes through. */
+    public List<PassedName> passed() {
+        return routing.planned().passed();
+    }
+
+    /** Returns the labels of Outrider's own that give no working service on this node, with the reasons. */
+    public List<NotReached> notReached() {
+        return routing.discovered().map(DiscoveredRouting::notReached).orElse(List.of());
+    }
+
+    /** Returns the node that relays this node's requests for the given one, or empty if they go there directly. */
+    public Optional<NodeName> detour(NodeName node) {
+        return own().map(offers -> offers.links().detours().get(node));
+    }
+
+    /** Returns what gets a request such as {@code example.org/api} at this node, or empty if no router takes it. */
+    public Optional<RequestTaker> taker(String asked) {
+        Routing now = routing;
+        return now.discovered()
+                .map(details -> details.taker(asked))
+                .orElseGet(() -> DiscoveredState.ofFiles(now.running()).taker(List.of(), asked));
+    }
+
+    /** Returns what {@code outrider discovered} shows. */
+    public DiscoveryStatus status() {
+        return routing.discovered().map(this::status).orElse(DiscoveryStatus.OFF);
+    }
+
+    private DiscoveryStatus status(DiscoveredRouting now) {
+        List<LocalOnlyRouter> home = now.home();
+        Optional<String> fault = sources.poller.fault();
+        List<String> faults = sources.faults();
+        return status.of(
+                List.of(now.state(), home, fault, now.advice(), faults),
+                () -> now.state().status(home, fault, now.advice(), faults));
+    }
+
+    @Override
+    public List<Cause> causes(Instant now) {
+        return routing.discovered().map(details -> details.causes(now)).orElse(List.of());
+    }
+
+    @Override
+    public synchronized void configure(Configuration running) {
+        sources.docker.configure(running);
+        if (!started && running.settings().discovery().isPresent()) {
+            started = true;
+            ownWorkers().forEach(Worker::start);
+        }
+    }
+
+    @Override
+    public Stream<Heartbeat> heartbeats() {
+        return Stream.concat(sources.docker.heartbeats(), ownWorkers().map(Worker::heartbeat));
+    }
+
+    private Stream<Worker> ownWorkers() {
+        return Stream.of(worker, sources.links.worker(), sources.passing.worker());
+    }
+
+    @Override
+    public void close() {
+        worker.close();
+        sources.close();
+    }
+}

@@ -1,0 +1,41 @@
+package org.bolabaden.outrider.fleet.routing;
+
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.bolabaden.outrider.config.registry.Configuration;
+import org.bolabaden.outrider.config.registry.NodeName;
+import org.bolabaden.outrider.fleet.discovery.NodeOffers;
+import org.bolabaden.outrider.fleet.discovery.OwnersFile;
+import org.bolabaden.outrider.fleet.discovery.ways.Links;
+import org.bolabaden.outrider.fleet.docker.KnownContainers;
+
+/**
+ * The part of a decision that survives a restart, so that a restarted Outrider changes no route and still serves the names of a node
+ * that is out of reach.
+ *
+ * @param routes the routes and passed names of each node's Traefik
+ * @param containers the containers with Outrider's own labels, and the ports that this node gave them
+ * @param owners this node's name, the dead nodes, and the pools that were reported
+ */
+public record SavedRouting(Map<NodeName, NodeOffers> routes, KnownContainers containers, OwnersFile owners) {
+
+    /** The state of a node that has saved nothing. */
+    public static final SavedRouting NONE =
+            new SavedRouting(Map.of(), KnownContainers.NONE, new OwnersFile(Optional.empty(), Map.of(), Map.of()));
+
+    /** Returns the routes with this node's entry under its present name, so that they keep their age when it is renamed. */
+    Map<NodeName, NodeOffers> routesFor(NodeName self) {
+        Map<NodeName, NodeOffers> all = new TreeMap<>(routes);
+        owners.self().map(all::remove).ifPresent(own -> all.put(self, own));
+        return all;
+    }
+
+    /** Returns the links that this node reported last. */
+    Links links(Configuration files) {
+        NodeName self = Members.of(files).self();
+        return Optional.ofNullable(routesFor(self).get(self))
+                .map(NodeOffers::links)
+                .orElse(Links.WHOLE);
+    }
+}

@@ -1,0 +1,31 @@
+package org.bolabaden.outrider.fleet.traefik;
+
+import java.nio.file.Path;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The small files that a plan wants beside the rendered ones.
+ *
+ * @param rendered the files that built-in templates render for Traefik
+ * @param routers the content of each file; empty if it is to be removed. A file that is not named stays as it is
+ * @param authorities empty if no PROXY hop needs them
+ */
+public record OwnFiles(
+        List<Path> rendered, Map<RouterFile, Optional<OwnRouters>> routers, Optional<Authorities> authorities) {
+
+    /** Leaves all files as they are. */
+    public static final OwnFiles NONE = new OwnFiles(List.of(), Map.of(), Optional.empty());
+
+    /** HAProxy's copy of the certificates in {@code discovery.ca_file}. */
+    public record Authorities(Path file, String pem) {}
+
+    /** Prints the routers, in the order in which their files are written. */
+    public Map<RouterFile, Optional<String>> texts() {
+        Map<RouterFile, Optional<String>> texts = new EnumMap<>(RouterFile.class);
+        routers.forEach((file, content) -> texts.put(file, content.map(OwnRouters::text)));
+        return texts;
+    }
+}

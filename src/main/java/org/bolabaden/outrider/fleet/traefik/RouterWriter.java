@@ -1,0 +1,32 @@
+package org.bolabaden.outrider.fleet.traefik;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+
+/** Takes routers of Outrider's own that come by no plan. Both methods return when Traefik's directory is as asked. */
+public interface RouterWriter {
+
+    /** The writer of a command, which leaves Traefik's directory to the sidecar. */
+    RouterWriter NONE = new RouterWriter() {
+        @Override
+        public void keep(List<Path> rendered, OwnRouters routers) throws IOException {
+            throw new IOException("only the sidecar writes " + routers.file().fileName());
+        }
+
+        @Override
+        public void remove(List<Path> rendered, RouterFile file) throws IOException {
+            throw new IOException("only the sidecar removes " + file.fileName());
+        }
+    };
+
+    /**
+     * Writes the routers' file beside each rendered one, where it is missing or has another text.
+     *
+     * @throws IOException if it cannot be written, or Traefik would refuse it; the file is then as it was
+     */
+    void keep(List<Path> rendered, OwnRouters routers) throws IOException;
+
+    /** Removes the file from beside each rendered one, where it exists. */
+    void remove(List<Path> rendered, RouterFile file) throws IOException;
+}

@@ -1,0 +1,23 @@
+package org.bolabaden.outrider.sidecar;
+
+import jakarta.enterprise.context.ApplicationScoped;
+import org.bolabaden.outrider.plan.PlanUpdate;
+import org.bolabaden.outrider.report.stages.Stages;
+import org.eclipse.microprofile.reactive.messaging.Incoming;
+
+/** Hands each new plan to the writer of the small files beside the rendered ones. That writer has its own thread. */
+@ApplicationScoped
+class ProxyFilesSubscriber {
+
+    private final Stages stages;
+
+    ProxyFilesSubscriber(Stages stages) {
+        this.stages = stages;
+    }
+
+    @Incoming(PlanLoop.PLANS)
+    void follow(PlanUpdate update) {
+        stages.proxyFiles()
+                .follow(update.plan().sequence(), update.plan().routing().files());
+    }
+}

@@ -1,0 +1,97 @@
+package org.bolabaden.outrider.fleet.routing;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.bolabaden.outrider.config.registry.Configuration;
+import org.bolabaden.outrider.config.registry.NodeMark;
+import org.bolabaden.outrider.config.registry.NodeName;
+import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
+import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
+import org.bolabaden.outrider.fleet.discovery.Offers;
+import org.bolabaden.outrider.fleet.discovery.passthrough.PassFacts;
+import org.bolabaden.outrider.fleet.discovery.ways.KnownHops;
+import org.bolabaden.outrider.fleet.discovery.ways.Links;
+import org.bolabaden.outrider.fleet.docker.NodeContainers;
+import org.bolabaden.outrider.fleet.docker.PublishedService;
+import org.bolabaden.outrider.health.drain.Drains;
+
+/** One of node1 and node2, which decides from what the test tells it. It has Docker and no Traefik. */
+final class DecidingNode {
+
+    private final NodeName name;
+    private final Configuration files;
+    private final Map<NodeName, OwnReport> heard = new HashMap<>();
+    private Map<NodeName, Instant> dead = Map.of();
+    private Optional<NodeContainers> docker = Optional.empty();
+    private RoutingMemory memory;
+
+    /** Starts the node without state. */
+    DecidingNode(NodeName name, Path directory, Instant now) throws IOException, ConfigurationException {
+        Files.writeString(
+                directory.resolve("watcher.yaml"), "node: " + name + "\ndiscovery: {docker: /run/docker.sock}\n");
+        Files.writeString(
+                directory.resolve("services.yaml"),
+                "version: 1\nnodes: {node1: {address: 10.8.0.1}, node2: {address: 10.8.0.2}}\n");
+        ConfigurationDirectory read = new ConfigurationDirectory(directory, Map.of());
+        this.name = name;
+        this.files = new Configuration(read.settings(), read.registry(read.settings()), now);
+        this.memory = RoutingMemory.of(SavedRouting.NONE, files, NodeMark.random(), now);
+    }
+
+    DecidingNode restarted(Routing last, Instant now) {
+        memory = RoutingMemory.of(last.discovered().orElseThrow().saved(), files, NodeMark.random(), now);
+        heard.clear();
+        return this;
+    }
+
+    DecidingNode runs(PublishedService... containers) {
+        docker = Optional.of(new NodeContainers(List.of(containers), List.of(), Set.of()));
+        return this;
+    }
+
+    /** Takes the other node's report, whose ages have gone through their JSON. */
+    DecidingNode hears(OwnReport report) {
+        ObjectNode ages = JsonNodeFactory.instance.objectNode();
+        AgeReportJson.write(report.ages(), ages);
+        heard.put(
+                name.equals(Offers.HERE) ? Offers.OTHER : Offers.HERE,
+                new OwnReport(report.offers(), report.containers(), AgeReportJson.read(ages)));
+        return this;
+    }
+
+    DecidingNode knowsDead(Map<NodeName, Instant> nodes) {
+        dead = nodes;
+        return this;
+    }
+
+    Routing decides(Instant now) {
+        FleetFacts facts = new FleetFacts(
+                files,
+                new FleetFacts.OwnNode(Optional.empty(), docker, Set.of(5432), "", true, OptionalInt.empty()),
+                new PeerFacts(part(OwnReport::offers), part(OwnReport::containers), part(OwnReport::ages)),
+                new FleetFacts.LinkFacts(KnownHops.NOTHING, Links.WHOLE, dead),
+                PassFacts.NONE,
+                Drains.NONE,
+                now);
+        Routing decided = FleetRouting.decide(facts, memory);
+        memory = decided.memory();
+        return decided;
+    }
+
+    private <T> Map<NodeName, T> part(Function<OwnReport, T> of) {
+        return heard.entrySet().stream()
+                .collect(Collectors.toMap(Map.Entry::getKey, node -> of.apply(node.getValue())));
+    }
+}

@@ -1,0 +1,160 @@
+package org.bolabaden.outrider.fleet.routing;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.bolabaden.outrider.fleet.discovery.Offers.HERE;
+import static org.bolabaden.outrider.fleet.discovery.Offers.NOW;
+import static org.bolabaden.outrider.fleet.discovery.Offers.OTHER;
+
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.bolabaden.outrider.config.registry.Section;
+import org.bolabaden.outrider.fleet.discovery.Offers;
+import org.bolabaden.outrider.fleet.discovery.RememberedAge;
+import org.bolabaden.outrider.fleet.docker.PublishedService;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** node1 has had a name for a day, and loses its state directory. node2 watches. */
+class LostStateTest {
+
+    private static final Instant YESTERDAY = NOW.minusSeconds(86_400);
+    private static final Instant AN_HOUR_AGO = NOW.minusSeconds(3_600);
+    private static final AgeReport JUST_BEGUN = new AgeReport(Optional.of(NOW), List.of());
+    private static final OwnReport NOTHING_YET = new OwnReport(Optional.empty(), List.of(), JUST_BEGUN);
+
+    @TempDir
+    Path directory;
+
+    private DecidingNode node2;
+
+    @BeforeEach
+    void node2HasRunForADay() throws Exception {
+        node2 = new DecidingNode(OTHER, directory, YESTERDAY);
+    }
+
+    private static OwnReport ledger(Instant since, AgeReport ages) {
+        return new OwnReport(
+                Optional.of(Offers.at("10.8.0.1", Offers.inTurn(Offers.route("ledger.example.org"), since))),
+                List.of(),
+                ages);
+    }
+
+    private static Optional<Instant> ledgerSince(Routing decided) {
+        return Optional.ofNullable(
+                        decided.discovered().orElseThrow().saved().routes().get(HERE))
+                .map(offers -> offers.routes().getFirst().since());
+    }
+
+    private static PublishedService db(String project, Instant since) {
+        return new PublishedService(Section.TCP, "db", 5432, 15432, Optional.empty(), Optional.of(project), since);
+    }
+
+    private static String serving(Routing decided) {
+        return decided.running().registry().backends().toString();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"9, true", "11, false"})
+    void aNodeKeepsItsAgeUnlessItWasDeadForLongAlsoIfItsFirstAnswerHasNoOffers(int minutesDead, boolean keepsItsAge) {
+        node2.hears(ledger(YESTERDAY, AgeReport.NONE))
+                .knowsDead(Map.of(HERE, NOW.minusSeconds(60L * minutesDead)))
+                .decides(NOW);
+        node2.hears(NOTHING_YET).knowsDead(Map.of()).decides(NOW);
+
+        assertThat(ledgerSince(node2.hears(ledger(NOW, JUST_BEGUN)).decides(NOW)))
+                .contains(keepsItsAge ? YESTERDAY : NOW);
+    }
+
+    @Test
+    void aNodeThatHasKeptItsStateIsBelieved() {
+        node2.hears(ledger(YESTERDAY, AgeReport.NONE)).decides(NOW);
+
+        assertThat(ledgerSince(node2.hears(ledger(NOW, AgeReport.NONE)).decides(NOW)))
+                .contains(NOW);
+    }
+
+    @Test
+    void aContainerThatComesMuchLaterIsNew() {
+        Instant later = NOW.plusSeconds(3_600);
+        node2.hears(ledger(YESTERDAY, AgeReport.NONE)).decides(NOW);
+        node2.hears(NOTHING_YET).decides(NOW);
+
+        assertThat(ledgerSince(node2.hears(ledger(later, AgeReport.NONE)).decides(later)))
+                .contains(later);
+    }
+
+    @Test
+    void theOffersOfANodeThatAnswersWithoutAnyHoldForTenMinutes() {
+        node2.hears(ledger(YESTERDAY, AgeReport.NONE)).decides(NOW);
+        node2.hears(NOTHING_YET).decides(NOW);
+
+        assertThat(ledgerSince(node2.decides(NOW.plusSeconds(599)))).isPresent();
+        assertThat(ledgerSince(node2.decides(NOW.plusSeconds(600)))).isEmpty();
+    }
+
+    @Test
+    void theseTenMinutesBeginAnewWhenItHasToldOffers() {
+        node2.hears(ledger(YESTERDAY, AgeReport.NONE)).decides(NOW);
+        node2.hears(NOTHING_YET).decides(NOW);
+        node2.hears(ledger(YESTERDAY, JUST_BEGUN)).decides(NOW.plusSeconds(300));
+
+        assertThat(ledgerSince(node2.hears(NOTHING_YET).decides(NOW.plusSeconds(700))))
+                .isPresent();
+    }
+
+    @Test
+    void aDatabaseKeepsItsPortOnBothNodesAndSavesItsAge() throws Exception {
+        node2.runs(db("blog", AN_HOUR_AGO))
+                .hears(new OwnReport(Optional.empty(), List.of(db("shop", YESTERDAY)), AgeReport.NONE))
+                .decides(NOW);
+        DecidingNode node1 = new DecidingNode(HERE, directory, NOW);
+        Routing second = node2.hears(node1.decides(NOW).report()).decides(NOW);
+
+        Routing first = node1.runs(db("shop", NOW)).hears(second.report()).decides(NOW.plusSeconds(1));
+
+        assertThat(serving(first)).isEqualTo("[db/node1:15432 (local)]");
+        assertThat(serving(node2.hears(first.report()).decides(NOW.plusSeconds(2))))
+                .isEqualTo("[db/node1:15432]");
+        assertThat(first.discovered()
+                        .orElseThrow()
+                        .saved()
+                        .containers()
+                        .services()
+                        .get(HERE))
+                .containsExactly(db("shop", YESTERDAY));
+    }
+
+    @Test
+    void aNodeWithStateIgnoresWhatPeersRemember() throws Exception {
+        DecidingNode node1 = new DecidingNode(HERE, directory, AN_HOUR_AGO).runs(db("shop", NOW));
+        AgeReport told = new AgeReport(
+                Optional.empty(),
+                List.of(new RememberedAge(HERE, db("shop", NOW).key(), YESTERDAY)));
+
+        Routing decided = node1.restarted(node1.decides(NOW), NOW)
+                .hears(new OwnReport(Optional.empty(), List.of(), told))
+                .decides(NOW);
+
+        assertThat(decided.report().containers()).containsExactly(db("shop", NOW));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"blog, 1", "shop, 0"})
+    void agesAreToldOnlyWhereTheyDecideWhoServes(String ownProject, int told) {
+        OwnReport node1 = new OwnReport(Optional.empty(), List.of(db("shop", YESTERDAY)), AgeReport.NONE);
+
+        assertThat(node2.runs(db(ownProject, AN_HOUR_AGO))
+                        .hears(node1)
+                        .decides(NOW)
+                        .report()
+                        .ages()
+                        .remembered())
+                .hasSize(told);
+    }
+}
