@@ -75,7 +75,7 @@ final class KnownResults {
         return new ProbeResult(
                 result.at(),
                 new ProbeResult.Timings(took.dns(), took.connect(), took.tls(), 0, took.total()),
-                result.failure().filter(any -> !passed),
+                passed ? Optional.empty() : result.failure(),
                 result.address(),
                 result.status(),
                 result.observed());

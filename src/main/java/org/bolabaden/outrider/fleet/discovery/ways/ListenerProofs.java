@@ -1,6 +1,7 @@
 package org.bolabaden.outrider.fleet.discovery.ways;
 
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -10,6 +11,7 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.HopNames;
 import org.bolabaden.outrider.support.names.Endpoint;
+import org.bolabaden.outrider.support.time.Deadline;
 
 /**
  * Finds out which entry points this node's Traefik really reaches through its HAProxy: HAProxy has the backend, Traefik
@@ -34,9 +36,9 @@ public final class ListenerProofs {
     private final Set<NodeDoor> through;
     private final Map<NodeDoor, String> faults = new TreeMap<>();
     private final Map<NodeDoor, Retry> retries = new TreeMap<>();
-    private long pinged = System.nanoTime() - BETWEEN_PINGS.toNanos();
-    private long answered = System.nanoTime();
-    private long traefikSeen = System.nanoTime() - BETWEEN_TRAEFIK_LOOKS.toNanos();
+    private Deadline nextPing = Deadline.now();
+    private Deadline silentTooLong = Deadline.after(SILENCE);
+    private Deadline nextTraefikLook = Deadline.now();
 
     /**
      * What to test: the other nodes' entry points that this node's Traefik should reach through its HAProxy.
@@ -46,7 +48,7 @@ public final class ListenerProofs {
      */
     public record Question(Endpoint listener, String key, List<Endpoint> ownEdges, Map<NodeDoor, List<String>> hosts) {}
 
-    private record Retry(long failingSince, long due) {}
+    private record Retry(long failingSince, Deadline due) {}
 
     /** Starts with the peers' entry points that an earlier process reached through this node's HAProxy. */
     public ListenerProofs(Set<NodeDoor> known) {
@@ -63,10 +65,10 @@ public final class ListenerProofs {
 
     /** Returns the time until a failed connection test through HAProxy is next repeated. */
     public Duration pause() {
-        return Duration.ofNanos(retries.values().stream()
-                .mapToLong(retry -> retry.due() - System.nanoTime())
-                .min()
-                .orElse(Long.MAX_VALUE));
+        return retries.values().stream()
+                .map(retry -> retry.due().remaining())
+                .min(Comparator.naturalOrder())
+                .orElse(Duration.ofNanos(Long.MAX_VALUE));
     }
 
     /** Runs the due tests of whether this node's Traefik reaches the peers' entry points through its HAProxy. */
@@ -87,23 +89,24 @@ public final class ListenerProofs {
      * earlier test results, if there is one.
      */
     private Optional<String> lost(Question question) {
-        long now = System.nanoTime();
-        if (through.isEmpty() || now - pinged < BETWEEN_PINGS.toNanos()) {
+        if (through.isEmpty() || !nextPing.hasPassed()) {
             return Optional.empty();
         }
-        pinged = now;
+        nextPing = Deadline.after(BETWEEN_PINGS);
+        // Both times count from the start of the ping, which may itself take seconds.
+        boolean lastChance = silentTooLong.hasPassed();
+        Deadline ifAnswered = Deadline.after(SILENCE);
         Optional<String> silent = pingFault(question, through.iterator().next());
         if (silent.isPresent()) {
-            return silent.filter(any -> now - answered > SILENCE.toNanos());
+            return lastChance ? silent : Optional.empty();
         }
-        answered = now;
-        return now - traefikSeen < BETWEEN_TRAEFIK_LOOKS.toNanos() ? Optional.empty() : traefikFault(question, false);
+        silentTooLong = ifAnswered;
+        return nextTraefikLook.hasPassed() ? traefikFault(question, false) : Optional.empty();
     }
 
     private boolean isDue(NodeDoor door) {
-        return Optional.ofNullable(retries.get(door))
-                .filter(retry -> retry.due() - System.nanoTime() > 0)
-                .isEmpty();
+        Retry retry = retries.get(door);
+        return retry == null || retry.due().hasPassed();
     }
 
     /**
@@ -113,14 +116,15 @@ public final class ListenerProofs {
         long now = System.nanoTime();
         long since =
                 Optional.ofNullable(retries.get(door)).map(Retry::failingSince).orElse(now);
-        retries.put(door, new Retry(since, now + Math.clamp((now - since) / 10, QUICKLY.toNanos(), SLOWLY.toNanos())));
+        Duration pause = Duration.ofNanos(Math.clamp((now - since) / 10, QUICKLY.toNanos(), SLOWLY.toNanos()));
+        retries.put(door, new Retry(since, Deadline.after(pause)));
         if (faults.containsKey(door) || now - since > SETTLING.toNanos()) {
             faults.put(door, why);
         }
     }
 
     private void passed(NodeDoor door) {
-        answered = System.nanoTime();
+        silentTooLong = Deadline.after(SILENCE);
         through.add(door);
         faults.remove(door);
         retries.remove(door);
@@ -151,7 +155,7 @@ public final class ListenerProofs {
      * @param strict true if a Traefik that does not answer is a fault too
      */
     private Optional<String> traefikFault(Question question, boolean strict) {
-        traefikSeen = System.nanoTime();
+        nextTraefikLook = Deadline.after(BETWEEN_TRAEFIK_LOOKS);
         Knock.Reply reply = OwnTraefik.greetListener(question.ownEdges());
         if (reply == Knock.Reply.HTTP || (reply == Knock.Reply.NONE && !strict)) {
             return Optional.empty();

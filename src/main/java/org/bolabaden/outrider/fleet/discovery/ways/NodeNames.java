@@ -7,11 +7,11 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.support.names.HostResolver;
+import org.bolabaden.outrider.support.time.Deadline;
 
 /**
  * Resolves the names of nodes, each once a minute. A name that fails keeps its last addresses. It blocks, and is not
@@ -22,7 +22,7 @@ public final class NodeNames {
     private static final Duration WHILE_UNKNOWN = Duration.ofSeconds(5);
 
     private final Map<String, List<InetAddress>> known;
-    private final Map<String, Long> asked = new HashMap<>();
+    private final Map<String, Deadline> due = new HashMap<>();
 
     public NodeNames(Map<String, List<InetAddress>> known) {
         this.known = new TreeMap<>(known);
@@ -31,16 +31,14 @@ public final class NodeNames {
     /** The addresses of those names, with an empty list for a name that has none. */
     public Map<String, List<InetAddress>> resolve(Set<String> names) {
         known.keySet().retainAll(names);
-        asked.keySet().retainAll(names);
+        due.keySet().retainAll(names);
         names.stream().filter(this::isDue).forEach(this::ask);
         return Map.copyOf(known);
     }
 
     private boolean isDue(String name) {
-        Duration pause = known.getOrDefault(name, List.of()).isEmpty() ? WHILE_UNKNOWN : KEPT;
-        return Optional.ofNullable(asked.get(name))
-                .filter(at -> System.nanoTime() - at < pause.toNanos())
-                .isEmpty();
+        Deadline next = due.get(name);
+        return next == null || next.hasPassed();
     }
 
     private void ask(String name) {
@@ -57,6 +55,6 @@ public final class NodeNames {
         } catch (UnknownHostException unknown) {
             known.putIfAbsent(name, List.of());
         }
-        asked.put(name, System.nanoTime());
+        due.put(name, Deadline.after(known.getOrDefault(name, List.of()).isEmpty() ? WHILE_UNKNOWN : KEPT));
     }
 }

@@ -2,6 +2,7 @@ package org.bolabaden.outrider.fleet.discovery.ways;
 
 import java.time.Duration;
 import java.util.Optional;
+import org.bolabaden.outrider.support.time.Backoff;
 
 /**
  * Decides which result ("proof") of the test connections to another node is used, and when the next test is due. Pure.
@@ -20,9 +21,8 @@ record ProofSchedule(Optional<HopProof> proof, int doubts, int misses) {
     private static final int CLEAR_DOUBTS = 2;
     private static final int UNCLEAR_DOUBTS = 10;
     private static final int QUICK_TRIES = 12;
-    private static final Duration QUICKLY = Duration.ofMillis(250);
+    private static final Backoff WHILE_LACKING = new Backoff(Duration.ofMillis(250), Duration.ofSeconds(30));
     private static final Duration DOUBTING = Duration.ofMillis(500);
-    private static final Duration WHILE_LACKING = Duration.ofSeconds(30);
     private static final Duration WHILE_WELL = Duration.ofSeconds(10);
     private static final Duration WHILE_LOGGED = Duration.ofMinutes(5);
 
@@ -63,7 +63,6 @@ record ProofSchedule(Optional<HopProof> proof, int doubts, int misses) {
         if (misses == 0) {
             return quiet ? WHILE_WELL : WHILE_LOGGED;
         }
-        Duration grown = QUICKLY.multipliedBy(1L << Math.clamp(misses - QUICK_TRIES, 0, QUICK_TRIES));
-        return grown.compareTo(WHILE_LACKING) < 0 ? grown : WHILE_LACKING;
+        return WHILE_LACKING.after(misses - QUICK_TRIES + 1);
     }
 }

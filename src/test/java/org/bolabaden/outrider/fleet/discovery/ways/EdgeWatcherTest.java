@@ -56,13 +56,13 @@ class EdgeWatcherTest {
     }
 
     @Test
-    void aGreetingThatPassesStandsInForTheConnection() throws IOException {
+    void aGreetingThatPassesStandsInForTheConnectionOfTheSameBeat() throws IOException {
         edge.open();
         AtomicInteger results = new AtomicInteger();
-        edges.greet((_, _) -> OFTEN, Map.of(edge.address, PATIENT));
-        edges.connectTo(counting(results, OFTEN.multipliedBy(5)), Set.of(edge.address));
+        edges.greet((_, _) -> SECOND, Map.of(edge.address, PATIENT));
+        edges.connectTo(counting(results, SECOND), Set.of(edge.address));
 
-        await().until(() -> results.get() - running.connections.get() >= 3);
+        await().until(() -> results.get() - running.connections.get() >= 2);
 
         assertThat(edges.state(edge.address).connection()).contains(ConnectOutcome.ACCEPTED);
     }

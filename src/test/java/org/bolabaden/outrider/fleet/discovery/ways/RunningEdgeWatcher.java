@@ -12,20 +12,19 @@ import org.bolabaden.outrider.health.probe.ProbeListener;
 import org.bolabaden.outrider.health.probe.ProbeResult;
 import org.bolabaden.outrider.health.probe.ProbeSettings;
 
-/** An edge watcher on a real probe engine, which counts the checks that were really made. */
+/** An edge watcher on a real probe engine, which counts the plain connections that were really made. */
 public final class RunningEdgeWatcher implements AutoCloseable {
     public final EdgeWatcher edges = new EdgeWatcher();
     final AtomicInteger connections = new AtomicInteger();
-    final AtomicInteger greetings = new AtomicInteger();
     private final ProbeEngine engine;
 
     public RunningEdgeWatcher() {
         ProbeListener listener = new ProbeListener() {
             @Override
             public Duration onResult(Backend backend, ProbeResult result) {
-                boolean greets =
-                        backend.check() instanceof Check.Tcp tcp && tcp.send().isPresent();
-                (greets ? greetings : connections).incrementAndGet();
+                if (backend.check() instanceof Check.Tcp tcp && tcp.send().isEmpty()) {
+                    connections.incrementAndGet();
+                }
                 return edges.onResult(backend, result);
             }
 
