@@ -49,7 +49,7 @@ public final class ContainerWatch implements ProbeListener, Stage {
     private final EdgeFollower follower = this::onGreeting;
     private final BackendsByEdge byEdge = new BackendsByEdge();
     private final OwnContainers own = new OwnContainers();
-    private final Set<String> vouched = new HashSet<>();
+    private final Set<String> reportedHealthy = new HashSet<>();
 
     private @Nullable ProbeEngine engine;
     private @Nullable Looks looks;
@@ -57,7 +57,7 @@ public final class ContainerWatch implements ProbeListener, Stage {
     private Runnable publisher = () -> {};
     private List<WatchedBackend> followed = List.of();
     private Map<BackendId, WatchedBackend> names = Map.of();
-    private Map<NodeName, Set<String>> vouchedByNode = Map.of();
+    private Map<NodeName, Set<String>> healthyByNode = Map.of();
 
     /**
      * Creates the watcher of discovered containers, which watches none yet.
@@ -76,15 +76,15 @@ public final class ContainerWatch implements ProbeListener, Stage {
     /**
      * Connects this watcher to the probe engine, to discovery and to the peers' reports; call it before the start.
      *
-     * @param vouchedByPeers for each other node, the routes whose containers it reports as healthy
-     * @param onVouchedChange is run when the routes that this node reports as healthy have changed
+     * @param healthyByPeers for each other node, the routes whose containers it reports as healthy
+     * @param onHealthyChange is run when the routes that this node reports as healthy have changed
      */
     public synchronized void connect(
-            ProbeEngine checks, Supplier<Map<NodeName, Set<String>>> vouchedByPeers, Runnable onVouchedChange) {
+            ProbeEngine checks, Supplier<Map<NodeName, Set<String>>> healthyByPeers, Runnable onHealthyChange) {
         engine = checks;
         edges.start(checks);
-        peers = vouchedByPeers;
-        publisher = onVouchedChange;
+        peers = healthyByPeers;
+        publisher = onHealthyChange;
         discovery.onWatched(this::follow);
     }
 
@@ -126,7 +126,7 @@ public final class ContainerWatch implements ProbeListener, Stage {
                 .filter(name -> name.backend().local())
                 .map(WatchedBackend::route)
                 .collect(Collectors.toSet());
-        if (vouched.retainAll(ownRoutes)) {
+        if (reportedHealthy.retainAll(ownRoutes)) {
             publish();
         }
     }
@@ -136,20 +136,20 @@ public final class ContainerWatch implements ProbeListener, Stage {
      * silent.
      */
     public synchronized void heard() {
-        Map<NodeName, Set<String>> before = vouchedByNode;
-        vouchedByNode = peers.get();
+        Map<NodeName, Set<String>> before = healthyByNode;
+        healthyByNode = peers.get();
         if (looks != null) {
             looks.suspect(followed.stream()
-                    .filter(name -> isIn(before, name) && !isIn(vouchedByNode, name))
+                    .filter(name -> reportsHealthy(before, name) && !reportsHealthy(healthyByNode, name))
                     .toList());
             looks.soon(followed.stream()
-                    .filter(name -> !isIn(before, name) && isIn(vouchedByNode, name))
+                    .filter(name -> !reportsHealthy(before, name) && reportsHealthy(healthyByNode, name))
                     .toList());
         }
     }
 
-    private static boolean isIn(Map<NodeName, Set<String>> vouchedByNode, WatchedBackend name) {
-        return vouchedByNode.getOrDefault(name.backend().node(), Set.of()).contains(name.route());
+    private static boolean reportsHealthy(Map<NodeName, Set<String>> healthyByNode, WatchedBackend name) {
+        return healthyByNode.getOrDefault(name.backend().node(), Set.of()).contains(name.route());
     }
 
     private Advice advice(WatchedBackend name) {
@@ -161,10 +161,10 @@ public final class ContainerWatch implements ProbeListener, Stage {
     }
 
     private Advice ownersAdvice(WatchedBackend name) {
-        if (isIn(vouchedByNode, name)) {
+        if (reportsHealthy(healthyByNode, name)) {
             return Advice.WELL;
         }
-        return name.gone() && vouchedByNode.containsKey(name.backend().node()) ? Advice.GONE : Advice.ASK;
+        return name.gone() && healthyByNode.containsKey(name.backend().node()) ? Advice.GONE : Advice.ASK;
     }
 
     @Override
@@ -228,7 +228,7 @@ public final class ContainerWatch implements ProbeListener, Stage {
         if (name.backend().local()) {
             boolean well =
                     health.of(name.backend().id()).filter(KnownResults::isWell).isPresent();
-            if (well ? vouched.add(name.route()) : vouched.remove(name.route())) {
+            if (well ? reportedHealthy.add(name.route()) : reportedHealthy.remove(name.route())) {
                 publish();
             }
         }
@@ -236,7 +236,7 @@ public final class ContainerWatch implements ProbeListener, Stage {
     }
 
     private void publish() {
-        discovery.vouching().healthy(Set.copyOf(vouched));
+        discovery.vouching().healthy(Set.copyOf(reportedHealthy));
         publisher.run();
     }
 
@@ -247,7 +247,7 @@ public final class ContainerWatch implements ProbeListener, Stage {
         } else {
             looks().suspect(changed);
         }
-        return own.sign(port.address())
+        return own.streak(port.address())
                 .unusualDelay(looks().settings().fastInterval())
                 .orElseGet(() -> edges.onBeat(port.check().schedule().interval(), result.at()));
     }

@@ -22,11 +22,11 @@ final class KnownResults {
      * @param doubted whether the check was requested outside the schedule, as after a visitor's error
      */
     static Optional<ProbeResult> of(
-            Advice advice, BackendHealth health, CheckStreak way, boolean doubted, Instant now) {
+            Advice advice, BackendHealth health, CheckStreak greetings, boolean doubted, Instant now) {
         return switch (advice) {
             case Advice.Dead(FailureReason why) -> Optional.of(failed(why, health, now));
-            case Advice.Well _ when !doubted && isWell(health) -> repeated(health, way, now);
-            case Advice.Gone _ when !doubted && health.state() instanceof State.Absent -> repeated(health, way, now);
+            case Advice.Well _ when !doubted && isWell(health) -> repeated(health, greetings, now);
+            case Advice.Gone _ when !doubted && health.state() instanceof State.Absent -> repeated(health, greetings, now);
             default -> Optional.empty();
         };
     }
@@ -51,12 +51,12 @@ final class KnownResults {
      * Repeats the container's last result without a request. It gets the time of the last check of its node's Traefik,
      * since nothing newer is known about the network.
      */
-    private static Optional<ProbeResult> repeated(BackendHealth health, CheckStreak way, Instant now) {
+    private static Optional<ProbeResult> repeated(BackendHealth health, CheckStreak greetings, Instant now) {
         if (health.certificateExpiry().filter(now::isAfter).isPresent()) {
             return Optional.empty();
         }
         return health.last()
-                .flatMap(last -> way.last()
+                .flatMap(last -> greetings.last()
                         .map(edgeCheck -> new ProbeResult(
                                 edgeCheck.at(),
                                 edgeCheck.timings(),

@@ -24,7 +24,7 @@ import org.bolabaden.outrider.support.names.Endpoint;
 final class OwnContainers {
     static final ServiceName SERVICE = new ServiceName("port.outrider.invalid");
 
-    private final Map<Endpoint, CheckStreak> signs = new HashMap<>();
+    private final Map<Endpoint, CheckStreak> streaks = new HashMap<>();
     private final Map<BackendId, Sleep> sleeps = new HashMap<>();
     private Map<Endpoint, List<WatchedBackend>> names = Map.of();
 
@@ -34,7 +34,7 @@ final class OwnContainers {
                 .flatMap(name -> ports(name).stream().map(port -> Map.entry(port, name)))
                 .collect(Collectors.groupingBy(
                         Map.Entry::getKey, Collectors.mapping(Map.Entry::getValue, Collectors.toList())));
-        signs.keySet().retainAll(names.keySet());
+        streaks.keySet().retainAll(names.keySet());
         Set<BackendId> ids = all.stream().map(name -> name.backend().id()).collect(Collectors.toSet());
         sleeps.keySet().retainAll(ids);
         return names.entrySet().stream().map(port -> check(port.getKey(), port.getValue()));
@@ -57,8 +57,8 @@ final class OwnContainers {
         return UnlistedBackend.of(SERVICE, port, new Check.Tcp(new Check.Schedule(interval, usual.timeout())));
     }
 
-    CheckStreak sign(Endpoint port) {
-        return signs.getOrDefault(port, CheckStreak.NONE);
+    CheckStreak streak(Endpoint port) {
+        return streaks.getOrDefault(port, CheckStreak.NONE);
     }
 
     /** Records the result of a port's check, and returns the names whose advice has changed. */
@@ -66,7 +66,7 @@ final class OwnContainers {
         List<WatchedBackend> behind = names.getOrDefault(port, List.of());
         List<Advice> before = behind.stream().map(this::advice).toList();
         if (!behind.isEmpty()) {
-            signs.put(port, sign(port).after(result));
+            streaks.put(port, streak(port).after(result));
         }
         behind.forEach(name -> change(name, sleep -> sleep.afterPort(result)));
         return IntStream.range(0, behind.size())
@@ -80,7 +80,7 @@ final class OwnContainers {
     }
 
     private OwnerRules rules(WatchedBackend name, OwnContainer own) {
-        return new OwnerRules(own, own.ports().stream().map(this::sign).toList(), sleep(name));
+        return new OwnerRules(own, own.ports().stream().map(this::streak).toList(), sleep(name));
     }
 
     /** Records that a request for the name is being sent. */

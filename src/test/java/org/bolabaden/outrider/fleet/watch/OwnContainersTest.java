@@ -68,7 +68,7 @@ class OwnContainersTest {
     }
 
     @Test
-    void aRefusalAtAHostNameThatWasNeverOpenIsNoSign() {
+    void aRefusalAtAHostNameThatWasNeverOpenIsIgnored() {
         Endpoint named = new Endpoint("wiki", 80);
         given(true, false, named);
 

@@ -28,7 +28,7 @@ public record EdgeGreeting(Optional<String> serverName, Duration connectTimeout,
     }
 
     Check check(Duration interval) {
-        byte[] hello = Knock.hello(serverName.orElse(HopRouters.SOURCE));
+        byte[] hello = ProxyProbe.hello(serverName.orElse(HopRouters.SOURCE));
         return new Check.Tcp(
                 new Check.Common(new Check.Schedule(interval, connectTimeout).patient(answerTimeout)),
                 Optional.of(new EscapedBytes(new String(hello, StandardCharsets.ISO_8859_1))),

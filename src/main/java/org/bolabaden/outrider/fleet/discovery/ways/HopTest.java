@@ -36,17 +36,17 @@ final class HopTest {
     }
 
     static boolean answers(Endpoint address) {
-        Knock.Reply reply = Knock.greet(address, HopRouters.SOURCE);
-        return reply == Knock.Reply.TLS || reply == Knock.Reply.HTTP;
+        ProxyProbe.Reply reply = ProxyProbe.greet(address, HopRouters.SOURCE);
+        return reply == ProxyProbe.Reply.TLS || reply == ProxyProbe.Reply.HTTP;
     }
 
     private static boolean confirms(Endpoint address, String serverName) {
-        return Knock.greet(address, serverName) == Knock.Reply.CLOSED;
+        return ProxyProbe.greet(address, serverName) == ProxyProbe.Reply.CLOSED;
     }
 
     private static boolean trustsHeader(Endpoint address) {
-        return Knock.greetAs(HopRouters.MADE_UP, address, HopRouters.SOURCE) == Knock.Reply.CLOSED
-                && Knock.greetAs(OTHER_SOURCE, address, HopRouters.SOURCE) == Knock.Reply.TLS;
+        return ProxyProbe.greetAs(HopRouters.MADE_UP, address, HopRouters.SOURCE) == ProxyProbe.Reply.CLOSED
+                && ProxyProbe.greetAs(OTHER_SOURCE, address, HopRouters.SOURCE) == ProxyProbe.Reply.TLS;
     }
 
     private static Optional<HopProof> ifStillAnswering(HopProof found) {

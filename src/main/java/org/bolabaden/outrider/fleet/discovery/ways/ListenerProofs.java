@@ -135,7 +135,7 @@ public final class ListenerProofs {
     }
 
     private static Optional<String> pingFault(Question question, NodeDoor door) {
-        int status = Knock.status(question.listener(), request(question, door, "ping"));
+        int status = ProxyProbe.status(question.listener(), request(question, door, "ping"));
         if (status == NO_CONTENT) {
             return Optional.empty();
         }
@@ -156,12 +156,12 @@ public final class ListenerProofs {
      */
     private Optional<String> traefikFault(Question question, boolean strict) {
         nextTraefikLook = Deadline.after(BETWEEN_TRAEFIK_LOOKS);
-        Knock.Reply reply = OwnTraefik.greetListener(question.ownEdges());
-        if (reply == Knock.Reply.HTTP || (reply == Knock.Reply.NONE && !strict)) {
+        ProxyProbe.Reply reply = OwnTraefik.greetListener(question.ownEdges());
+        if (reply == ProxyProbe.Reply.HTTP || (reply == ProxyProbe.Reply.NONE && !strict)) {
             return Optional.empty();
         }
         return Optional.of(
-                reply == Knock.Reply.NONE
+                reply == ProxyProbe.Reply.NONE
                         ? "this node's Traefik does not answer at "
                                 + question.ownEdges().getFirst()
                         : "this node's Traefik does not reach HAProxy at " + question.listener()
@@ -178,7 +178,7 @@ public final class ListenerProofs {
         boolean answers = hosts.isEmpty()
                 || hosts.stream()
                         .limit(NAMES_TRIED)
-                        .anyMatch(host -> Knock.status(question.listener(), request(question, door, "proof/" + host))
+                        .anyMatch(host -> ProxyProbe.status(question.listener(), request(question, door, "proof/" + host))
                                 == NO_CONTENT);
         return answers
                 ? Optional.empty()

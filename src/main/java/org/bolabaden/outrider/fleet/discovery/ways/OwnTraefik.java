@@ -19,20 +19,20 @@ final class OwnTraefik {
      * Sends a test connection through Traefik to HAProxy. Returns HTTP if HAProxy answered, NONE if Traefik answered at
      * no address, and else CLOSED. Blocks.
      */
-    static Knock.Reply greetListener(List<Endpoint> edges) {
-        Knock.Reply found = Knock.Reply.NONE;
+    static ProxyProbe.Reply greetListener(List<Endpoint> edges) {
+        ProxyProbe.Reply found = ProxyProbe.Reply.NONE;
         Iterator<Endpoint> places = Stream.concat(
                         edges.stream(), edges.stream().limit(1).flatMap(OwnTraefik::atEveryAddress))
                 .distinct()
                 .iterator();
         while (places.hasNext()) {
             Endpoint place = places.next();
-            if (Knock.greet(place, HopRouters.SOURCE) == Knock.Reply.TLS) {
-                Knock.Reply reply = Knock.greet(place, HopRouters.LISTENER);
-                if (reply != Knock.Reply.TLS) {
-                    return reply == Knock.Reply.HTTP ? reply : Knock.Reply.CLOSED;
+            if (ProxyProbe.greet(place, HopRouters.SOURCE) == ProxyProbe.Reply.TLS) {
+                ProxyProbe.Reply reply = ProxyProbe.greet(place, HopRouters.LISTENER);
+                if (reply != ProxyProbe.Reply.TLS) {
+                    return reply == ProxyProbe.Reply.HTTP ? reply : ProxyProbe.Reply.CLOSED;
                 }
-                found = Knock.Reply.CLOSED;
+                found = ProxyProbe.Reply.CLOSED;
             }
         }
         return found;

@@ -9,7 +9,7 @@ import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.time.Deadline;
 
 /**
- * Tests the hops to the other nodes' entry points, each when its {@link ProofSchedule} says so. An edge that the {@link
+ * Tests the hops to the other nodes' entry points, each when its {@link HopTestSchedule} says so. An edge that the {@link
  * EdgeWatcher} finds down is not tested, and is tested at once when it is back. It blocks, and is not thread-safe.
  */
 public final class OwnerProofs {
@@ -27,13 +27,13 @@ public final class OwnerProofs {
      */
     public record Question(Endpoint address, Optional<String> settings, boolean wantsProxy, boolean quiet) {}
 
-    private record Watched(Optional<Question> question, ProofSchedule schedule, boolean wasDown, Deadline due) {}
+    private record Watched(Optional<Question> question, HopTestSchedule schedule, boolean wasDown, Deadline due) {}
 
     /** Starts with the connection test results that an earlier process saved. */
     public OwnerProofs(Map<NodeDoor, HopProof> known, EdgeWatcher edges) {
         this.edges = edges;
-        known.forEach((door, proof) -> watched.put(
-                door, new Watched(Optional.empty(), ProofSchedule.of(Optional.of(proof)), false, Deadline.now())));
+        known.forEach((door, result) -> watched.put(
+                door, new Watched(Optional.empty(), HopTestSchedule.of(Optional.of(result)), false, Deadline.now())));
     }
 
     /**
@@ -45,7 +45,7 @@ public final class OwnerProofs {
         questions.forEach(
                 (door, question) -> watched.put(door, next(Optional.ofNullable(watched.get(door)), question)));
         Map<NodeDoor, HopProof> proofs = new TreeMap<>();
-        watched.forEach((door, one) -> one.schedule().proof().ifPresent(proof -> proofs.put(door, proof)));
+        watched.forEach((door, one) -> one.schedule().result().ifPresent(result -> proofs.put(door, result)));
         return proofs;
     }
 
@@ -61,12 +61,12 @@ public final class OwnerProofs {
         boolean down = edges.state(question.address()).isDown();
         Watched same = before.filter(last -> last.question().equals(Optional.of(question)))
                 .orElse(null);
-        ProofSchedule schedule;
+        HopTestSchedule schedule;
         if (same == null) {
             // New settings were read from a running Traefik, so they are newer than what the watcher knows.
-            Optional<HopProof> kept = before.flatMap(last -> last.schedule().proof())
-                    .filter(proof -> proof.address().equals(question.address()));
-            schedule = tested(ProofSchedule.of(kept), question, false);
+            Optional<HopProof> kept = before.flatMap(last -> last.schedule().result())
+                    .filter(result -> result.address().equals(question.address()));
+            schedule = tested(HopTestSchedule.of(kept), question, false);
         } else if (same.due().hasPassed() || (same.wasDown() && !down)) {
             schedule = tested(same.schedule(), question, down);
         } else {
@@ -77,9 +77,9 @@ public final class OwnerProofs {
         return new Watched(Optional.of(question), schedule, down, Deadline.after(schedule.pause(question.quiet())));
     }
 
-    private static ProofSchedule tested(ProofSchedule known, Question question, boolean down) {
+    private static HopTestSchedule tested(HopTestSchedule known, Question question, boolean down) {
         if (question.settings().isEmpty()) {
-            return ProofSchedule.of(Optional.of(HopProof.assumed(question.address())));
+            return HopTestSchedule.of(Optional.of(HopProof.assumed(question.address())));
         }
         return known.after(
                 down ? Optional.empty() : HopTest.ofEntryPoint(question.address(), question.wantsProxy()),

@@ -24,7 +24,7 @@ public final class PortProofs {
 
     private static final Duration WHILE_WATCHED = Duration.ofSeconds(1);
     private static final EdgeGreeting GREETING =
-            new EdgeGreeting(Optional.empty(), Knock.CONNECT_TIMEOUT, Knock.ANSWER_TIMEOUT);
+            new EdgeGreeting(Optional.empty(), ProxyProbe.CONNECT_TIMEOUT, ProxyProbe.ANSWER_TIMEOUT);
 
     private final EdgeWatcher edges;
     private final Runnable wake;
@@ -57,7 +57,7 @@ public final class PortProofs {
      */
     public record Known(Set<Way> proven, Set<Way> silent) {}
 
-    private record Tried(String settings, ProofSchedule schedule, boolean silent, Deadline due) {}
+    private record Tried(String settings, HopTestSchedule schedule, boolean silent, Deadline due) {}
 
     /**
      * Starts with the peers' entry points that passed the connection test in an earlier process.
@@ -70,8 +70,8 @@ public final class PortProofs {
         proven.forEach(way -> tried.put(way, first(Optional.of(new HopProof(way.address(), true, true, true)))));
     }
 
-    private static Tried first(Optional<HopProof> proof) {
-        return new Tried("", ProofSchedule.of(proof), false, Deadline.now());
+    private static Tried first(Optional<HopProof> result) {
+        return new Tried("", HopTestSchedule.of(result), false, Deadline.now());
     }
 
     /**
@@ -93,7 +93,7 @@ public final class PortProofs {
         silent = those(Tried::silent);
         edges.greet(follower, watched);
         return new Known(
-                those(one -> one.schedule().proof().filter(HopProof::carries).isPresent()), silent);
+                those(one -> one.schedule().result().filter(HopProof::carries).isPresent()), silent);
     }
 
     private Duration greeted(Endpoint edge, EdgeState state) {
@@ -134,7 +134,7 @@ public final class PortProofs {
         if (!due && !(answers && last.silent())) {
             return new Tried(last.settings(), last.schedule(), !answers, last.due());
         }
-        ProofSchedule schedule =
+        HopTestSchedule schedule =
                 last.schedule().after(answers ? HopTest.ofPassedPort(address, way.port()) : Optional.empty(), true);
         return new Tried(question.settings(), schedule, !answers, Deadline.after(schedule.pause(question.quiet())));
     }

@@ -85,7 +85,7 @@ class LinkStateTest {
     }
 
     @Test
-    void aDetourKeepsItsWayWhileThatHoldsAndThenTakesTheNext() {
+    void aDetourKeepsItsRelayWhileThatHoldsAndThenTakesTheNext() {
         LinkState round = after(WHOLE, 7, false, VPS);
 
         assertThat(after(round, 1, false, OTHER, VPS).detour()).contains(VPS);

@@ -20,7 +20,7 @@ import org.bolabaden.outrider.support.names.Endpoint;
  * Sends one probe to a proxy on a connection of its own, and judges only the first bytes of the answer. Blocks for 4 s
  * at most.
  */
-public final class Knock {
+public final class ProxyProbe {
     static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(1);
     static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(3);
 
@@ -29,7 +29,7 @@ public final class Knock {
     private static final int TLS_ALERT = 21;
     private static final int TLS_HANDSHAKE = 22;
 
-    /** The way in which a proxy answered a TLS ClientHello. */
+    /** How a proxy answered a TLS ClientHello. */
     enum Reply {
         /** The proxy answered with TLS, so none of Outrider's test routers took the connection. */
         TLS,
@@ -41,7 +41,7 @@ public final class Knock {
         NONE
     }
 
-    private Knock() {}
+    private ProxyProbe() {}
 
     /** Sends a TLS ClientHello with that server name. */
     static Reply greet(Endpoint address, String serverName) {

@@ -18,12 +18,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What the proofs find at a real Traefik. */
+/** What a hop test finds at a real Traefik. */
 @Tag("slow")
-class OwnerProofsTest {
+class HopTestTest {
     private static final String LOGIN = "http: {middlewares: [login@file]}, ";
 
-    private static Optional<HopProof> proofAt(String options, String routersAt, String nodeAddress) throws IOException {
+    private static Optional<HopProof> resultAt(String options, String routersAt, String nodeAddress) throws IOException {
         try (TraefikProcess traefik = TraefikProcess.traefik()
                 .oftenChanged()
                 .options("web", options)
@@ -53,17 +53,17 @@ class OwnerProofsTest {
                 "proxyProtocol: {trustedIPs: [10.8.0.1]}  | web   | 10.8.0.1  | true  | false | false",
                 "proxyProtocol: {trustedIPs: [127.0.0.1]} | other | 127.0.0.1 | false | false | false"
             })
-    void theyTellTheWaysApartBehindALoginAndSniStrict(
-            String options, String routersAt, String node, boolean door, boolean asNode, boolean carries)
+    void itTellsTheHopsApartBehindALoginAndSniStrict(
+            String options, String routersAt, String node, boolean atEntryPoint, boolean asNode, boolean carries)
             throws IOException {
-        assertThat(proofAt(LOGIN + options, routersAt, node))
+        assertThat(resultAt(LOGIN + options, routersAt, node))
                 .hasValueSatisfying(
-                        proof -> assertThat(proof).isEqualTo(new HopProof(proof.address(), door, asNode, carries)));
+                        result -> assertThat(result).isEqualTo(new HopProof(result.address(), atEntryPoint, asNode, carries)));
     }
 
     /** So does a port that Docker publishes while its container is away. */
     @Test
-    void aPortThatHangsUpOnEveryConnectionProvesNothing() throws IOException {
+    void aPortThatHangsUpOnEveryConnectionGivesNoResult() throws IOException {
         try (ServerSocket port = new ServerSocket(0, 0, InetAddress.getLoopbackAddress())) {
             Thread.startVirtualThread(() -> {
                 try {

@@ -5,17 +5,17 @@ import java.util.Optional;
 import org.bolabaden.outrider.support.time.Backoff;
 
 /**
- * Decides which result ("proof") of the test connections to another node is used, and when the next test is due. Pure.
+ * Decides which result of the test connections to another node is used, and when the next test is due. Pure.
  *
  * <p>A better result counts at once. A worse one has to repeat itself, since a Traefik that starts has none of
  * Outrider's routers for a moment. A node that does not answer changes nothing: its containers are judged by their
  * checks.
  *
- * @param proof the proof that counts; empty if there is none yet
+ * @param result the result that counts; empty if there is none yet
  * @param doubts how many results in a row were worse than that
- * @param misses how many tries in a row had no answer or an incomplete proof
+ * @param misses how many tries in a row had no answer or failed a part of the test
  */
-record ProofSchedule(Optional<HopProof> proof, int doubts, int misses) {
+record HopTestSchedule(Optional<HopProof> result, int doubts, int misses) {
     // How many worse results in a row it takes to discard a good connection test result. Few are enough if Outrider's
     // test routers responded. If they did not, Traefik may not have loaded them yet, which can take 2 s.
     private static final int CLEAR_DOUBTS = 2;
@@ -26,8 +26,8 @@ record ProofSchedule(Optional<HopProof> proof, int doubts, int misses) {
     private static final Duration WHILE_WELL = Duration.ofSeconds(10);
     private static final Duration WHILE_LOGGED = Duration.ofMinutes(5);
 
-    static ProofSchedule of(Optional<HopProof> proof) {
-        return new ProofSchedule(proof, 0, 0);
+    static HopTestSchedule of(Optional<HopProof> result) {
+        return new HopTestSchedule(result, 0, 0);
     }
 
     /**
@@ -36,18 +36,18 @@ record ProofSchedule(Optional<HopProof> proof, int doubts, int misses) {
      * @param found the result; empty if the node did not answer
      * @param wantsProxy whether both nodes are set up for the PROXY hop
      */
-    ProofSchedule after(Optional<HopProof> found, boolean wantsProxy) {
+    HopTestSchedule after(Optional<HopProof> found, boolean wantsProxy) {
         if (found.isEmpty()) {
-            return new ProofSchedule(proof, 0, misses + 1);
+            return new HopTestSchedule(result, 0, misses + 1);
         }
         HopProof seen = found.get();
-        boolean doubted = proof.filter(seen::isWorseThan).isPresent()
+        boolean doubted = result.filter(seen::isWorseThan).isPresent()
                 && doubts + 1 < (seen.door() ? CLEAR_DOUBTS : UNCLEAR_DOUBTS);
         if (doubted) {
-            return new ProofSchedule(proof, doubts + 1, misses);
+            return new HopTestSchedule(result, doubts + 1, misses);
         }
         boolean well = seen.door() && seen.asNode() && (seen.carries() || !wantsProxy);
-        return new ProofSchedule(found, 0, well ? 0 : misses + 1);
+        return new HopTestSchedule(found, 0, well ? 0 : misses + 1);
     }
 
     /**
