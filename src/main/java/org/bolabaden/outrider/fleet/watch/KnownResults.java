@@ -26,7 +26,8 @@ final class KnownResults {
         return switch (advice) {
             case Advice.Dead(FailureReason why) -> Optional.of(failed(why, health, now));
             case Advice.Well _ when !doubted && isWell(health) -> repeated(health, greetings, now);
-            case Advice.Gone _ when !doubted && health.state() instanceof State.Absent -> repeated(health, greetings, now);
+            case Advice.Gone _
+            when !doubted && health.state() instanceof State.Absent -> repeated(health, greetings, now);
             default -> Optional.empty();
         };
     }
@@ -56,7 +57,8 @@ final class KnownResults {
             return Optional.empty();
         }
         return health.last()
-                .flatMap(last -> greetings.last()
+                .flatMap(last -> greetings
+                        .last()
                         .map(edgeCheck -> new ProbeResult(
                                 edgeCheck.at(),
                                 edgeCheck.timings(),

@@ -62,9 +62,9 @@ public final class EdgeWatcher {
     public synchronized void connectTo(EdgeFollower follower, Set<Endpoint> edges) {
         Set<Endpoint> before = connecting.getOrDefault(follower, Set.of());
         if (!before.equals(edges)) {
+            hasten(CONNECTIONS, before, edges);
             connecting.put(follower, Set.copyOf(edges));
             reschedule();
-            checkAdded(CONNECTIONS, before, edges);
         }
     }
 
@@ -72,9 +72,9 @@ public final class EdgeWatcher {
     public synchronized void greet(EdgeFollower follower, Map<Endpoint, EdgeGreeting> edges) {
         Map<Endpoint, EdgeGreeting> before = greeting.getOrDefault(follower, Map.of());
         if (!before.equals(edges)) {
+            hasten(GREETINGS, before.keySet(), edges.keySet());
             greeting.put(follower, Map.copyOf(edges));
             reschedule();
-            checkAdded(GREETINGS, before.keySet(), edges.keySet());
         }
     }
 
@@ -101,7 +101,11 @@ public final class EdgeWatcher {
         }
     }
 
-    private void checkAdded(ServiceName kind, Set<Endpoint> before, Set<Endpoint> now) {
+    /**
+     * Brings forward the checks that a follower joins. It comes before {@link #reschedule}, since the engine starts a new
+     * check at once by itself, and a second one right after would count one failure twice.
+     */
+    private void hasten(ServiceName kind, Set<Endpoint> before, Set<Endpoint> now) {
         if (engine != null) {
             engine.within(
                     now.stream()

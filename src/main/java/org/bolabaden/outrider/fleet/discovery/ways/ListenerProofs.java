@@ -178,8 +178,9 @@ public final class ListenerProofs {
         boolean answers = hosts.isEmpty()
                 || hosts.stream()
                         .limit(NAMES_TRIED)
-                        .anyMatch(host -> ProxyProbe.status(question.listener(), request(question, door, "proof/" + host))
-                                == NO_CONTENT);
+                        .anyMatch(
+                                host -> ProxyProbe.status(question.listener(), request(question, door, "proof/" + host))
+                                        == NO_CONTENT);
         return answers
                 ? Optional.empty()
                 : Optional.of(

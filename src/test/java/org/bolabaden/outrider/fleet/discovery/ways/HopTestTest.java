@@ -23,7 +23,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 class HopTestTest {
     private static final String LOGIN = "http: {middlewares: [login@file]}, ";
 
-    private static Optional<HopProof> resultAt(String options, String routersAt, String nodeAddress) throws IOException {
+    private static Optional<HopProof> resultAt(String options, String routersAt, String nodeAddress)
+            throws IOException {
         try (TraefikProcess traefik = TraefikProcess.traefik()
                 .oftenChanged()
                 .options("web", options)
@@ -57,8 +58,8 @@ class HopTestTest {
             String options, String routersAt, String node, boolean atEntryPoint, boolean asNode, boolean carries)
             throws IOException {
         assertThat(resultAt(LOGIN + options, routersAt, node))
-                .hasValueSatisfying(
-                        result -> assertThat(result).isEqualTo(new HopProof(result.address(), atEntryPoint, asNode, carries)));
+                .hasValueSatisfying(result ->
+                        assertThat(result).isEqualTo(new HopProof(result.address(), atEntryPoint, asNode, carries)));
     }
 
     /** So does a port that Docker publishes while its container is away. */
