@@ -11,7 +11,7 @@ import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import org.bolabaden.outrider.config.registry.NodeName;
-import org.bolabaden.outrider.fleet.discovery.ways.HopsFile;
+import org.bolabaden.outrider.fleet.discovery.links.HopsFile;
 import org.bolabaden.outrider.fleet.peers.NodeReportJson;
 import org.bolabaden.outrider.fleet.peers.PeerFile;
 import org.bolabaden.outrider.fleet.peers.Peers;

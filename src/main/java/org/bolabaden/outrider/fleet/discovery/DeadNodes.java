@@ -9,9 +9,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.config.registry.NodeName;
-import org.bolabaden.outrider.fleet.discovery.ways.EdgeFollower;
-import org.bolabaden.outrider.fleet.discovery.ways.EdgeState;
-import org.bolabaden.outrider.fleet.discovery.ways.EdgeWatcher;
+import org.bolabaden.outrider.fleet.discovery.links.EdgeFollower;
+import org.bolabaden.outrider.fleet.discovery.links.EdgeState;
+import org.bolabaden.outrider.fleet.discovery.links.EdgeWatcher;
 import org.bolabaden.outrider.support.names.Endpoint;
 
 /**

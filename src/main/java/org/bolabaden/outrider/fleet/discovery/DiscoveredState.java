@@ -14,7 +14,7 @@ import org.bolabaden.outrider.config.registry.BackendId;
 import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.NodeName;
 import org.bolabaden.outrider.config.registry.ServiceName;
-import org.bolabaden.outrider.fleet.discovery.ways.KnownHops;
+import org.bolabaden.outrider.fleet.discovery.links.KnownHops;
 import org.bolabaden.outrider.fleet.ownership.NodeStates;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.observe.Event;

@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.bolabaden.outrider.config.registry.EdgeScheme;
 import org.bolabaden.outrider.config.registry.NodeMark;
-import org.bolabaden.outrider.fleet.discovery.ways.Links;
+import org.bolabaden.outrider.fleet.discovery.links.Links;
 
 /**
  * The settings of a node's Traefik that decide which hop other nodes may use, and how this node's own routers must

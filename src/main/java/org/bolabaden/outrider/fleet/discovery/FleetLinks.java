@@ -8,10 +8,10 @@ import java.util.Map;
 import java.util.function.Supplier;
 import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.NodeName;
-import org.bolabaden.outrider.fleet.discovery.ways.EdgeWatcher;
-import org.bolabaden.outrider.fleet.discovery.ways.KnownHops;
-import org.bolabaden.outrider.fleet.discovery.ways.LinkWatch;
-import org.bolabaden.outrider.fleet.discovery.ways.Links;
+import org.bolabaden.outrider.fleet.discovery.links.EdgeWatcher;
+import org.bolabaden.outrider.fleet.discovery.links.KnownHops;
+import org.bolabaden.outrider.fleet.discovery.links.LinkWatch;
+import org.bolabaden.outrider.fleet.discovery.links.Links;
 import org.bolabaden.outrider.support.observe.EventSink;
 import org.bolabaden.outrider.support.observe.LastResult;
 import org.bolabaden.outrider.support.observe.Worker;
@@ -22,7 +22,7 @@ import org.bolabaden.outrider.support.observe.Worker;
  */
 public final class FleetLinks implements AutoCloseable {
     private final EdgeWatcher edges = new EdgeWatcher();
-    private final HopProver hops;
+    private final HopTester hops;
     private final LinkWatch watch;
     private final DeadNodes dead;
 
@@ -45,7 +45,7 @@ public final class FleetLinks implements AutoCloseable {
             Runnable changed,
             EventSink events,
             InstantSource clock) {
-        this.hops = new HopProver(files, offers, stateDirectory, edges, changed, events);
+        this.hops = new HopTester(files, offers, stateDirectory, edges, changed, events);
         this.watch = new LinkWatch(restored.links(), edges, changed);
         this.dead = new DeadNodes(restored.dead(), edges, clock, changed);
     }

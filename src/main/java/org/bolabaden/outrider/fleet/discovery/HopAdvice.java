@@ -5,7 +5,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.EdgeScheme;
-import org.bolabaden.outrider.fleet.discovery.ways.NodeDoor;
+import org.bolabaden.outrider.fleet.discovery.links.NodeEntryPoint;
 
 /**
  * Explains what the hop by headers changes for this node's own containers, and what keeps this node from using the
@@ -154,7 +154,7 @@ record HopAdvice(HopChoices fleet) {
                                 + " sourceCriterion.requestHeaderName with the header that has the visitor's address, such as X-Real-Ip");
     }
 
-    private Stream<String> ownWay(NodeDoor door) {
+    private Stream<String> ownWay(NodeEntryPoint door) {
         NodeHop hop = fleet.to(door);
         if (fleet.masquerades(door)) {
             return Stream.of(fleet.masquerading(door));

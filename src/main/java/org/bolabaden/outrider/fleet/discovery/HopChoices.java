@@ -15,12 +15,12 @@ import org.bolabaden.outrider.config.registry.NodeMark;
 import org.bolabaden.outrider.config.registry.NodeName;
 import org.bolabaden.outrider.config.registry.NodeSettings;
 import org.bolabaden.outrider.config.registry.Registry;
-import org.bolabaden.outrider.fleet.discovery.ways.HopProof;
-import org.bolabaden.outrider.fleet.discovery.ways.KnownHops;
-import org.bolabaden.outrider.fleet.discovery.ways.LinkWatch;
-import org.bolabaden.outrider.fleet.discovery.ways.ListenerProofs;
-import org.bolabaden.outrider.fleet.discovery.ways.NodeDoor;
-import org.bolabaden.outrider.fleet.discovery.ways.OwnerProofs;
+import org.bolabaden.outrider.fleet.discovery.links.EntryPointTests;
+import org.bolabaden.outrider.fleet.discovery.links.HopTestResult;
+import org.bolabaden.outrider.fleet.discovery.links.KnownHops;
+import org.bolabaden.outrider.fleet.discovery.links.LinkWatch;
+import org.bolabaden.outrider.fleet.discovery.links.ListenerTests;
+import org.bolabaden.outrider.fleet.discovery.links.NodeEntryPoint;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.names.HostResolver;
 import org.jspecify.annotations.Nullable;
@@ -87,12 +87,12 @@ public record HopChoices(NodeName self, Map<NodeName, NodeOffers> offers, NodeAd
      * Returns the entry points of the other nodes. The plain ones are left out while this node redirects plain
      * requests itself, and no node has a router for them.
      */
-    Stream<NodeDoor> doors() {
+    Stream<NodeEntryPoint> doors() {
         boolean redirects = redirects(offers.get(self))
                 && offers.keySet().stream().noneMatch(node -> hasRoutes(node, EdgeScheme.HTTP));
         return offers.keySet().stream()
                 .filter(node -> !node.equals(self))
-                .flatMap(node -> Stream.of(EdgeScheme.values()).map(scheme -> new NodeDoor(node, scheme)))
+                .flatMap(node -> Stream.of(EdgeScheme.values()).map(scheme -> new NodeEntryPoint(node, scheme)))
                 .filter(door -> edge(door).isPresent() && !(redirects && door.scheme() == EdgeScheme.HTTP));
     }
 
@@ -100,11 +100,11 @@ public record HopChoices(NodeName self, Map<NodeName, NodeOffers> offers, NodeAd
      * Returns the URL to which this node sends requests for another node's entry point. If the requests take a detour
      * through a third node, this is the third node's URL.
      */
-    Optional<URI> edge(NodeDoor door) {
+    Optional<URI> edge(NodeEntryPoint door) {
         return ownEdge(door).flatMap(any -> ownEdge(entered(door)));
     }
 
-    private Optional<URI> ownEdge(NodeDoor door) {
+    private Optional<URI> ownEdge(NodeEntryPoint door) {
         return offersOf(door).edge(door.scheme());
     }
 
@@ -120,8 +120,10 @@ public record HopChoices(NodeName self, Map<NodeName, NodeOffers> offers, NodeAd
      * That is {@code door} itself, unless a third node relays the requests. The kind of hop is chosen for the returned
      * one.
      */
-    private NodeDoor entered(NodeDoor door) {
-        return detour(door.node()).map(way -> new NodeDoor(way, door.scheme())).orElse(door);
+    private NodeEntryPoint entered(NodeEntryPoint door) {
+        return detour(door.node())
+                .map(way -> new NodeEntryPoint(way, door.scheme()))
+                .orElse(door);
     }
 
     /** Describes the other nodes for the {@link LinkWatch}. */
@@ -134,7 +136,7 @@ public record HopChoices(NodeName self, Map<NodeName, NodeOffers> offers, NodeAd
                         new LinkWatch.Other(
                                 edge,
                                 nodeOffers.facts().map(EdgeFacts::links),
-                                known.through().contains(new NodeDoor(node, EdgeScheme.HTTPS))))));
+                                known.through().contains(new NodeEntryPoint(node, EdgeScheme.HTTPS))))));
         return others;
     }
 
@@ -147,7 +149,7 @@ public record HopChoices(NodeName self, Map<NodeName, NodeOffers> offers, NodeAd
         return own().flatMap(nodeOffers -> nodeOffers.door(scheme)).orElse(EdgeFacts.Door.UNKNOWN);
     }
 
-    Optional<EdgeFacts.Door> settingsOf(NodeDoor door) {
+    Optional<EdgeFacts.Door> settingsOf(NodeEntryPoint door) {
         return offersOf(door).door(door.scheme());
     }
 
@@ -157,12 +159,12 @@ public record HopChoices(NodeName self, Map<NodeName, NodeOffers> offers, NodeAd
                 .anyMatch(route -> route.leg(scheme).isPresent());
     }
 
-    boolean goesByProxy(NodeDoor door) {
+    boolean goesByProxy(NodeEntryPoint door) {
         return known.through().contains(door) && takesProxy(door);
     }
 
     /** Returns the hop that this node uses to that entry point of another node. */
-    NodeHop to(NodeDoor door) {
+    NodeHop to(NodeEntryPoint door) {
         return goesByProxy(door)
                 ? new NodeHop(door.node(), door.scheme(), NodeHop.Way.PROXY, "", false, detour(door.node()))
                 : new NodeHop(
@@ -174,7 +176,7 @@ public record HopChoices(NodeName self, Map<NodeName, NodeOffers> offers, NodeAd
                         detour(door.node()));
     }
 
-    private boolean isBroken(NodeDoor door) {
+    private boolean isBroken(NodeEntryPoint door) {
         return takesProxy(door)
                 ? known.faults().containsKey(door)
                 : wantsProxy(door) && masquerades(door) && hasRoutes(door.node(), door.scheme());
@@ -184,8 +186,8 @@ public record HopChoices(NodeName self, Map<NodeName, NodeOffers> offers, NodeAd
      * Returns why the hop by headers to another node's entry point does not meet a route's conditions, with the
      * remedies; empty if it does.
      */
-    Optional<String> whyNotByHeaders(NodeDoor door, HopNeeds needs) {
-        if (needs.door() && proof(door).filter(HopProof::door).isEmpty()) {
+    Optional<String> whyNotByHeaders(NodeEntryPoint door, HopNeeds needs) {
+        if (needs.door() && proof(door).filter(HopTestResult::atEntryPoint).isEmpty()) {
             return Optional.of(notAtDoor(entered(door)));
         }
         return unmet(door, needs)
@@ -193,7 +195,7 @@ public record HopChoices(NodeName self, Map<NodeName, NodeOffers> offers, NodeAd
                         + HeaderHopJudge.orHarmless(needs));
     }
 
-    private Optional<String> unmet(NodeDoor door, HopNeeds needs) {
+    private Optional<String> unmet(NodeEntryPoint door, HopNeeds needs) {
         EdgeFacts.Door here = ownDoor(door.scheme());
         if (needs.excused()) {
             return Optional.empty();
@@ -212,11 +214,11 @@ public record HopChoices(NodeName self, Map<NodeName, NodeOffers> offers, NodeAd
     }
 
     /** Why the owner would not get the visitor's address from X-Forwarded-For, or could get a forged one. */
-    private Optional<String> untrusted(NodeDoor door, EdgeFacts.Door here) {
-        if (proof(door).filter(HopProof::asNode).isEmpty()) {
+    private Optional<String> untrusted(NodeEntryPoint door, EdgeFacts.Door here) {
+        if (proof(door).filter(HopTestResult::asNode).isEmpty()) {
             return Optional.of("it is not proven that " + door.node() + " sees this node under its own address");
         }
-        NodeDoor first = entered(door);
+        NodeEntryPoint first = entered(door);
         if (!first.equals(door)
                 && !nodes.areAllIn(
                         settingsOf(first).orElse(EdgeFacts.Door.UNKNOWN).trusted())) {
@@ -235,7 +237,7 @@ public record HopChoices(NodeName self, Map<NodeName, NodeOffers> offers, NodeAd
                 .map(range -> "this node believes that header from " + range + ", and " + door.node() + " does not");
     }
 
-    private String notAtDoor(NodeDoor door) {
+    private String notAtDoor(NodeEntryPoint door) {
         return proof(door).isEmpty()
                 ? "the way to " + door.node() + " is not proven yet"
                 : edge(door).orElseThrow() + " does not lead to the entry point " + entryPoint(door) + " of "
@@ -243,7 +245,7 @@ public record HopChoices(NodeName self, Map<NodeName, NodeOffers> offers, NodeAd
                         + ", where its visitors arrive; publish that entry point at the node's address, or correct discovery.edge there";
     }
 
-    private String whyNoProxy(NodeDoor door) {
+    private String whyNoProxy(NodeEntryPoint door) {
         if (offersOf(door).facts().filter(EdgeFacts::provable).isEmpty()) {
             return door.node() + " runs an earlier release, or lacks builtin:traefik-http among its templates";
         }
@@ -257,7 +259,8 @@ public record HopChoices(NodeName self, Map<NodeName, NodeOffers> offers, NodeAd
         if (takesProxy(door)) {
             return known.faults().getOrDefault(door, "the way through HAProxy is not proven yet");
         }
-        return wantsProxy(door) && proof(door).filter(HopProof::door).isEmpty()
+        return wantsProxy(door)
+                        && proof(door).filter(HopTestResult::atEntryPoint).isEmpty()
                 ? notAtDoor(door)
                 : door.node() + " does not take the PROXY protocol from this node; give its Traefik "
                         + proxyLine(entryPoint(door));
@@ -268,11 +271,13 @@ public record HopChoices(NodeName self, Map<NodeName, NodeOffers> offers, NodeAd
         return "--entryPoints." + entryPoint + ".proxyProtocol.trustedIPs=" + String.join(",", nodes.ofAll());
     }
 
-    boolean masquerades(NodeDoor door) {
-        return proof(door).filter(proof -> proof.door() && !proof.asNode()).isPresent();
+    boolean masquerades(NodeEntryPoint door) {
+        return proof(door)
+                .filter(proof -> proof.atEntryPoint() && !proof.asNode())
+                .isPresent();
     }
 
-    String masquerading(NodeDoor door) {
+    String masquerading(NodeEntryPoint door) {
         return door.node()
                 + " sees this node under another address than the one in services.yaml, as happens when Docker's gateway"
                 + " masquerades, so its applications see that address for every visitor of this node; on " + door.node()
@@ -290,16 +295,16 @@ public record HopChoices(NodeName self, Map<NodeName, NodeOffers> offers, NodeAd
                 .toList();
     }
 
-    private boolean takesProxy(NodeDoor door) {
-        return wantsProxy(door) && proof(door).filter(HopProof::carries).isPresent();
+    private boolean takesProxy(NodeEntryPoint door) {
+        return wantsProxy(door) && proof(door).filter(HopTestResult::carries).isPresent();
     }
 
     /** Whether both nodes are set up for the PROXY hop. */
-    boolean wantsProxy(NodeDoor door) {
+    boolean wantsProxy(NodeEntryPoint door) {
         return areSetUpForProxy(entered(door));
     }
 
-    private boolean areSetUpForProxy(NodeDoor door) {
+    private boolean areSetUpForProxy(NodeEntryPoint door) {
         return carries()
                 && offersOf(door)
                         .door(door.scheme())
@@ -311,13 +316,13 @@ public record HopChoices(NodeName self, Map<NodeName, NodeOffers> offers, NodeAd
      * Returns the result of the test connections to that entry point; empty if it was not tested at its present
      * address.
      */
-    private Optional<HopProof> proof(NodeDoor door) {
-        NodeDoor first = entered(door);
-        return Optional.ofNullable(known.proofs().get(first))
+    private Optional<HopTestResult> proof(NodeEntryPoint door) {
+        NodeEntryPoint first = entered(door);
+        return Optional.ofNullable(known.results().get(first))
                 .filter(proof -> address(first).equals(Optional.of(proof.address())));
     }
 
-    private Optional<Endpoint> address(NodeDoor door) {
+    private Optional<Endpoint> address(NodeEntryPoint door) {
         return ownEdge(door).map(Endpoint::of).flatMap(this::resolved);
     }
 
@@ -331,13 +336,13 @@ public record HopChoices(NodeName self, Map<NodeName, NodeOffers> offers, NodeAd
      * Returns the other nodes' entry points that this node has to test. A node without a direct link is left out, so
      * that it is tested anew as soon as the link is back.
      */
-    Map<NodeDoor, OwnerProofs.Question> ownerQuestions() {
-        Map<NodeDoor, OwnerProofs.Question> questions = new TreeMap<>();
+    Map<NodeEntryPoint, EntryPointTests.Question> ownerQuestions() {
+        Map<NodeEntryPoint, EntryPointTests.Question> questions = new TreeMap<>();
         doors().filter(door -> !isMissing(door.node()))
                 .forEach(door -> address(door)
                         .ifPresent(address -> questions.put(
                                 door,
-                                new OwnerProofs.Question(
+                                new EntryPointTests.Question(
                                         address,
                                         offersOf(door)
                                                 .facts()
@@ -362,11 +367,11 @@ public record HopChoices(NodeName self, Map<NodeName, NodeOffers> offers, NodeAd
      * Returns what to test through this node's own Traefik and HAProxy: the other nodes' entry points that accept the
      * PROXY header according to {@code proofs}, each with its host names.
      */
-    ListenerProofs.Question listenerQuestion(Endpoint bind, Map<NodeDoor, HopProof> proofs) {
-        Map<NodeDoor, List<String>> hosts = new TreeMap<>();
+    ListenerTests.Question listenerQuestion(Endpoint bind, Map<NodeEntryPoint, HopTestResult> proofs) {
+        Map<NodeEntryPoint, List<String>> hosts = new TreeMap<>();
         doors().filter(door -> wantsProxy(door)
                         && Optional.ofNullable(proofs.get(entered(door)))
-                                .filter(HopProof::carries)
+                                .filter(HopTestResult::carries)
                                 .isPresent())
                 .forEach(door -> hosts.put(
                         door,
@@ -380,14 +385,14 @@ public record HopChoices(NodeName self, Map<NodeName, NodeOffers> offers, NodeAd
                 .flatMap(edge ->
                         Stream.concat(resolved(edge).stream(), Stream.of(new Endpoint("127.0.0.1", edge.port()))))
                 .toList();
-        return new ListenerProofs.Question(bind, known.key(), ownEdges, hosts);
+        return new ListenerTests.Question(bind, known.key(), ownEdges, hosts);
     }
 
-    private String entryPoint(NodeDoor door) {
+    private String entryPoint(NodeEntryPoint door) {
         return offersOf(door).entryPoints().of(door.scheme()).orElse("");
     }
 
-    private NodeOffers offersOf(NodeDoor door) {
+    private NodeOffers offersOf(NodeEntryPoint door) {
         return Objects.requireNonNull(offers.get(door.node()));
     }
 }

@@ -8,7 +8,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.NodeName;
-import org.bolabaden.outrider.fleet.discovery.ways.NodeDoor;
+import org.bolabaden.outrider.fleet.discovery.links.NodeEntryPoint;
 import org.bolabaden.outrider.support.observe.Event;
 
 /** Makes the events for changes of this node's hops to other nodes. Pure. */
@@ -16,14 +16,14 @@ final class HopEvents {
     private HopEvents() {}
 
     static List<Event> between(List<NodeHop> before, List<NodeHop> after) {
-        Set<NodeDoor> byProxy = before.stream()
+        Set<NodeEntryPoint> byProxy = before.stream()
                 .filter(hop -> hop.way() == NodeHop.Way.PROXY)
-                .map(hop -> new NodeDoor(hop.node(), hop.scheme()))
+                .map(hop -> new NodeEntryPoint(hop.node(), hop.scheme()))
                 .collect(Collectors.toSet());
         return Stream.concat(
                         detours(before, after),
                         after.stream()
-                                .filter(hop -> byProxy.contains(new NodeDoor(hop.node(), hop.scheme()))
+                                .filter(hop -> byProxy.contains(new NodeEntryPoint(hop.node(), hop.scheme()))
                                         != (hop.way() == NodeHop.Way.PROXY))
                                 .map(HopEvents::event))
                 .toList();

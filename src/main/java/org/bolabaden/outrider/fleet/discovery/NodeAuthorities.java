@@ -10,8 +10,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.config.registry.DiscoverySettings;
 import org.bolabaden.outrider.config.registry.NodeSettings;
-import org.bolabaden.outrider.fleet.discovery.ways.HopProof;
-import org.bolabaden.outrider.fleet.discovery.ways.KnownHops;
+import org.bolabaden.outrider.fleet.discovery.links.HopTestResult;
+import org.bolabaden.outrider.fleet.discovery.links.KnownHops;
 import org.bolabaden.outrider.fleet.traefik.OwnFiles;
 
 /**
@@ -66,7 +66,7 @@ public final class NodeAuthorities {
 
     /** Returns true if a PROXY hop needs HAProxy's copy. */
     public static boolean isWanted(NodeSettings settings, KnownHops hops) {
-        return copy(settings).isPresent() && hops.proofs().values().stream().anyMatch(HopProof::carries);
+        return copy(settings).isPresent() && hops.results().values().stream().anyMatch(HopTestResult::carries);
     }
 
     /** Returns HAProxy's copy of these certificates; empty if no PROXY hop needs it, or there are none. */

@@ -10,7 +10,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.NodeName;
-import org.bolabaden.outrider.fleet.discovery.ways.KnownHops;
+import org.bolabaden.outrider.fleet.discovery.links.KnownHops;
 import org.bolabaden.outrider.fleet.ownership.NodeStates;
 
 /**

@@ -9,8 +9,8 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.EdgeScheme;
 import org.bolabaden.outrider.config.registry.EntryPoints;
 import org.bolabaden.outrider.config.registry.NodeMark;
+import org.bolabaden.outrider.fleet.discovery.links.Links;
 import org.bolabaden.outrider.fleet.discovery.passthrough.PassedOffers;
-import org.bolabaden.outrider.fleet.discovery.ways.Links;
 
 /**
  * The description of a node's Traefik that the node sends to its peers. Immutable.

@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.EdgeScheme;
 import org.bolabaden.outrider.config.registry.NodeSettings;
 import org.bolabaden.outrider.config.registry.TraefikVersion;
-import org.bolabaden.outrider.fleet.discovery.ways.Links;
+import org.bolabaden.outrider.fleet.discovery.links.Links;
 import org.bolabaden.outrider.fleet.traefik.HopRouters;
 import org.bolabaden.outrider.fleet.traefik.model.EntryPoint;
 import org.bolabaden.outrider.fleet.traefik.model.KeyTree;

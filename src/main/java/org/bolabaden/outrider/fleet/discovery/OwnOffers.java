@@ -12,7 +12,7 @@ import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.NodeMark;
 import org.bolabaden.outrider.config.registry.NodeSettings;
 import org.bolabaden.outrider.config.registry.Registry;
-import org.bolabaden.outrider.fleet.discovery.ways.Links;
+import org.bolabaden.outrider.fleet.discovery.links.Links;
 import org.bolabaden.outrider.fleet.traefik.model.Router;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 

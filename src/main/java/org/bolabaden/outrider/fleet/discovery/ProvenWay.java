@@ -10,9 +10,9 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.NodeName;
-import org.bolabaden.outrider.fleet.discovery.ways.HopProof;
-import org.bolabaden.outrider.fleet.discovery.ways.KnownHops;
-import org.bolabaden.outrider.fleet.discovery.ways.NodeDoor;
+import org.bolabaden.outrider.fleet.discovery.links.HopTestResult;
+import org.bolabaden.outrider.fleet.discovery.links.KnownHops;
+import org.bolabaden.outrider.fleet.discovery.links.NodeEntryPoint;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.names.HostResolver;
 
@@ -27,8 +27,8 @@ public record ProvenWay(
         NodeName node,
         NodeOffers said,
         List<InetAddress> addresses,
-        Map<NodeDoor, HopProof> proofs,
-        Set<NodeDoor> through) {
+        Map<NodeEntryPoint, HopTestResult> proofs,
+        Set<NodeEntryPoint> through) {
     /**
      * Records how a node is reached now: the addresses of its Traefik, and the results of the connection tests to these
      * addresses.
@@ -36,11 +36,11 @@ public record ProvenWay(
     static ProvenWay of(NodeName node, NodeOffers said, KnownHops hops) {
         List<InetAddress> addresses = NodeAddresses.addresses(Stream.of(host(said)), hops.resolved());
         Set<String> texts = addresses.stream().map(HostResolver::text).collect(Collectors.toSet());
-        Map<NodeDoor, HopProof> proofs = new TreeMap<>(hops.proofs());
+        Map<NodeEntryPoint, HopTestResult> proofs = new TreeMap<>(hops.results());
         proofs.entrySet()
                 .removeIf(proof -> !proof.getKey().node().equals(node)
                         || !texts.contains(proof.getValue().address().host()));
-        Set<NodeDoor> through = new HashSet<>(hops.through());
+        Set<NodeEntryPoint> through = new HashSet<>(hops.through());
         through.retainAll(proofs.keySet());
         return new ProvenWay(node, said, addresses, proofs, through);
     }
@@ -54,7 +54,7 @@ public record ProvenWay(
     }
 
     /**
-     * Falls back on the earlier results of the connection tests if there are none now. {@link HopProver} may drop its
+     * Falls back on the earlier results of the connection tests if there are none now. {@link HopTester} may drop its
      * results a moment before the node's new name or address is seen here.
      */
     ProvenWay orProvenAs(ProvenWay earlier) {
@@ -69,10 +69,10 @@ public record ProvenWay(
         return !addresses.isEmpty()
                 && old.proofs.keySet().stream()
                         .filter(door -> said.edge(door.scheme()).isPresent())
-                        .allMatch(door -> isReady(new NodeDoor(node, door.scheme()), old.through.contains(door)));
+                        .allMatch(door -> isReady(new NodeEntryPoint(node, door.scheme()), old.through.contains(door)));
     }
 
-    private boolean isReady(NodeDoor door, boolean byHaproxy) {
+    private boolean isReady(NodeEntryPoint door, boolean byHaproxy) {
         return Optional.ofNullable(proofs.get(door))
                 .filter(proof -> !byHaproxy || !proof.carries() || through.contains(door))
                 .isPresent();
@@ -91,10 +91,10 @@ public record ProvenWay(
         Map<String, List<InetAddress>> resolved = new TreeMap<>(hops.resolved());
         resolved.put(node.value(), addresses);
         resolved.put(host(said), addresses);
-        Map<NodeDoor, HopProof> allProofs = new TreeMap<>(hops.proofs());
+        Map<NodeEntryPoint, HopTestResult> allProofs = new TreeMap<>(hops.results());
         allProofs.keySet().removeIf(door -> door.node().equals(node));
         allProofs.putAll(proofs);
-        Set<NodeDoor> allThrough = new HashSet<>(hops.through());
+        Set<NodeEntryPoint> allThrough = new HashSet<>(hops.through());
         allThrough.removeIf(door -> door.node().equals(node));
         allThrough.addAll(through);
         return new KnownHops(hops.key(), resolved, allProofs, hops.listener(), allThrough, hops.faults());

@@ -12,7 +12,7 @@ import org.bolabaden.outrider.config.registry.EdgeScheme;
 import org.bolabaden.outrider.config.registry.Forwarding;
 import org.bolabaden.outrider.config.registry.NodeName;
 import org.bolabaden.outrider.config.registry.RouteLeg;
-import org.bolabaden.outrider.fleet.discovery.ways.NodeDoor;
+import org.bolabaden.outrider.fleet.discovery.links.NodeEntryPoint;
 
 /**
  * Decides for one route at one entry point which owners this node may pass its requests on to, and by which hop. Pure.
@@ -156,7 +156,7 @@ record RouteLegs(HopChoices hops, SharedRoute shared, EdgeScheme scheme, HostOff
         return RouterPriorities.of(hops.self(), scheme, host);
     }
 
-    private NodeDoor door(NodeName node) {
-        return new NodeDoor(node, scheme);
+    private NodeEntryPoint door(NodeName node) {
+        return new NodeEntryPoint(node, scheme);
     }
 }

@@ -20,7 +20,7 @@ import org.bolabaden.outrider.config.registry.Section;
 import org.bolabaden.outrider.config.registry.ServedHost;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.ServiceName;
-import org.bolabaden.outrider.fleet.discovery.ways.NodeDoor;
+import org.bolabaden.outrider.fleet.discovery.links.NodeEntryPoint;
 import org.bolabaden.outrider.fleet.traefik.model.Rule;
 
 /**
@@ -82,7 +82,7 @@ record RouteService(
                         hops.ownMark()),
                 node,
                 here,
-                hops.edge(new NodeDoor(node, own.mainScheme())).orElse(nodeOffers.edge()),
+                hops.edge(new NodeEntryPoint(node, own.mainScheme())).orElse(nodeOffers.edge()),
                 settings.discovery().flatMap(DiscoverySettings::caFile),
                 rules.schedule());
         return Optional.ofNullable(containers.get(own.key()))

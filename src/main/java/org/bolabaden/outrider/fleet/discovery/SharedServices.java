@@ -16,7 +16,7 @@ import org.bolabaden.outrider.config.registry.RouteLeg;
 import org.bolabaden.outrider.config.registry.Section;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.ServiceName;
-import org.bolabaden.outrider.fleet.discovery.ways.KnownHops;
+import org.bolabaden.outrider.fleet.discovery.links.KnownHops;
 import org.bolabaden.outrider.fleet.ownership.NameOwners;
 import org.bolabaden.outrider.fleet.ownership.NodeStates;
 import org.bolabaden.outrider.fleet.ownership.Refusal;

@@ -9,7 +9,7 @@
  * <ul>
  *   <li>As an owner, {@code OwnOffers} has {@code OfferRules} sort the routers, and {@code HeaderHopJudge} say what
  *       each needs of a hop.
- *   <li>As the visitor's node, {@code HopProver} proves the ways to the owners, {@code HopChoices} compares them with
+ *   <li>As the visitor's node, {@code HopTester} proves the ways to the owners, {@code HopChoices} compares them with
  *       those needs, and {@code SharedServices} makes the services.
  * </ul>
  */

@@ -8,9 +8,9 @@ import java.util.Set;
 import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.NodeName;
 import org.bolabaden.outrider.fleet.discovery.TraefikReading;
+import org.bolabaden.outrider.fleet.discovery.links.KnownHops;
+import org.bolabaden.outrider.fleet.discovery.links.Links;
 import org.bolabaden.outrider.fleet.discovery.passthrough.PassFacts;
-import org.bolabaden.outrider.fleet.discovery.ways.KnownHops;
-import org.bolabaden.outrider.fleet.discovery.ways.Links;
 import org.bolabaden.outrider.fleet.docker.NodeContainers;
 import org.bolabaden.outrider.health.drain.Drains;
 

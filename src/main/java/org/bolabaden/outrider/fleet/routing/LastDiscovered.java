@@ -6,8 +6,8 @@ import org.bolabaden.outrider.config.registry.NodeMark;
 import org.bolabaden.outrider.config.registry.NodeSettings;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.fleet.discovery.NodeAuthorities;
+import org.bolabaden.outrider.fleet.discovery.links.HopsFile;
 import org.bolabaden.outrider.fleet.discovery.passthrough.PassFacts;
-import org.bolabaden.outrider.fleet.discovery.ways.HopsFile;
 import org.bolabaden.outrider.health.drain.Drains;
 
 /** Decides the routing from the state that the sidecar saved last, for commands that work without it. */

@@ -7,7 +7,7 @@ import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.NodeName;
 import org.bolabaden.outrider.fleet.discovery.NodeOffers;
 import org.bolabaden.outrider.fleet.discovery.OwnersFile;
-import org.bolabaden.outrider.fleet.discovery.ways.Links;
+import org.bolabaden.outrider.fleet.discovery.links.Links;
 import org.bolabaden.outrider.fleet.docker.KnownContainers;
 
 /**

@@ -10,8 +10,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.fleet.discovery.WatchedBackend;
-import org.bolabaden.outrider.fleet.discovery.ways.CheckStreak;
-import org.bolabaden.outrider.fleet.discovery.ways.EdgeGreeting;
+import org.bolabaden.outrider.fleet.discovery.links.CheckStreak;
+import org.bolabaden.outrider.fleet.discovery.links.EdgeGreeting;
 import org.bolabaden.outrider.health.probe.FailureReason;
 import org.bolabaden.outrider.support.names.Endpoint;
 

@@ -2,7 +2,7 @@ package org.bolabaden.outrider.fleet.watch;
 
 import java.time.Instant;
 import java.util.Optional;
-import org.bolabaden.outrider.fleet.discovery.ways.CheckStreak;
+import org.bolabaden.outrider.fleet.discovery.links.CheckStreak;
 import org.bolabaden.outrider.health.probe.FailureReason;
 import org.bolabaden.outrider.health.probe.PeerDetails;
 import org.bolabaden.outrider.health.probe.ProbeResult;

@@ -2,7 +2,7 @@ package org.bolabaden.outrider.fleet.watch;
 
 import java.util.List;
 import org.bolabaden.outrider.fleet.discovery.OwnContainer;
-import org.bolabaden.outrider.fleet.discovery.ways.CheckStreak;
+import org.bolabaden.outrider.fleet.discovery.links.CheckStreak;
 import org.bolabaden.outrider.health.probe.FailureReason;
 import org.bolabaden.outrider.health.probe.FailureReason.Kind;
 import org.bolabaden.outrider.health.probe.ProbeResult;

@@ -10,7 +10,7 @@ import java.util.Optional;
 import org.assertj.core.api.InstanceOfAssertFactories;
 import org.bolabaden.outrider.config.registry.DiscoveryRules;
 import org.bolabaden.outrider.config.registry.EntryPoints;
-import org.bolabaden.outrider.fleet.discovery.ways.KnownHops;
+import org.bolabaden.outrider.fleet.discovery.links.KnownHops;
 import org.bolabaden.outrider.fleet.traefik.TraefikApi;
 import org.bolabaden.outrider.fleet.traefik.TraefikLists;
 import org.bolabaden.outrider.fleet.traefik.TraefikProcess;

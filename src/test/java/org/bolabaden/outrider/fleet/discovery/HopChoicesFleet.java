@@ -14,10 +14,10 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.bolabaden.outrider.config.registry.EdgeScheme;
 import org.bolabaden.outrider.config.registry.NodeName;
-import org.bolabaden.outrider.fleet.discovery.ways.HopProof;
-import org.bolabaden.outrider.fleet.discovery.ways.KnownHops;
-import org.bolabaden.outrider.fleet.discovery.ways.Links;
-import org.bolabaden.outrider.fleet.discovery.ways.NodeDoor;
+import org.bolabaden.outrider.fleet.discovery.links.HopTestResult;
+import org.bolabaden.outrider.fleet.discovery.links.KnownHops;
+import org.bolabaden.outrider.fleet.discovery.links.Links;
+import org.bolabaden.outrider.fleet.discovery.links.NodeEntryPoint;
 import org.bolabaden.outrider.support.names.Endpoint;
 
 /** Three nodes at 10.8.0.1 to 10.8.0.3 as node1 knows them. At first node1 has a HAProxy, and has heard no other node. */
@@ -26,21 +26,21 @@ final class HopChoicesFleet {
 
     final Map<NodeName, NodeOffers> offers = new TreeMap<>(Map.of(node(1), telling(at("10.8.0.1"), true, door())));
     final Map<String, List<InetAddress>> resolved = new HashMap<>();
-    final Map<NodeDoor, HopProof> proofs = new HashMap<>();
-    final Set<NodeDoor> through = new HashSet<>();
-    final Map<NodeDoor, String> faults = new HashMap<>();
+    final Map<NodeEntryPoint, HopTestResult> proofs = new HashMap<>();
+    final Set<NodeEntryPoint> through = new HashSet<>();
+    final Map<NodeEntryPoint, String> faults = new HashMap<>();
     String key = "key";
 
     static NodeName node(int number) {
         return new NodeName("node" + number);
     }
 
-    static NodeDoor https(int node) {
-        return new NodeDoor(node(node), EdgeScheme.HTTPS);
+    static NodeEntryPoint https(int node) {
+        return new NodeEntryPoint(node(node), EdgeScheme.HTTPS);
     }
 
-    static NodeDoor http(int node) {
-        return new NodeDoor(node(node), EdgeScheme.HTTP);
+    static NodeEntryPoint http(int node) {
+        return new NodeEntryPoint(node(node), EdgeScheme.HTTP);
     }
 
     /** An entry point that believes X-Forwarded-For from these ranges. */
@@ -85,7 +85,7 @@ final class HopChoicesFleet {
     }
 
     void proven(int node, boolean door, boolean asNode, boolean carries) {
-        proofs.put(https(node), new HopProof(new Endpoint("10.8.0." + node, 443), door, asNode, carries));
+        proofs.put(https(node), new HopTestResult(new Endpoint("10.8.0." + node, 443), door, asNode, carries));
     }
 
     /** The link from node1 to node3 is missing, and the requests go by way of node2. */

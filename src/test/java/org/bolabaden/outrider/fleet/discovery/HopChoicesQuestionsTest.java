@@ -18,12 +18,12 @@ import java.util.Optional;
 import java.util.Set;
 import org.bolabaden.outrider.config.registry.EdgeScheme;
 import org.bolabaden.outrider.config.registry.EntryPoints;
-import org.bolabaden.outrider.fleet.discovery.ways.HopProof;
-import org.bolabaden.outrider.fleet.discovery.ways.LinkWatch;
-import org.bolabaden.outrider.fleet.discovery.ways.Links;
-import org.bolabaden.outrider.fleet.discovery.ways.ListenerProofs;
-import org.bolabaden.outrider.fleet.discovery.ways.NodeDoor;
-import org.bolabaden.outrider.fleet.discovery.ways.OwnerProofs;
+import org.bolabaden.outrider.fleet.discovery.links.EntryPointTests;
+import org.bolabaden.outrider.fleet.discovery.links.HopTestResult;
+import org.bolabaden.outrider.fleet.discovery.links.LinkWatch;
+import org.bolabaden.outrider.fleet.discovery.links.Links;
+import org.bolabaden.outrider.fleet.discovery.links.ListenerTests;
+import org.bolabaden.outrider.fleet.discovery.links.NodeEntryPoint;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.junit.jupiter.api.Test;
 
@@ -46,11 +46,11 @@ class HopChoicesQuestionsTest {
                 Optional.empty());
     }
 
-    private Map<NodeDoor, OwnerProofs.Question> questions() {
+    private Map<NodeEntryPoint, EntryPointTests.Question> questions() {
         return fleet.choices().ownerQuestions();
     }
 
-    private ListenerProofs.Question listenerQuestion() {
+    private ListenerTests.Question listenerQuestion() {
         return fleet.choices().listenerQuestion(BIND, fleet.proofs);
     }
 
@@ -104,7 +104,7 @@ class HopChoicesQuestionsTest {
     @Test
     void aChangeOfTheOwnersSettingsAsksForANewProof() {
         fleet.has(2, door(NODES));
-        OwnerProofs.Question before = questions().get(https(2));
+        EntryPointTests.Question before = questions().get(https(2));
 
         fleet.has(2, door(NODES), SHOP);
         assertThat(questions().get(https(2))).as("a new route").isEqualTo(before);
@@ -146,7 +146,7 @@ class HopChoicesQuestionsTest {
         Map<EdgeScheme, EdgeFacts.Door> doors = Map.of(EdgeScheme.HTTP, door(NODES));
         OfferedRoute blog = route("blog.example.org").with(EdgeScheme.HTTP, new OfferedLeg(9, 9, "", HopNeeds.NONE));
         fleet.has(2, new EdgeFacts(true, true, true, List.of(), List.of(), doors, Links.WHOLE), SHOP, blog);
-        fleet.proofs.put(http(2), new HopProof(new Endpoint("10.8.0.2", 80), true, true, true));
+        fleet.proofs.put(http(2), new HopTestResult(new Endpoint("10.8.0.2", 80), true, true, true));
 
         assertThat(listenerQuestion().hosts()).isEqualTo(Map.of(http(2), List.of("blog.example.org")));
     }

@@ -15,8 +15,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.bolabaden.outrider.config.registry.EdgeScheme;
-import org.bolabaden.outrider.fleet.discovery.ways.HopProof;
-import org.bolabaden.outrider.fleet.discovery.ways.Links;
+import org.bolabaden.outrider.fleet.discovery.links.HopTestResult;
+import org.bolabaden.outrider.fleet.discovery.links.Links;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -80,7 +80,7 @@ class HopChoicesReasonsTest {
     void aMasqueradeBreaksNothingAtAnEntryPointWithoutRoutes() {
         Map<EdgeScheme, EdgeFacts.Door> doors = Map.of(EdgeScheme.HTTPS, door(NODES), EdgeScheme.HTTP, door(NODES));
         fleet.has(2, new EdgeFacts(true, true, true, List.of(), List.of(), doors, Links.WHOLE), SHOP);
-        fleet.proofs.put(http(2), new HopProof(new Endpoint("10.8.0.2", 80), true, false, false));
+        fleet.proofs.put(http(2), new HopTestResult(new Endpoint("10.8.0.2", 80), true, false, false));
 
         NodeHop plain = fleet.choices().to(http(2));
 

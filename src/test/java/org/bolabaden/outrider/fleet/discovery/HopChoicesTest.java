@@ -21,9 +21,9 @@ import org.bolabaden.outrider.config.registry.RouteLeg;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.ServiceName;
 import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
-import org.bolabaden.outrider.fleet.discovery.ways.HopProof;
-import org.bolabaden.outrider.fleet.discovery.ways.KnownHops;
-import org.bolabaden.outrider.fleet.discovery.ways.NodeDoor;
+import org.bolabaden.outrider.fleet.discovery.links.HopTestResult;
+import org.bolabaden.outrider.fleet.discovery.links.KnownHops;
+import org.bolabaden.outrider.fleet.discovery.links.NodeEntryPoint;
 import org.bolabaden.outrider.fleet.ownership.NodeStates;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.junit.jupiter.api.Test;
@@ -42,11 +42,11 @@ class HopChoicesTest {
 
     private final Map<NodeName, NodeOffers> offers =
             new TreeMap<>(Map.of(Offers.HERE, telling(at("10.8.0.1"), true, door())));
-    private final Map<NodeDoor, HopProof> proofs = new HashMap<>();
-    private final Set<NodeDoor> through = new HashSet<>();
+    private final Map<NodeEntryPoint, HopTestResult> proofs = new HashMap<>();
+    private final Set<NodeEntryPoint> through = new HashSet<>();
 
-    private static NodeDoor https(int node) {
-        return new NodeDoor(new NodeName("node" + node), EdgeScheme.HTTPS);
+    private static NodeEntryPoint https(int node) {
+        return new NodeEntryPoint(new NodeName("node" + node), EdgeScheme.HTTPS);
     }
 
     private void has(int node, OfferedRoute... routes) {
@@ -54,7 +54,7 @@ class HopChoicesTest {
     }
 
     private void proven(int node, boolean door, boolean asNode, boolean carries) {
-        proofs.put(https(node), new HopProof(new Endpoint("10.8.0." + node, 443), door, asNode, carries));
+        proofs.put(https(node), new HopTestResult(new Endpoint("10.8.0." + node, 443), door, asNode, carries));
         if (carries) {
             through.add(https(node));
         }
@@ -115,7 +115,7 @@ class HopChoicesTest {
     void aProofHoldsNeitherForAnotherAddressNorAfterTheOwnerHasDroppedItsLine() throws Exception {
         has(2, route(SHOP));
         proven(2, true, true, true);
-        proofs.put(https(2), new HopProof(new Endpoint("10.8.0.9", 443), true, true, true));
+        proofs.put(https(2), new HopTestResult(new Endpoint("10.8.0.9", 443), true, true, true));
         assertThat(leg().way()).isEqualTo(RouteLeg.Way.HEADERS);
 
         proven(2, true, true, true);

@@ -12,10 +12,10 @@ import java.util.Set;
 import org.bolabaden.outrider.config.registry.EdgeScheme;
 import org.bolabaden.outrider.config.registry.NodeSettings;
 import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
-import org.bolabaden.outrider.fleet.discovery.ways.HopProof;
-import org.bolabaden.outrider.fleet.discovery.ways.HopsFile;
-import org.bolabaden.outrider.fleet.discovery.ways.KnownHops;
-import org.bolabaden.outrider.fleet.discovery.ways.NodeDoor;
+import org.bolabaden.outrider.fleet.discovery.links.HopTestResult;
+import org.bolabaden.outrider.fleet.discovery.links.HopsFile;
+import org.bolabaden.outrider.fleet.discovery.links.KnownHops;
+import org.bolabaden.outrider.fleet.discovery.links.NodeEntryPoint;
 import org.bolabaden.outrider.fleet.traefik.OwnFiles;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.junit.jupiter.api.Test;
@@ -32,11 +32,11 @@ class HopStateTest {
 
     @Test
     void whatWasProvenIsKnownAfterARestart() throws IOException {
-        NodeDoor door = new NodeDoor(Offers.OTHER, EdgeScheme.HTTPS);
+        NodeEntryPoint door = new NodeEntryPoint(Offers.OTHER, EdgeScheme.HTTPS);
         KnownHops known = new KnownHops(
                 "0f".repeat(16),
                 Map.of("node2", List.of(InetAddress.ofLiteral("10.8.0.2"), InetAddress.ofLiteral("fd00::2"))),
-                Map.of(door, new HopProof(new Endpoint("10.8.0.2", 443), true, false, true)),
+                Map.of(door, new HopTestResult(new Endpoint("10.8.0.2", 443), true, false, true)),
                 "127.0.0.1:9444",
                 Set.of(door),
                 Map.of());
@@ -67,11 +67,11 @@ class HopStateTest {
         String text = new NodeAuthorities().text(settings);
 
         assertThat(text).isEqualTo(CERTIFICATE);
-        HopProof carrying = new HopProof(new Endpoint("10.8.0.2", 443), true, false, true);
+        HopTestResult carrying = new HopTestResult(new Endpoint("10.8.0.2", 443), true, false, true);
         KnownHops proven = new KnownHops(
                 "key",
                 Map.of(),
-                Map.of(new NodeDoor(Offers.OTHER, EdgeScheme.HTTPS), carrying),
+                Map.of(new NodeEntryPoint(Offers.OTHER, EdgeScheme.HTTPS), carrying),
                 "",
                 Set.of(),
                 Map.of());

@@ -15,9 +15,9 @@ import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.EdgeScheme;
 import org.bolabaden.outrider.config.registry.NodeName;
 import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
-import org.bolabaden.outrider.fleet.discovery.ways.HopProof;
-import org.bolabaden.outrider.fleet.discovery.ways.KnownHops;
-import org.bolabaden.outrider.fleet.discovery.ways.NodeDoor;
+import org.bolabaden.outrider.fleet.discovery.links.HopTestResult;
+import org.bolabaden.outrider.fleet.discovery.links.KnownHops;
+import org.bolabaden.outrider.fleet.discovery.links.NodeEntryPoint;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -42,14 +42,14 @@ class NodeMovesRestTest {
     private void step(Map<NodeName, String> peers, Set<NodeName> proven) throws Exception {
         StringBuilder services = new StringBuilder("version: 1\nnodes:\n  node1: {address: 10.8.0.1}\n");
         Map<NodeName, NodeOffers> said = new TreeMap<>();
-        Map<NodeDoor, HopProof> proofs = new HashMap<>();
+        Map<NodeEntryPoint, HopTestResult> proofs = new HashMap<>();
         peers.forEach((node, address) -> {
             services.append("  " + node + ": {address: " + address + "}\n");
             said.put(node, Offers.at(address, Offers.route("shop.example.org")));
             if (proven.contains(node)) {
                 proofs.put(
-                        new NodeDoor(node, EdgeScheme.HTTPS),
-                        new HopProof(new Endpoint(address, 443), true, true, true));
+                        new NodeEntryPoint(node, EdgeScheme.HTTPS),
+                        new HopTestResult(new Endpoint(address, 443), true, true, true));
             }
         });
         Files.writeString(directory.resolve("watcher.yaml"), "node: node1\ndiscovery: {}\n");

@@ -15,9 +15,9 @@ import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.EdgeScheme;
 import org.bolabaden.outrider.config.registry.NodeName;
 import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
-import org.bolabaden.outrider.fleet.discovery.ways.HopProof;
-import org.bolabaden.outrider.fleet.discovery.ways.KnownHops;
-import org.bolabaden.outrider.fleet.discovery.ways.NodeDoor;
+import org.bolabaden.outrider.fleet.discovery.links.HopTestResult;
+import org.bolabaden.outrider.fleet.discovery.links.KnownHops;
+import org.bolabaden.outrider.fleet.discovery.links.NodeEntryPoint;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -43,8 +43,8 @@ class NodeMovesTest {
     }
 
     private static KnownHops proven(NodeName node, String address) {
-        NodeDoor door = new NodeDoor(node, EdgeScheme.HTTPS);
-        HopProof proof = new HopProof(new Endpoint(address, 443), true, true, true);
+        NodeEntryPoint door = new NodeEntryPoint(node, EdgeScheme.HTTPS);
+        HopTestResult proof = new HopTestResult(new Endpoint(address, 443), true, true, true);
         return new KnownHops("key", Map.of(), Map.of(door, proof), "", Set.of(door), Map.of());
     }
 

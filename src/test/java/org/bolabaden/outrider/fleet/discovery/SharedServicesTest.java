@@ -20,7 +20,7 @@ import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.StatusRanges;
 import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
-import org.bolabaden.outrider.fleet.discovery.ways.KnownHops;
+import org.bolabaden.outrider.fleet.discovery.links.KnownHops;
 import org.bolabaden.outrider.fleet.ownership.NodeStates;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.junit.jupiter.api.Test;

@@ -3,7 +3,7 @@ package org.bolabaden.outrider.fleet.discovery.passthrough;
 import java.util.Comparator;
 import java.util.Optional;
 import org.bolabaden.outrider.config.registry.NodeName;
-import org.bolabaden.outrider.fleet.discovery.ways.PortProofs;
+import org.bolabaden.outrider.fleet.discovery.links.PassedPortTests;
 import org.bolabaden.outrider.support.names.Endpoint;
 
 /** Another node that has routers for a name. */
@@ -19,11 +19,11 @@ record Claimant(NodeName node, PassFleet.Peer peer, NameClaim claim) {
             .thenComparing(Claimant::node);
 
     /** Returns the address to which connections for this claimant go; empty while the node's name is not resolved. */
-    Optional<PortProofs.Way> way() {
+    Optional<PassedPortTests.Port> way() {
         int port = claim.name().port();
         return peer.edge()
-                .map(edge ->
-                        new PortProofs.Way(port == SniName.VISITORS ? edge : new Endpoint(edge.host(), port), port));
+                .map(edge -> new PassedPortTests.Port(
+                        port == SniName.VISITORS ? edge : new Endpoint(edge.host(), port), port));
     }
 
     boolean is(NameClaim.Standing standing) {

@@ -5,7 +5,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.NodeName;
-import org.bolabaden.outrider.fleet.discovery.ways.PortProofs;
+import org.bolabaden.outrider.fleet.discovery.links.PassedPortTests;
 import org.bolabaden.outrider.fleet.traefik.PassedRouters;
 
 /**
@@ -14,7 +14,7 @@ import org.bolabaden.outrider.fleet.traefik.PassedRouters;
  *
  * @param granted the owners whose lease this node has
  */
-record NameRouting(NameChoice choice, Leases leases, Set<NodeName> granted, PortProofs.Known ways) {
+record NameRouting(NameChoice choice, Leases leases, Set<NodeName> granted, PassedPortTests.Results ways) {
 
     /**
      * Returns the owner that gets the connections: the first one that answers. If none does, the first is kept, since
@@ -22,7 +22,7 @@ record NameRouting(NameChoice choice, Leases leases, Set<NodeName> granted, Port
      */
     private Optional<Claimant> target() {
         List<Claimant> usable = choice.wanted().stream()
-                .filter(owner -> granted.contains(owner.node()) && isIn(ways.proven(), owner))
+                .filter(owner -> granted.contains(owner.node()) && isIn(ways.trusting(), owner))
                 .toList();
         return usable.stream()
                 .filter(owner -> !isIn(ways.silent(), owner))
@@ -30,7 +30,7 @@ record NameRouting(NameChoice choice, Leases leases, Set<NodeName> granted, Port
                 .or(() -> usable.stream().findFirst());
     }
 
-    private static boolean isIn(Set<PortProofs.Way> set, Claimant owner) {
+    private static boolean isIn(Set<PassedPortTests.Port> set, Claimant owner) {
         return owner.way().filter(set::contains).isPresent();
     }
 
@@ -66,7 +66,7 @@ record NameRouting(NameChoice choice, Leases leases, Set<NodeName> granted, Port
                 claim.rule(),
                 priority,
                 at.name(),
-                target().flatMap(Claimant::way).map(PortProofs.Way::address));
+                target().flatMap(Claimant::way).map(PassedPortTests.Port::address));
     }
 
     /**
@@ -136,7 +136,7 @@ record NameRouting(NameChoice choice, Leases leases, Set<NodeName> granted, Port
 
     private String lacking() {
         Claimant owner = choice.wanted().getFirst();
-        if (!isIn(ways.proven(), owner)) {
+        if (!isIn(ways.trusting(), owner)) {
             return unproven(owner);
         }
         List<NodeName> blocking = leases.blocking(choice.name());

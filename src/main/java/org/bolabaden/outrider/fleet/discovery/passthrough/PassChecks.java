@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.bolabaden.outrider.fleet.discovery.ways.EdgeWatcher;
-import org.bolabaden.outrider.fleet.discovery.ways.PortProofs;
+import org.bolabaden.outrider.fleet.discovery.links.EdgeWatcher;
+import org.bolabaden.outrider.fleet.discovery.links.PassedPortTests;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
@@ -24,20 +24,20 @@ final class PassChecks {
     // each.
     private static final Duration LONGEST_TURN = Duration.ofMinutes(10);
 
-    private final PortProofs proofs;
+    private final PassedPortTests proofs;
     private final ContainerChecks containers = new ContainerChecks();
     private final Runnable changed;
     private final Worker worker;
 
     private volatile Optional<Work> work = Optional.empty();
-    private volatile PortProofs.Known ways;
+    private volatile PassedPortTests.Results ways;
     private volatile Set<Endpoint> down = Set.of();
 
-    private record Work(Map<PortProofs.Way, PortProofs.Question> questions, Set<Endpoint> containers) {}
+    private record Work(Map<PassedPortTests.Port, PassedPortTests.Question> questions, Set<Endpoint> containers) {}
 
-    PassChecks(Set<PortProofs.Way> proven, EdgeWatcher edges, Runnable changed, EventSink events) {
-        this.proofs = new PortProofs(proven, edges, () -> worker().wake());
-        this.ways = new PortProofs.Known(proven, Set.of());
+    PassChecks(Set<PassedPortTests.Port> proven, EdgeWatcher edges, Runnable changed, EventSink events) {
+        this.proofs = new PassedPortTests(proven, edges, () -> worker().wake());
+        this.ways = new PassedPortTests.Results(proven, Set.of());
         this.changed = changed;
         this.worker = new Worker(
                 "discovery-passed",
@@ -56,7 +56,7 @@ final class PassChecks {
         }
     }
 
-    PortProofs.Known ways() {
+    PassedPortTests.Results ways() {
         return ways;
     }
 
@@ -74,7 +74,7 @@ final class PassChecks {
     }
 
     private Duration check(Work now) {
-        PortProofs.Known nextWays = proofs.prove(now.questions());
+        PassedPortTests.Results nextWays = proofs.run(now.questions());
         Set<Endpoint> nextDown = containers.down(now.containers());
         if (!nextWays.equals(ways) || !nextDown.equals(down)) {
             ways = nextWays;

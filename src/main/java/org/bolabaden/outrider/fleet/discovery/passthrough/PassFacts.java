@@ -3,7 +3,7 @@ package org.bolabaden.outrider.fleet.discovery.passthrough;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.Set;
-import org.bolabaden.outrider.fleet.discovery.ways.PortProofs;
+import org.bolabaden.outrider.fleet.discovery.links.PassedPortTests;
 import org.bolabaden.outrider.support.names.Endpoint;
 
 /**
@@ -20,7 +20,7 @@ public record PassFacts(
         PassedFile.Content stored,
         OptionalLong loaded,
         boolean purging,
-        PortProofs.Known ways,
+        PassedPortTests.Results ways,
         Set<Endpoint> down,
         List<KeptRouter> udp) {
 
@@ -29,7 +29,7 @@ public record PassFacts(
             PassedFile.Content.NOTHING,
             OptionalLong.empty(),
             false,
-            new PortProofs.Known(Set.of(), Set.of()),
+            new PassedPortTests.Results(Set.of(), Set.of()),
             Set.of(),
             List.of());
 }

@@ -10,7 +10,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.NodeName;
-import org.bolabaden.outrider.fleet.discovery.ways.PortProofs;
+import org.bolabaden.outrider.fleet.discovery.links.PassedPortTests;
 import org.bolabaden.outrider.fleet.traefik.PassedRouters;
 import org.bolabaden.outrider.support.names.Endpoint;
 
@@ -60,8 +60,8 @@ final class PassPlan {
      * Returns the other nodes' entry points to test. Nodes with a twin of a local container are included, so that they
      * can take over at once when it stops.
      */
-    Map<PortProofs.Way, PortProofs.Question> questions() {
-        Map<PortProofs.Way, PortProofs.Question> questions = new HashMap<>();
+    Map<PassedPortTests.Port, PassedPortTests.Question> questions() {
+        Map<PassedPortTests.Port, PassedPortTests.Question> questions = new HashMap<>();
         choices.stream()
                 .filter(choice -> choice.entryPoint().isPresent())
                 .forEach(choice -> choice.others().stream()
@@ -69,7 +69,7 @@ final class PassPlan {
                         .forEach(other -> other.way()
                                 .ifPresent(way -> questions.merge(
                                         way,
-                                        new PortProofs.Question(
+                                        new PassedPortTests.Question(
                                                 other.peer().settings(),
                                                 other.peer().quiet(),
                                                 choice.wanted().size() > 1),
@@ -85,7 +85,7 @@ final class PassPlan {
                 .collect(Collectors.toSet());
     }
 
-    Outcome outcome(Leases leases, PortProofs.Known ways) {
+    Outcome outcome(Leases leases, PassedPortTests.Results ways) {
         Map<SniName, Set<NodeName>> usable = leases.usable(fleet.self(), fleet.leases());
         Map<SniName, PassedRouters.Tcp> tcp = new TreeMap<>();
         List<PassedRouters.Misdirected> misdirected = new ArrayList<>();

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import org.bolabaden.outrider.config.registry.NodeSettings;
-import org.bolabaden.outrider.fleet.discovery.ways.EdgeWatcher;
+import org.bolabaden.outrider.fleet.discovery.links.EdgeWatcher;
 import org.bolabaden.outrider.fleet.traefik.PassedRouters;
 import org.bolabaden.outrider.fleet.traefik.TraefikApi;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;

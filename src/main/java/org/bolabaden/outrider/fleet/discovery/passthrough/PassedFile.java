@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.bolabaden.outrider.fleet.discovery.ways.PortProofs;
+import org.bolabaden.outrider.fleet.discovery.links.PassedPortTests;
 import org.bolabaden.outrider.support.files.JsonFile;
 import org.bolabaden.outrider.support.json.JsonRecord;
 import org.bolabaden.outrider.support.names.Endpoint;
@@ -36,7 +36,8 @@ public record PassedFile(Path path) {
                             LeaseJson.toLeases(granted),
                             retired),
                     proven.stream()
-                            .map(one -> new PortProofs.Way(new Endpoint(one.address(), one.port()), one.entryPort()))
+                            .map(one ->
+                                    new PassedPortTests.Port(new Endpoint(one.address(), one.port()), one.entryPort()))
                             .collect(Collectors.toSet()));
         }
     }
@@ -44,7 +45,7 @@ public record PassedFile(Path path) {
     @RegisterForReflection
     private record TestedPort(String address, int port, int entryPort) {}
 
-    public record Content(Leases leases, Set<PortProofs.Way> proven) {
+    public record Content(Leases leases, Set<PassedPortTests.Port> proven) {
         static final Content NOTHING = new Content(Leases.NONE, Set.of());
     }
 
@@ -70,7 +71,7 @@ public record PassedFile(Path path) {
                         LeaseJson.of(leases.granted()),
                         content.proven().stream()
                                 .map(one -> new TestedPort(
-                                        one.address().host(), one.address().port(), one.port()))
+                                        one.address().host(), one.address().port(), one.number()))
                                 .toList()));
     }
 }

@@ -38,7 +38,7 @@ public final class PassedRouting {
                 ? facts.loaded().orElse(UNSEEN)
                 : stored.retired();
         this.toStore = acting.map(known -> new PassedFile.Content(
-                        stored.next(known.input(loaded), now), facts.ways().proven()))
+                        stored.next(known.input(loaded), now), facts.ways().trusting()))
                 .orElse(facts.stored());
     }
 

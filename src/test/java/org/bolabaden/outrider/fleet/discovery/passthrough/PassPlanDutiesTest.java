@@ -18,8 +18,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.bolabaden.outrider.fleet.discovery.links.PassedPortTests;
 import org.bolabaden.outrider.fleet.discovery.passthrough.NameClaim.Standing;
-import org.bolabaden.outrider.fleet.discovery.ways.PortProofs;
 import org.bolabaden.outrider.fleet.traefik.PassedRouters;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.junit.jupiter.api.Test;
@@ -69,7 +69,7 @@ class PassPlanDutiesTest {
         VisitedNode node = new VisitedNode(traefik()).hears(FIRST, tcpClaim(Standing.SERVING));
 
         assertThat(node.plan().questions().values())
-                .extracting(PortProofs.Question::watched)
+                .extracting(PassedPortTests.Question::watched)
                 .containsExactly(false);
     }
 
@@ -81,7 +81,7 @@ class PassPlanDutiesTest {
                 .hears(SECOND, tcpClaim(new SniName(twin, SniName.VISITORS), Standing.SERVING, 10));
 
         assertThat(node.plan().questions().values())
-                .extracting(PortProofs.Question::watched)
+                .extracting(PassedPortTests.Question::watched)
                 .containsExactly(true, true);
     }
 

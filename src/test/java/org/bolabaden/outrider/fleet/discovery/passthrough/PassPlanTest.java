@@ -16,7 +16,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.config.registry.NodeName;
-import org.bolabaden.outrider.fleet.discovery.ways.PortProofs;
+import org.bolabaden.outrider.fleet.discovery.links.PassedPortTests;
 import org.bolabaden.outrider.fleet.traefik.PassedRouters;
 import org.bolabaden.outrider.fleet.traefik.model.ApiAdapter;
 import org.bolabaden.outrider.fleet.traefik.model.EntryPoint;
@@ -95,7 +95,7 @@ class PassPlanTest {
         Leases granted =
                 Leases.NONE.next(new Leases.Input(OWNER, Map.of(), names, Map.of(SELF, asked), 0), Instant.EPOCH);
         PassPlan plan = plan(local, claims, granted);
-        return plan.outcome(asked, new PortProofs.Known(plan.questions().keySet(), Set.of()));
+        return plan.outcome(asked, new PassedPortTests.Results(plan.questions().keySet(), Set.of()));
     }
 
     private static PassPlan plan(OwnNames local, List<NameClaim> claims, Leases leases) {
@@ -215,7 +215,7 @@ class PassPlanTest {
         Lease lease = new Lease(new SniName("store.example.org", 443), OWNER, 7, 1);
         PassedFile.Content content = new PassedFile.Content(
                 new Leases(9, List.of(lease), List.of(lease.atMost(0)), List.of(lease), 8),
-                Set.of(new PortProofs.Way(new Endpoint("fd00::1", 8443), 443)));
+                Set.of(new PassedPortTests.Port(new Endpoint("fd00::1", 8443), 443)));
 
         PassedFile.in(directory).write(content);
 

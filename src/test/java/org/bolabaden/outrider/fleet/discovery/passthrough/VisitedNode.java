@@ -15,9 +15,9 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.config.registry.NodeName;
+import org.bolabaden.outrider.fleet.discovery.links.PassedPortTests;
 import org.bolabaden.outrider.fleet.discovery.passthrough.NameClaim.Kind;
 import org.bolabaden.outrider.fleet.discovery.passthrough.NameClaim.Standing;
-import org.bolabaden.outrider.fleet.discovery.ways.PortProofs;
 import org.bolabaden.outrider.fleet.traefik.PassedRouters;
 import org.bolabaden.outrider.health.drain.DrainTarget;
 import org.bolabaden.outrider.support.names.Endpoint;
@@ -39,8 +39,8 @@ final class VisitedNode {
     private final Map<NodeName, Set<String>> httpsHosts = new HashMap<>();
     private final Map<NodeName, Set<String>> refused = new HashMap<>();
     private final Set<NodeName> notGranting = new HashSet<>();
-    private final Set<PortProofs.Way> unproven = new HashSet<>();
-    private final Set<PortProofs.Way> silent = new HashSet<>();
+    private final Set<PassedPortTests.Port> unproven = new HashSet<>();
+    private final Set<PassedPortTests.Port> silent = new HashSet<>();
     private final Set<DrainTarget> drained = new HashSet<>();
     private Leases earlier = Leases.NONE;
 
@@ -75,8 +75,8 @@ final class VisitedNode {
         return new Endpoint("10.8.0." + (MEMBERS.indexOf(node) + 1), 8443);
     }
 
-    static PortProofs.Way wayTo(NodeName node) {
-        return new PortProofs.Way(edgeOf(node), SniName.VISITORS);
+    static PassedPortTests.Port wayTo(NodeName node) {
+        return new PassedPortTests.Port(edgeOf(node), SniName.VISITORS);
     }
 
     VisitedNode hears(NodeName node, NameClaim... theirs) {
@@ -130,9 +130,9 @@ final class VisitedNode {
     PassPlan.Outcome outcome() {
         Leases asked = earlier.next(plan().input(0), Instant.EPOCH);
         PassPlan plan = plan(asked);
-        Set<PortProofs.Way> proven = new HashSet<>(plan.questions().keySet());
+        Set<PassedPortTests.Port> proven = new HashSet<>(plan.questions().keySet());
         proven.removeAll(unproven);
-        return plan.outcome(asked, new PortProofs.Known(proven, silent));
+        return plan.outcome(asked, new PassedPortTests.Results(proven, silent));
     }
 
     /** Returns the only TCP router that Outrider writes for a name. */

@@ -1,0 +1,51 @@
+package org.bolabaden.outrider.fleet.discovery.links;
+
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.bolabaden.outrider.config.registry.AddressRule;
+import org.bolabaden.outrider.config.registry.Backend;
+import org.bolabaden.outrider.config.registry.Check;
+import org.bolabaden.outrider.config.registry.NodeName;
+import org.bolabaden.outrider.health.probe.ProbeEngine;
+import org.bolabaden.outrider.health.probe.ProbeListener;
+import org.bolabaden.outrider.health.probe.ProbeResult;
+import org.bolabaden.outrider.health.probe.ProbeSettings;
+
+/** An edge watcher on a real probe engine, which counts the plain connections that were really made. */
+public final class RunningEdgeWatcher implements AutoCloseable {
+    public final EdgeWatcher edges = new EdgeWatcher();
+    final AtomicInteger connections = new AtomicInteger();
+    private final ProbeEngine engine;
+
+    public RunningEdgeWatcher() {
+        ProbeListener listener = new ProbeListener() {
+            @Override
+            public Duration onResult(Backend backend, ProbeResult result) {
+                if (backend.check() instanceof Check.Tcp tcp && tcp.send().isEmpty()) {
+                    connections.incrementAndGet();
+                }
+                return edges.onResult(backend, result);
+            }
+
+            @Override
+            public Optional<Duration> skip(Backend backend, boolean doubted) {
+                return edges.skip(backend);
+            }
+        };
+        ProbeSettings settings =
+                new ProbeSettings(16, "outrider/test", () -> null, _ -> false, new NodeName("here"), AddressRule.ANY);
+        engine = ProbeEngine.start(settings, listener, _ -> {});
+        edges.start(engine);
+    }
+
+    /** Stops the checks. The watcher keeps what it knows. */
+    void freeze() {
+        engine.close();
+    }
+
+    @Override
+    public void close() {
+        freeze();
+    }
+}
