@@ -66,7 +66,7 @@ public record DeferredEvents(Map<BackendId, Optional<Instant>> owed) {
         Map<BackendId, Optional<Instant>> left = new HashMap<>();
         List<Backend> due = new ArrayList<>();
         owed.forEach((id, known) -> find(registry, id)
-                .filter(backend -> down.test(id))
+                .filter(backend -> down.test(backend.id()))
                 .ifPresent(backend -> {
                     if (silences.reason(backend).isPresent()) {
                         left.put(id, Optional.empty());

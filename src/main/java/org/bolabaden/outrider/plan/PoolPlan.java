@@ -57,11 +57,12 @@ final class PoolPlan {
         localServes = service.backends().stream()
                 .anyMatch(backend -> backend.local() && serves(backend) && !isAdopted(backend));
         peerServes = service.backends().stream().anyMatch(backend -> !backend.local() && serves(backend));
-        panic = input.rules()
-                .panic()
-                .filter(rule -> service.readsOf().isEmpty())
-                .flatMap(threshold -> new PanicThreshold(threshold)
-                        .over(expected(), input.before().panic().contains(service.name())));
+        panic = service.readsOf().isPresent()
+                ? Optional.empty()
+                : input.rules()
+                        .panic()
+                        .flatMap(threshold -> new PanicThreshold(threshold)
+                                .over(expected(), input.before().panic().contains(service.name())));
     }
 
     /** Returns why the service is in panic mode, in which backends that are down serve too; empty if it is not. */
@@ -119,10 +120,9 @@ final class PoolPlan {
                             + evidence(backend));
         }
         String held = panic.isPresent() && backend.local() && peerServes ? "; panic, but a peer that is up serves" : "";
-        String drained = drainReason
-                .filter(why -> drainedBackends.isDrained(backend))
-                .map(why -> "; " + why)
-                .orElse("");
+        String drained = drainedBackends.isDrained(backend)
+                ? drainReason.map(why -> "; " + why).orElse("")
+                : "";
         String why = word(backend) + ": " + evidence(backend) + held + drained;
         return plan(backend, Admin.MAINT, Weight.ZERO, Role.ACTIVE, why);
     }

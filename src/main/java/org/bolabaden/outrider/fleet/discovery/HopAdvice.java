@@ -159,7 +159,9 @@ record HopAdvice(HopChoices fleet) {
         if (fleet.masquerades(door)) {
             return Stream.of(fleet.masquerading(door));
         }
-        return Stream.of("requests for " + door.node() + " go without the visitor's address: " + hop.reason())
-                .filter(any -> hop.way() != NodeHop.Way.PROXY && fleet.wantsProxy(door));
+        if (hop.way() != NodeHop.Way.PROXY && fleet.wantsProxy(door)) {
+            return Stream.of("requests for " + door.node() + " go without the visitor's address: " + hop.reason());
+        }
+        return Stream.empty();
     }
 }

@@ -130,13 +130,13 @@ public record HopChoices(NodeName self, Map<NodeName, NodeOffers> offers, NodeAd
     Map<NodeName, LinkWatch.Other> linked() {
         Map<NodeName, LinkWatch.Other> others = new TreeMap<>();
         offers.forEach((node, nodeOffers) -> resolved(Endpoint.of(nodeOffers.edge()))
-                .filter(any -> !node.equals(self))
                 .ifPresent(edge -> others.put(
                         node,
                         new LinkWatch.Other(
                                 edge,
                                 nodeOffers.facts().map(EdgeFacts::links),
                                 known.through().contains(new NodeEntryPoint(node, EdgeScheme.HTTPS))))));
+        others.remove(self);
         return others;
     }
 

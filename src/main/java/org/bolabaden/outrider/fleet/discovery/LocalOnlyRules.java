@@ -38,10 +38,11 @@ record LocalOnlyRules(NodeName self, DiscoveryRules names, TraefikConfig config,
         if (rule.isEmpty()) {
             return Optional.of("its rule cannot be read: " + router.ruleFault().orElse(""));
         }
-        return ofTls(router)
-                .or(() -> Optional.of("its rule names no host that all its requests are for")
-                        .filter(any ->
-                                rule.get().hosts().isEmpty() || rule.get().reachOfAnyHost() != Reach.NOTHING));
+        Optional<String> byTls = ofTls(router);
+        if (byTls.isEmpty() && (rule.get().hosts().isEmpty() || rule.get().reachOfAnyHost() != Reach.NOTHING)) {
+            return Optional.of("its rule names no host that all its requests are for");
+        }
+        return byTls;
     }
 
     private boolean onlyRedirects(Router router) {
@@ -56,9 +57,10 @@ record LocalOnlyRules(NodeName self, DiscoveryRules names, TraefikConfig config,
         return router.tlsOptions()
                 .flatMap(name -> Optional.ofNullable(config.tlsOptions().get(name))
                         .map(LocalOnlyRules::fault)
-                        .orElseGet(() -> Optional.of(
+                        .orElseGet(() -> router.hasOwnTlsOptions()
+                                ? Optional.of(
                                         "are not in a file beside Outrider's, so they may ask for a client certificate")
-                                .filter(any -> router.hasOwnTlsOptions()))
+                                : Optional.empty())
                         .map(why -> "its TLS options " + name + " " + why));
     }
 
@@ -91,8 +93,10 @@ record LocalOnlyRules(NodeName self, DiscoveryRules names, TraefikConfig config,
         if (NodeHosts.names(host, self)) {
             return Optional.of(host + " has this node's name in it");
         }
-        return copies.whyAtHome(host)
-                .or(() -> Optional.of("discovery.names in services.yaml leaves " + host + " to each node")
-                        .filter(any -> !names.takes(host)));
+        Optional<String> byCopies = copies.whyAtHome(host);
+        if (byCopies.isEmpty() && !names.takes(host)) {
+            return Optional.of("discovery.names in services.yaml leaves " + host + " to each node");
+        }
+        return byCopies;
     }
 }

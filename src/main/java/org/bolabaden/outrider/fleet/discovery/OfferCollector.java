@@ -99,12 +99,18 @@ final class OfferCollector {
     }
 
     private Optional<String> whyAtHome(Router router, String host) {
-        return local.ofHost(host)
-                .or(() -> Optional.of("another router for " + host + " has TLS options that keep it at home")
-                        .filter(any -> closed.contains(host)))
-                .or(() -> Optional.of(
-                                "other nodes cannot take over its rule, expected printable ASCII and regular expressions that Traefik knows")
-                        .filter(any -> restricted(router, host).isEmpty() || !OfferLimits.isName(router.shortName())));
+        Optional<String> byHost = local.ofHost(host);
+        if (byHost.isPresent()) {
+            return byHost;
+        }
+        if (closed.contains(host)) {
+            return Optional.of("another router for " + host + " has TLS options that keep it at home");
+        }
+        if (restricted(router, host).isEmpty() || !OfferLimits.isName(router.shortName())) {
+            return Optional.of(
+                    "other nodes cannot take over its rule, expected printable ASCII and regular expressions that Traefik knows");
+        }
+        return Optional.empty();
     }
 
     private String elsewhere(Router router) {
@@ -126,9 +132,9 @@ final class OfferCollector {
                         .map(host -> new NodeOffers.HomeRouter(
                                 host,
                                 router.priority(),
-                                restricted(router, host)
-                                        .filter(any -> local.ofHost(host).isEmpty())
-                                        .orElse(""),
+                                local.ofHost(host).isEmpty()
+                                        ? restricted(router, host).orElse("")
+                                        : "",
                                 Set.of(door.scheme()))))
                 .toList();
         home.add(new LocalOnlyRouter(

@@ -28,12 +28,14 @@ record OwnSharing(LocalOnlyRules local, NameOwners owners, NodeAddresses nodes, 
     @Override
     public Optional<String> whyUntrusted(EntryPoint entryPoint) {
         List<String> trusted = OwnEdgeFacts.ranges(entryPoint.proxyProtocol());
+        if (!trusted.isEmpty() && nodes.areAllIn(trusted)) {
+            return Optional.empty();
+        }
         String all = Stream.concat(trusted.stream(), nodes.ofAll().stream())
                 .distinct()
                 .collect(Collectors.joining(","));
         return Optional.of(
-                        "it can only be passed through, with the visitor's address: give this node's Traefik --entryPoints."
-                                + entryPoint.name() + ".proxyProtocol.trustedIPs=" + all)
-                .filter(any -> trusted.isEmpty() || !nodes.areAllIn(trusted));
+                "it can only be passed through, with the visitor's address: give this node's Traefik --entryPoints."
+                        + entryPoint.name() + ".proxyProtocol.trustedIPs=" + all);
     }
 }

@@ -41,14 +41,16 @@ record OwnerCauses(NodeName self, DiscoveredState state, Instant now) {
                     case NOT_LISTED -> own && !isPassedOver(claim);
                     case WRITTEN, REPLACED -> false;
                 };
+        if (!shown) {
+            return Optional.empty();
+        }
         return Optional.of(Cause.ofConfiguration(
-                        "owner",
-                        claim.host() + " " + claim.node(),
-                        "only the visitors of " + claim.node() + " get its container for " + claim.host(),
-                        refusal.reason(),
-                        "'outrider discovered' shows which nodes serve the name.",
-                        now))
-                .filter(any -> shown);
+                "owner",
+                claim.host() + " " + claim.node(),
+                "only the visitors of " + claim.node() + " get its container for " + claim.host(),
+                refusal.reason(),
+                "'outrider discovered' shows which nodes serve the name.",
+                now));
     }
 
     /** Returns true if Outrider's routers on this node rank above the label that made the claim. */

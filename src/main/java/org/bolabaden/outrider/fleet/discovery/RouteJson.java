@@ -118,8 +118,9 @@ final class RouteJson {
                     from.path("rule").asText(),
                     from.path("host").asText(),
                     from.path("whole").asBoolean(),
-                    Optional.of(from.path("path").asText("/"))
-                            .filter(path -> !from.path("conditional").asBoolean()),
+                    from.path("conditional").asBoolean()
+                            ? Optional.empty()
+                            : Optional.of(from.path("path").asText("/")),
                     guard(from),
                     from.path("http2").asBoolean(),
                     from.path("sticky").asBoolean(),

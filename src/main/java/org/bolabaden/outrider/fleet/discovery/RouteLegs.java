@@ -57,8 +57,10 @@ record RouteLegs(HopChoices hops, SharedRoute shared, EdgeScheme scheme, HostOff
      * {@link #leg} is empty.
      */
     Optional<Unserved> unserved() {
-        return others().filter(node -> !shared.isGone() && !shared.apart().containsKey(hops.self()))
-                .flatMap(node -> whyNotByHeaders(node).map(why -> new Unserved(closed(), node, why)).stream())
+        if (shared.isGone() || shared.apart().containsKey(hops.self())) {
+            return Optional.empty();
+        }
+        return others().flatMap(node -> whyNotByHeaders(node).map(why -> new Unserved(closed(), node, why)).stream())
                 .findFirst();
     }
 

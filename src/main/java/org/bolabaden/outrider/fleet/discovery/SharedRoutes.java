@@ -120,11 +120,11 @@ public record SharedRoutes(List<SharedRoute> routes, List<Refusal> refused) {
     /** Names a route's service: by the host alone if the route takes all of it, and else by host and router. */
     private static ServiceName name(OfferedRoute route, Set<ServiceName> taken) {
         String router = route.router().replaceFirst("@[^@]*$", "").replaceAll("[^A-Za-z0-9.-]", "-");
-        return Optional.of(route.host())
-                .filter(host -> route.whole())
-                .map(ServiceName::new)
+        if (route.whole() && !taken.contains(new ServiceName(route.host()))) {
+            return new ServiceName(route.host());
+        }
+        return Optional.of(shortened(route.host() + "_" + router))
                 .filter(name -> !taken.contains(name))
-                .or(() -> Optional.of(shortened(route.host() + "_" + router)).filter(name -> !taken.contains(name)))
                 .orElseGet(() -> shortened(
                         route.host() + "_" + Integer.toHexString(route.rule().hashCode()) + "-" + router));
     }

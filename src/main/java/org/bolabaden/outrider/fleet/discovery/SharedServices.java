@@ -5,7 +5,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.DiscoverySettings;
 import org.bolabaden.outrider.config.registry.EdgeScheme;
 import org.bolabaden.outrider.config.registry.EntryPoints;
 import org.bolabaden.outrider.config.registry.Forwarding;
@@ -110,15 +112,14 @@ public record SharedServices(
     private static Forwarding forwarding(
             NodeSettings settings, HopChoices hops, List<Forwarding.Closed> closed, Known known) {
         List<Forwarding.Target> targets = hops.targets();
+        Optional<DiscoverySettings> listening = targets.isEmpty() ? Optional.empty() : settings.discovery();
         return new Forwarding(
-                settings.discovery()
-                        .filter(any -> !targets.isEmpty())
-                        .map(wanted -> new Forwarding.Listener(
-                                wanted.hopBind(),
-                                known.hops().key(),
-                                NodeAuthorities.copy(settings),
-                                hops.nodes().ofAll(),
-                                targets)),
+                listening.map(wanted -> new Forwarding.Listener(
+                        wanted.hopBind(),
+                        known.hops().key(),
+                        NodeAuthorities.copy(settings),
+                        hops.nodes().ofAll(),
+                        targets)),
                 closed,
                 hops.nodes().ofPeers(),
                 known.authorities(),

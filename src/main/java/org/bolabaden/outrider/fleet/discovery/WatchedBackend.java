@@ -36,7 +36,7 @@ public record WatchedBackend(
                         offered.key(),
                         route.owners().size() > 1,
                         offered.gone().isPresent(),
-                        Optional.ofNullable(containers.get(offered.key())).filter(own -> backend.local())));
+                        backend.local() ? Optional.ofNullable(containers.get(offered.key())) : Optional.empty()));
     }
 
     static boolean isWatched(Backend backend) {

@@ -85,7 +85,9 @@ public record ComposeProject(List<Container> containers, List<String> unread) {
                 ComposeService service =
                         services.computeIfAbsent(name, first -> new ComposeService(variables, directory));
                 service.add(keys);
-                idleProfile(keys, variables).filter(reason -> !chosen).ifPresent(service::leaveOut);
+                if (!chosen) {
+                    idleProfile(keys, variables).ifPresent(service::leaveOut);
+                }
             });
         }
         Map<String, String> places = new HashMap<>();

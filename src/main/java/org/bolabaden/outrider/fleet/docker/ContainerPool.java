@@ -121,7 +121,7 @@ record ContainerPool(List<Member> members, Instant since) {
                                 .or(() -> Optional.ofNullable(nodes.dead().get(member.node())))
                                 .stream())
                 .toList();
-        return ends.stream().max(Instant::compareTo).filter(last -> ends.size() == members.size());
+        return ends.size() == members.size() ? ends.stream().max(Instant::compareTo) : Optional.empty();
     }
 
     /** Describes the pool for the user: {@code db of the project shop on node1, node2}. */

@@ -71,10 +71,13 @@ public record NameOwners(Registry files, NodeStates nodes) {
         }
         NodeName node = nodes.present(claim.node());
         List<NodeName> listed = listed(host);
+        if (listed.contains(node)) {
+            return Optional.empty();
+        }
         if (!listed.isEmpty()) {
             String reason = "services.yaml gives " + host + " to " + names(listed) + "; stop the container on " + node
                     + ", or add " + node + " to the host's nodes";
-            return Optional.of(Refusal.of(claim, Kind.NOT_LISTED, reason)).filter(any -> !listed.contains(node));
+            return Optional.of(Refusal.of(claim, Kind.NOT_LISTED, reason));
         }
         return files.nodes().keySet().stream()
                 .filter(other -> NodeHosts.namesBelowDomain(host, other) && !NodeHosts.names(host, node))

@@ -234,9 +234,7 @@ public final class Peers implements DrainSource {
     /** Returns what the routing needs of the peers' reports. */
     public PeerFacts facts() {
         Map<NodeName, AgeReport> ages = new LinkedHashMap<>();
-        members.forEach((node, member) -> member.view()
-                .filter(view -> member.heard().isPresent())
-                .ifPresent(view -> ages.put(node, view.ages())));
+        members.forEach((node, member) -> member.heardView().ifPresent(view -> ages.put(node, view.ages())));
         return new PeerFacts(offers(), containers(), ages);
     }
 

@@ -132,8 +132,10 @@ public record Leases(long serial, List<Lease> asked, List<Lease> ending, List<Le
         List<Lease> next = new ArrayList<>();
         new TreeMap<>(input.wanted()).forEach((name, owners) -> {
             int depth = depths.getOrDefault(name, 0);
+            if (depth >= DEEPEST) {
+                return;
+            }
             owners.stream()
-                    .filter(any -> depth < DEEPEST)
                     .sorted()
                     .map(owner -> before.getOrDefault(name, List.of()).stream()
                             .filter(lease -> lease.node().equals(owner))

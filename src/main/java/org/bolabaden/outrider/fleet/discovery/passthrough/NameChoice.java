@@ -45,7 +45,7 @@ record NameChoice(SniName name, Optional<NameClaim> own, List<Claimant> others, 
      * such a router.
      */
     Optional<PassEntryPoint> entryPoint() {
-        return local.entryPoint(name.port()).filter(any -> whyNoRouter().isEmpty());
+        return whyNoRouter().isEmpty() ? local.entryPoint(name.port()) : Optional.empty();
     }
 
     private Optional<String> whyNoRouter() {
@@ -104,9 +104,11 @@ record NameChoice(SniName name, Optional<NameClaim> own, List<Claimant> others, 
                     "this node's entry point " + at.name()
                             + " has proxyProtocol.insecure, so a visitor could choose his address; use proxyProtocol.trustedIPs");
         }
+        if (shared().findAny().isPresent()) {
+            return Optional.empty();
+        }
         return others.stream()
                 .findFirst()
-                .filter(any -> shared().findAny().isEmpty())
                 .map(first -> first.claim().isShared()
                         ? "the entry point of " + first.node() + " is bound to a private address, and this node's "
                                 + at.name() + " is not"

@@ -138,11 +138,11 @@ public final class OwnNames {
         }
         boolean conflict = routers.getFirst().protocol() == Protocol.HTTP
                 && routers.stream().map(Router::tlsOptions).distinct().count() > 1;
-        return Optional.of("the routers for " + host + " have different TLS options, so Traefik applies none of them")
-                .filter(any -> conflict)
-                .or(() -> routers.stream()
-                        .flatMap(router -> faults.kept(router).stream())
-                        .findFirst());
+        if (conflict) {
+            return Optional.of(
+                    "the routers for " + host + " have different TLS options, so Traefik applies none of them");
+        }
+        return routers.stream().flatMap(router -> faults.kept(router).stream()).findFirst();
     }
 
     private void keep(List<Router> routers, String why) {

@@ -54,9 +54,11 @@ record PassEntryPoint(int port, EntryPoint settings, List<Router> tcp, List<Rout
                 || one.port() == 0
                 || config.entryPoints().values().stream()
                         .anyMatch(other -> !other.udp() && other.port() == one.port() && !other.equals(one));
+        if (!taken) {
+            return Optional.empty();
+        }
         return Optional.of("it listens at " + one.name() + ", and port " + one.port()
-                        + " of this node may lead to another entry point")
-                .filter(any -> taken);
+                + " of this node may lead to another entry point");
     }
 
     private static Stream<Router> working(TraefikConfig.Routing routing, EntryPoint at) {

@@ -35,9 +35,12 @@ record RouterFaults(TraefikConfig config, ChainResolver chains, Optional<String>
             return Stream.of("it is a TCP router without TLS, so its connections have no server name;"
                     + " a tcp service in services.yaml or the label outrider.tcp shares a whole port");
         }
+        Stream<String> unnamed = router.rule().orElseThrow().takesUnnamedHosts()
+                ? Stream.of(
+                        "its rule takes server names that it does not name; only a name in HostSNI is passed through")
+                : Stream.empty();
         return Stream.concat(
-                Stream.of("its rule takes server names that it does not name; only a name in HostSNI is passed through")
-                        .filter(any -> router.rule().orElseThrow().takesUnnamedHosts()),
+                unnamed,
                 router.entryPoints().stream()
                         .flatMap(name -> Stream.ofNullable(config.entryPoints().get(name)))
                         .flatMap(one -> PassEntryPoint.whyUnpaired(one, config, visitors).stream()));
@@ -46,9 +49,11 @@ record RouterFaults(TraefikConfig config, ChainResolver chains, Optional<String>
     /** Returns why the router is not shared, so that the other nodes must close the connections for its names. */
     Optional<String> kept(Router router) {
         if (router.protocol() == Protocol.HTTP) {
-            return Optional.of(router.shortName() + " leads to Traefik's own service " + router.service())
-                    .filter(any -> router.service().endsWith("@internal")
-                            && !router.service().equals("noop@internal"));
+            boolean internal =
+                    router.service().endsWith("@internal") && !router.service().equals("noop@internal");
+            return internal
+                    ? Optional.of(router.shortName() + " leads to Traefik's own service " + router.service())
+                    : Optional.empty();
         }
         return Stream.<Stream<? extends Element>>of(
                         Stream.of(router),
