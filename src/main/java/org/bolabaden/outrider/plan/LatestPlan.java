@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
+import org.bolabaden.outrider.support.time.Deadline;
 import org.jspecify.annotations.Nullable;
 
 /** Holds the plan that went to the appliers last, and lets callers wait for one. Safe for use by several threads. */
@@ -43,13 +44,12 @@ public final class LatestPlan {
      * @return true if it did within the given time
      */
     public synchronized boolean await(Predicate<PlanUpdate> fits, Duration within) throws InterruptedException {
-        long end = System.nanoTime() + within.toNanos();
+        Deadline end = Deadline.after(within);
         while (get().filter(fits).isEmpty()) {
-            long left = end - System.nanoTime();
-            if (left <= 0) {
+            if (end.hasPassed()) {
                 return false;
             }
-            TimeUnit.NANOSECONDS.timedWait(this, left);
+            TimeUnit.NANOSECONDS.timedWait(this, end.remaining().toNanos());
         }
         return true;
     }

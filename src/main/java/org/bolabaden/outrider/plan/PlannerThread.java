@@ -11,6 +11,7 @@ import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
 import org.bolabaden.outrider.support.observe.Heartbeat;
 import org.bolabaden.outrider.support.observe.Worker;
+import org.bolabaden.outrider.support.time.Deadline;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,21 +40,20 @@ public final class PlannerThread implements AutoCloseable {
     private final Worker worker;
     private volatile Consumer<ReplanRequest> make = request -> {};
     private volatile Optional<Due> due = Optional.empty();
-    private long madeByTime = System.nanoTime() - PACE.toNanos();
+    private Deadline nextByTime = Deadline.now();
 
     /**
      * When the next plan is due.
      *
-     * @param after how far away that time was when it was set
+     * @param deadline the same time on the monotonic clock, as it was when the time was set
      */
-    private record Due(Instant at, Duration after, long saidNanos) {
+    private record Due(Instant at, Deadline deadline) {
         /**
          * Returns the time left by the clock or by elapsed time, whichever is less, so that setting the clock back
          * prolongs no drain.
          */
         Duration left() {
-            return Collections.min(
-                    List.of(Duration.between(Instant.now(), at), after.minusNanos(System.nanoTime() - saidNanos)));
+            return Collections.min(List.of(Duration.between(Instant.now(), at), deadline.remaining()));
         }
     }
 
@@ -95,7 +95,7 @@ public final class PlannerThread implements AutoCloseable {
      * earlier schedule.
      */
     public void replanAt(Optional<Instant> time) {
-        due = time.map(at -> new Due(at, Duration.between(Instant.now(), at), System.nanoTime()));
+        due = time.map(at -> new Due(at, Deadline.after(Duration.between(Instant.now(), at))));
         worker.wake();
     }
 
@@ -111,7 +111,7 @@ public final class PlannerThread implements AutoCloseable {
                 return left;
             }
             due = Optional.empty();
-            madeByTime = System.nanoTime();
+            nextByTime = Deadline.after(PACE);
             request = ReplanRequest.ofTime();
         }
         long began = System.nanoTime();
@@ -129,7 +129,7 @@ public final class PlannerThread implements AutoCloseable {
      */
     private Duration untilDue() {
         Duration left = due.map(Due::left).orElse(LONGEST_TURN);
-        Duration rest = PACE.minusNanos(System.nanoTime() - madeByTime);
+        Duration rest = nextByTime.remaining();
         return Collections.min(List.of(LONGEST_TURN, Collections.max(List.of(left, rest))));
     }
 

@@ -15,6 +15,7 @@ import org.bolabaden.outrider.config.registry.NodeSettings;
 import org.bolabaden.outrider.support.files.FileErrors;
 import org.bolabaden.outrider.support.files.StateFile;
 import org.bolabaden.outrider.support.names.Endpoint;
+import org.bolabaden.outrider.support.time.Deadline;
 
 /**
  * Gives the proxies their certificates: when these change, when HAProxy has a new worker, and twice a minute in case a
@@ -31,7 +32,7 @@ final class ProxyDelivery {
     private final Optional<RuntimeSocket> socket;
     private final Supplier<Optional<Long>> worker;
     private List<KeyedCertificate> written = List.of();
-    private long writtenUntil = System.nanoTime();
+    private Deadline nextComparison = Deadline.now();
     private Optional<Told> told = Optional.empty();
 
     private record Told(List<KeyedCertificate> certificates, long worker) {}
@@ -56,7 +57,7 @@ final class ProxyDelivery {
     /** Gives the certificates to the proxies, and returns the problems. What failed is retried in the next call. */
     List<CertificateProblem> deliver(List<KeyedCertificate> certificates) {
         List<CertificateProblem> problems = new ArrayList<>();
-        if (!certificates.equals(written) || System.nanoTime() - writtenUntil >= 0) {
+        if (!certificates.equals(written) || nextComparison.hasPassed()) {
             traefikOutput
                     .flatMap(rendered -> write(
                             "Traefik",
@@ -70,7 +71,7 @@ final class ProxyDelivery {
                             () -> files.keepForHaproxy(place, CertificateText.forProxies(certificates))))
                     .ifPresent(problems::add);
             written = certificates;
-            writtenUntil = System.nanoTime() + (problems.isEmpty() ? COMPARE_AGAIN.toNanos() : 0);
+            nextComparison = problems.isEmpty() ? Deadline.after(COMPARE_AGAIN) : Deadline.now();
         }
         updateHaproxy(certificates).ifPresent(problems::add);
         return problems;

@@ -18,6 +18,7 @@ import org.bolabaden.outrider.support.http.HttpExchange;
 import org.bolabaden.outrider.support.http.UnixConnection;
 import org.bolabaden.outrider.support.json.JsonTrees;
 import org.bolabaden.outrider.support.observe.PrintableText;
+import org.bolabaden.outrider.support.time.Deadline;
 
 /**
  * Asks Docker for its running containers and its events, over its socket and in the API version that Docker offers. No
@@ -154,7 +155,7 @@ public record DockerApi(Path socket) {
     }
 
     byte[] whole(InputStream answer) throws IOException {
-        long end = System.nanoTime() + WHOLE.toNanos();
+        Deadline end = Deadline.after(WHOLE);
         ByteArrayOutputStream all = new ByteArrayOutputStream();
         byte[] piece = new byte[PIECE];
         for (int read = answer.read(piece); read >= 0; read = answer.read(piece)) {
@@ -162,7 +163,7 @@ public record DockerApi(Path socket) {
             if (all.size() > MOST) {
                 throw new IOException(socket + " lists more than " + MOST + " bytes");
             }
-            if (System.nanoTime() - end > 0) {
+            if (end.hasPassed()) {
                 throw new IOException(socket + " takes longer than " + WHOLE.toSeconds() + " s for its list");
             }
         }

@@ -13,6 +13,7 @@ import javax.net.ssl.SSLSocketFactory;
 import org.bolabaden.outrider.config.registry.NodeSettings;
 import org.bolabaden.outrider.fleet.traefik.ApiConnection.Way;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
+import org.bolabaden.outrider.support.time.Deadline;
 import org.bolabaden.outrider.support.tls.AnyCertificate;
 
 /** Reaches the API of a Traefik that has only {@code api: {}}, through a router of Outrider's own. Not thread-safe. */
@@ -32,7 +33,7 @@ final class OwnWayToApi {
     private Optional<Refusal> refusal = Optional.empty();
     private int unfinishedHandshakes;
 
-    private record Refusal(long at, ApiWays ways, String why) {}
+    private record Refusal(Deadline at, ApiWays ways, String why) {}
 
     OwnWayToApi(RouterWriter writer) {
         this(writer, ApiRouter.PATIENCE, AFTER_REFUSAL);
@@ -67,8 +68,8 @@ final class OwnWayToApi {
             router.keep(rendered, settings, ways.addresses());
         }
         Duration pause = isPending() ? Collections.min(List.of(afterRefusal, ApiRouter.PATIENCE)) : afterRefusal;
-        Optional<Refusal> recent =
-                refusal.filter(last -> last.ways().equals(ways) && System.nanoTime() - last.at() < pause.toNanos());
+        Optional<Refusal> recent = refusal.filter(
+                last -> last.ways().equals(ways) && !last.at().plus(pause).hasPassed());
         if (recent.isPresent()) {
             throw new IOException(recent.get().why());
         }
@@ -136,7 +137,7 @@ final class OwnWayToApi {
             entryPoints.refused(!statuses.contains(ApiRouterFile.API_OFF)
                     && failures.getLast() instanceof ApiConnection.NoRouterException);
             String why = explain(statuses, refused);
-            refusal = Optional.of(new Refusal(System.nanoTime(), ways, why));
+            refusal = Optional.of(new Refusal(Deadline.now(), ways, why));
             return new IOException(why);
         }
         if (failures.getFirst() instanceof ApiConnection.NoRouterException ignored) {

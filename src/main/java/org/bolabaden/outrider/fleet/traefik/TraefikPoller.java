@@ -20,6 +20,7 @@ import org.bolabaden.outrider.support.observe.Cadence;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
 import org.bolabaden.outrider.support.observe.Worker;
+import org.bolabaden.outrider.support.time.Deadline;
 
 /**
  * Follows the Traefik on this node on a thread of its own, and hands what it reads to the planner and to discovery.
@@ -46,8 +47,8 @@ public final class TraefikPoller implements Stage {
     private final AllRouters allRouters = new AllRouters(this::wakeUp);
     private volatile Planning planner = (snapshot, pending) -> {};
     private Optional<Configuration> readBy = Optional.empty();
-    private long read = System.nanoTime() - PACE.toNanos();
-    private long paced = read;
+    private Deadline nextRead = Deadline.after(BETWEEN_READS.minus(PACE));
+    private Deadline nextPaced = Deadline.now();
 
     /** The router planner's listener. It is called after every reading, whether or not the API answered. */
     public interface Planning {
@@ -165,28 +166,22 @@ public final class TraefikPoller implements Stage {
     }
 
     private Duration fastTurn(Configuration now) {
-        long began = System.nanoTime();
-        boolean due = began - paced > BETWEEN_LOOKS.toNanos() * 3 / 2;
-        if (reader.isPending() || (due ? mayHaveChanged(now, began) : reader.hasOtherCounts())) {
-            read = began;
+        Deadline began = Deadline.now();
+        boolean due = nextPaced.hasPassed();
+        if (reader.isPending() || (due ? mayHaveChanged(now) : reader.hasOtherCounts())) {
+            nextRead = began.plus(BETWEEN_READS);
             readBy = Optional.of(now);
             readAndPublish(now);
         }
         if (due) {
-            paced = began;
+            nextPaced = began.plus(BETWEEN_LOOKS.multipliedBy(3).dividedBy(2));
             reader.api().ifPresent(discovery::ask);
         }
-        Duration left = BETWEEN_LOOKS.minusNanos(System.nanoTime() - began);
-        if (left.isNegative()) {
-            return Duration.ZERO;
-        }
-        return Collections.min(List.of(left, Cadence.pause(BETWEEN_LOOKS)));
+        return Collections.min(List.of(began.plus(BETWEEN_LOOKS).remaining(), Cadence.pause(BETWEEN_LOOKS)));
     }
 
-    private boolean mayHaveChanged(Configuration now, long at) {
-        return at - read >= BETWEEN_READS.toNanos()
-                || !readBy.equals(Optional.of(now))
-                || reader.mayHaveChanged(now.settings());
+    private boolean mayHaveChanged(Configuration now) {
+        return nextRead.hasPassed() || !readBy.equals(Optional.of(now)) || reader.mayHaveChanged(now.settings());
     }
 
     /**

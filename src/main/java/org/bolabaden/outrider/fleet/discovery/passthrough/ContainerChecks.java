@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.support.names.Endpoint;
+import org.bolabaden.outrider.support.time.Deadline;
 
 /**
  * Connects to this node's containers that have a twin, since Traefik keeps the router of a container that has stopped
@@ -22,7 +23,7 @@ final class ContainerChecks {
 
     private final Map<Endpoint, Result> results = new HashMap<>();
 
-    private record Result(boolean everReached, boolean reached, long due) {}
+    private record Result(boolean everReached, boolean reached, Deadline due) {}
 
     /**
      * Checks those of the given containers whose connection check is due, and returns all that are down. Forgets
@@ -38,13 +39,13 @@ final class ContainerChecks {
     }
 
     private Result next(Endpoint container) {
-        Result last = results.getOrDefault(container, new Result(false, false, System.nanoTime()));
-        if (last.due() - System.nanoTime() > 0) {
+        Result last = results.getOrDefault(container, new Result(false, false, Deadline.now()));
+        if (!last.due().hasPassed()) {
             return last;
         }
         boolean reached = connects(container) || (last.reached() && connects(container));
         boolean ever = reached || last.everReached();
-        return new Result(ever, reached, System.nanoTime() + (ever ? BETWEEN : WHILE_NEVER_REACHED).toNanos());
+        return new Result(ever, reached, Deadline.after(ever ? BETWEEN : WHILE_NEVER_REACHED));
     }
 
     private static boolean connects(Endpoint container) {
