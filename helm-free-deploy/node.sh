@@ -28,7 +28,7 @@
 set -euo pipefail
 
 HERE=$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")
-for part in messages settings files secrets containers redis fleet/members fleet/ssh fleet/network fleet/luggage fleet/add fleet/remove; do
+for part in messages settings files secrets containers redis fleet/members fleet/ssh fleet/network fleet/payload fleet/add fleet/remove; do
     # shellcheck source=/dev/null
     . "$HERE/lib/$part.sh"
 done

@@ -110,7 +110,7 @@ final class DiscoveredCommand extends JsonCommand {
                     .printf(
                             "%s  %s%n",
                             name, hop.reason().isEmpty() ? "PROXY, with the visitor's address" : "by headers");
-            hop.detour().ifPresent(way -> terminal.say("  no direct link: the requests go by way of " + way));
+            hop.detour().ifPresent(via -> terminal.say("  no direct link: the requests go by way of " + via));
             if (!hop.reason().isEmpty()) {
                 terminal.say("  " + hop.reason());
             }

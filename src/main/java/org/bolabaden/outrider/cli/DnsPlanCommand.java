@@ -55,8 +55,9 @@ final class DnsPlanCommand extends JsonCommand {
         status.edge().ifPresent(why -> out.println(terminal.bad("this node's own proxies do not answer: " + why)));
         for (DnsStatus.OfSet set : status.sets()) {
             SetPlan plan = set.plan();
-            String sign = plan.standing().isRight() ? terminal.good("✔") : terminal.bad("✘");
-            out.printf("%s %-40s %-10s %s%n", sign, plan.key(), plan.standing().word(), plan.reason());
+            String symbol = plan.standing().isRight() ? terminal.good("✔") : terminal.bad("✘");
+            out.printf(
+                    "%s %-40s %-10s %s%n", symbol, plan.key(), plan.standing().word(), plan.reason());
             plan.changes().forEach(change -> out.println("    would " + change.words()));
             set.observed().forEach(record -> out.println(terminal.faint("    there: " + described(record))));
         }

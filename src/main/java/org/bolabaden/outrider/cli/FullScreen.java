@@ -24,7 +24,7 @@ final class FullScreen implements AutoCloseable {
     private static final String REST_OF_SCREEN = "J";
     private static final Pattern STTY = Pattern.compile("([0-9]{1,5}) ([0-9]{1,5})\\s*");
     private static final Pattern COLOUR = Pattern.compile("\\e\\[[0-9;]*m");
-    private static final Pattern SIGN = Pattern.compile(COLOUR.pattern() + "|.");
+    private static final Pattern SYMBOL = Pattern.compile(COLOUR.pattern() + "|.");
     private static final Pattern WORD = Pattern.compile(" *+[^ ]+");
     private static final String GOES_ON = "      ";
     private static final Size USUAL = new Size(24, 80);
@@ -97,7 +97,7 @@ final class FullScreen implements AutoCloseable {
                 .toList()) {
             int width = width(word);
             for (String part : width > room - GOES_ON.length()
-                    ? SIGN.matcher(word).results().map(MatchResult::group).toList()
+                    ? SYMBOL.matcher(word).results().map(MatchResult::group).toList()
                     : List.of(word)) {
                 boolean fits = width(text) + width(part) <= room;
                 if (!fits) {

@@ -16,7 +16,7 @@ final class OverviewText {
     private OverviewText() {}
 
     static void printHeadline(Terminal terminal, OverviewJson overview) {
-        terminal.say(terminal.strong(signed(terminal, overview.condition(), overview.headline())));
+        terminal.say(terminal.strong(marked(terminal, overview.condition(), overview.headline())));
     }
 
     /** Prints at most {@code most} causes, with notes about healthy things last. Drains are printed separately. */
@@ -25,7 +25,7 @@ final class OverviewText {
                 .filter(cause -> cause.condition().isBad() || cause.condition() == Condition.WELL)
                 .toList();
         causes.stream().limit(most).forEach(cause -> {
-            terminal.say(signed(terminal, cause.condition(), cause.sentence()) + ", for "
+            terminal.say(marked(terminal, cause.condition(), cause.sentence()) + ", for "
                     + lasting(Duration.between(cause.since(), Instant.now())));
             cause.why().lines().forEach(line -> terminal.say("    " + line));
             terminal.say("    → " + cause.next());
@@ -37,13 +37,13 @@ final class OverviewText {
         }
     }
 
-    static String signed(Terminal terminal, Condition condition, String text) {
-        String signed = condition.sign() + " " + text;
+    static String marked(Terminal terminal, Condition condition, String text) {
+        String marked = condition.symbol() + " " + text;
         return switch (condition) {
-            case DOWN -> terminal.bad(signed);
-            case TROUBLE -> terminal.doubtful(signed);
-            case WELL -> terminal.good(signed);
-            case UNKNOWN, PLANNED -> signed;
+            case DOWN -> terminal.bad(marked);
+            case TROUBLE -> terminal.doubtful(marked);
+            case WELL -> terminal.good(marked);
+            case UNKNOWN, PLANNED -> marked;
         };
     }
 
@@ -72,6 +72,6 @@ final class OverviewText {
                 .formatted(
                         one.began().truncatedTo(ChronoUnit.SECONDS),
                         lasting(one.lasted(Instant.now())) + (one.ended().isEmpty() ? " so far" : ""),
-                        signed(terminal, one.condition(), one.text()))));
+                        marked(terminal, one.condition(), one.text()))));
     }
 }

@@ -36,7 +36,7 @@ final class PeersCommand extends JsonCommand {
 
     private static List<String> notes(PeerJson.Peer peer) {
         List<String> notes = new ArrayList<>();
-        peer.heardBy().ifPresent(way -> notes.add("no direct link: it is heard by way of " + way));
+        peer.heardBy().ifPresent(relay -> notes.add("no direct link: it is heard by way of " + relay));
         peer.reason().ifPresent(notes::add);
         if (peer.sentToken()) {
             notes.add("runs an old Outrider that is sent the token of peers.token_file itself: upgrade it");

@@ -11,7 +11,7 @@ import java.util.concurrent.TimeUnit;
 final class ProgressMessage {
     private static final long PATIENCE_MS = 1_000;
     private static final long STEP_MS = 200;
-    private static final String SIGNS = "|/-\\";
+    private static final String SYMBOLS = "|/-\\";
 
     private ProgressMessage() {}
 
@@ -46,7 +46,7 @@ final class ProgressMessage {
                         .printf(
                                 "%s%c %s … %.0f s",
                                 terminal.anew(),
-                                SIGNS.charAt(step % SIGNS.length()),
+                                SYMBOLS.charAt(step % SYMBOLS.length()),
                                 what,
                                 (System.nanoTime() - begin) / 1e9);
                 terminal.err().flush();

@@ -2,7 +2,7 @@ package org.bolabaden.outrider.plan;
 
 import java.util.Set;
 import org.bolabaden.outrider.config.registry.NodeName;
-import org.bolabaden.outrider.config.registry.RouteLeg;
+import org.bolabaden.outrider.config.registry.RouteVariant;
 import org.bolabaden.outrider.config.registry.Weight;
 
 /**
@@ -23,10 +23,10 @@ public record HopShare(Weight weight, Set<ServerPlan.Caveat> caveats) {
     }
 
     /** Returns a node's weight in the HAProxy pool that forwards a route's HTTP or HTTPS requests to its owners. */
-    public static HopShare of(NodeName node, ServicePlan plan, RouteLeg leg) {
+    public static HopShare of(NodeName node, ServicePlan plan, RouteVariant variant) {
         return plan.servers().stream()
                 .filter(server ->
-                        server.backend().node().equals(node) && leg.edges().containsKey(node))
+                        server.backend().node().equals(node) && variant.edges().containsKey(node))
                 .findFirst()
                 .map(server -> new HopShare(
                         server.admin() == ServerPlan.Admin.READY ? server.weight() : Weight.ZERO, server.caveats()))

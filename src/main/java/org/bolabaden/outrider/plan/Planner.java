@@ -33,7 +33,7 @@ import org.bolabaden.outrider.health.verdicts.Verdict;
  * they serve reads, are a separate pool that {@link ReadPool} completes.
  */
 public final class Planner {
-    private final Known known;
+    private final Sources known;
     private final InstantSource clock;
     // Plans are made one at a time, but not always by the same thread.
     private volatile PlanCarryOver memory = PlanCarryOver.NONE;
@@ -49,7 +49,7 @@ public final class Planner {
      * @param overdue reports deferred events that are due, and returns when to look again; empty if only after a change
      * @param outliers the changes that outlier detection asks for
      */
-    public record Known(
+    public record Sources(
             LongSupplier nextPlan,
             Supplier<Routed> routed,
             HealthTracker board,
@@ -74,7 +74,7 @@ public final class Planner {
      */
     public record Made(PlanUpdate change, Optional<Instant> again) {}
 
-    public Planner(Known known, InstantSource clock) {
+    public Planner(Sources known, InstantSource clock) {
         this.known = known;
         this.clock = clock;
     }

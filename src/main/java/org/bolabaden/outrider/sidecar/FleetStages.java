@@ -26,7 +26,7 @@ record FleetStages(PrimaryStage primaries, PeerStage peers, DrainStage drains, P
         PrimaryStage primaries = new PrimaryStage(sentinels, state, events, clock);
         primaries.connect(checks.addresses(), replan);
         PeerStage peers = configuration.peers();
-        checks.watch().connect(checks.engine(), () -> peers.fleet().vouched(), peers::publishSoon);
+        checks.watch().connect(checks.engine(), () -> peers.fleet().healthyRoutes(), peers::publishSoon);
         DrainStage drains = configuration.drains();
         PublicRecords records = new PublicRecords(
                 new PublicRecords.Seams(

@@ -41,7 +41,7 @@ class PlanLoop {
         this.plans = plans;
         this.stages = stages;
         this.builder = new Planner(
-                new Planner.Known(
+                new Planner.Sources(
                         stages.planned()::begin,
                         () -> Planner.Routed.of(stages.discovery().routing()),
                         stages.health(),

@@ -235,7 +235,7 @@ class SidecarWiring {
                         stages.outputs()::statuses,
                         poller,
                         () -> stages.actual().isPresent(),
-                        stages.discovery().vouching()::misrouted),
+                        stages.discovery().healthyRoutes()::misrouted),
                 stages.edgeCertificates(),
                 new BackendCertificates.Inputs(
                         stages.discovery()::watched,

@@ -93,13 +93,13 @@ class Chaos {
 
     /** Where it came in, when after the fault's beginning, and what it got. */
     private String told(Request visit, long began) {
-        String door = stage.nodes().stream()
+        String edge = stage.nodes().stream()
                 .filter(node -> node.address().equals(visit.address()))
                 .map(Node::name)
                 .findAny()
                 .orElse("no node");
         return "%+d ms: %s by %s, %s after %d ms"
-                .formatted(visit.began() - began, visit.asked(), door, visit.outcome(), visit.took());
+                .formatted(visit.began() - began, visit.asked(), edge, visit.outcome(), visit.took());
     }
 
     private List<Fault> possible(Node node) {

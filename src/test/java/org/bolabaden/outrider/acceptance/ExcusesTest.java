@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 /** Which lost requests the acceptance stories forgive. The fault happens at 1,000 ms, and Traefik starts at 2,000 ms. */
 class ExcusesTest {
     private static final String ADDRESS = "10.99.0.12";
-    private static final Door RESTARTED = new Door() {
+    private static final VisitedEdge RESTARTED = new VisitedEdge() {
         @Override
         public String address() {
             return ADDRESS;
@@ -31,10 +31,10 @@ class ExcusesTest {
 
     @Test
     void aStartingTraefikIsExcusedOnlyUntilItsFirstGoodAnswer() {
-        of(at(2_100, "404"), at(2_200, "200:node2")).lostNothingButAtTheDoorOf(RESTARTED, "site");
+        of(at(2_100, "404"), at(2_200, "200:node2")).lostNothingButAtTheEdgeOf(RESTARTED, "site");
 
         assertThatThrownBy(
-                        () -> of(at(2_200, "200:node2"), at(2_300, "404")).lostNothingButAtTheDoorOf(RESTARTED, "site"))
+                        () -> of(at(2_200, "200:node2"), at(2_300, "404")).lostNothingButAtTheEdgeOf(RESTARTED, "site"))
                 .isInstanceOf(AssertionError.class);
     }
 

@@ -44,7 +44,7 @@ class FailureStories {
                 .happens(() -> killAll(node))
                 .settlesWhen(() -> othersSee(node, "down"))
                 .mended(() -> startAll(node))
-                .lostNothingButAtTheDoorOf(node, TestCluster.SITE, TestCluster.DOZZLE);
+                .lostNothingButAtTheEdgeOf(node, TestCluster.SITE, TestCluster.DOZZLE);
     }
 
     private static void killAll(Node node) {
@@ -138,7 +138,7 @@ class FailureStories {
                     })
                     .settlesWhen(() -> node.program(what).isRunning())
                     .mended(() -> {})
-                    .lostNothingButAtTheDoorOf(node, TestCluster.SITE, TestCluster.DOZZLE);
+                    .lostNothingButAtTheEdgeOf(node, TestCluster.SITE, TestCluster.DOZZLE);
         }
     }
 

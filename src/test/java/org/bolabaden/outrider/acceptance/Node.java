@@ -25,7 +25,7 @@ import org.bolabaden.outrider.fleet.InstalledNode;
 import org.bolabaden.outrider.fleet.NodeOutrider;
 
 /** A node that the installer has made, with its owner's settings, two applications, and a disk and a clock that a story can spoil. */
-final class Node implements Door {
+final class Node implements VisitedEdge {
     /** The port of HAProxy's frontend for redis-main on each node. */
     static final int REDIS_FRONT = 6379;
 

@@ -25,7 +25,7 @@ public record Outcome(
         List<Request> visits,
         long lostWrites) {
     // From the start of Traefik's process to its first good answer. It listens only for the last part of that time.
-    private static final long DOOR_MILLIS = 3_000;
+    private static final long EDGE_MILLIS = 3_000;
     // A check every 2 s finds a silent node within 3.3 s. The rest is for Traefik's file and for a busy machine.
     private static final long SILENCE_MILLIS = 5_000;
     // From a verdict to a Traefik that has read it: its providersThrottleDuration, and a write.
@@ -94,7 +94,7 @@ public record Outcome(
      * Like {@link #lostNothingOf}, but excuses a Traefik that has just started, until it has served that URL once. Traefik listens
      * before it has read its files, and answers with 404 or its default certificate meanwhile.
      */
-    public Outcome lostNothingButAtTheDoorOf(Door started, String... sites) {
+    public Outcome lostNothingButAtTheEdgeOf(VisitedEdge started, String... sites) {
         long since = started.traefikSince();
         return lostNothingUnless(visit -> cameTooEarly(visit, started, since), sites);
     }
@@ -111,7 +111,7 @@ public record Outcome(
      * Like {@link #lostNothingOf}, but excuses both the requests forwarded to the host as it died and those that
      * reached its Traefik as it started.
      */
-    public Outcome lostNothingButOn(Door host, String... sites) {
+    public Outcome lostNothingButOn(VisitedEdge host, String... sites) {
         long since = host.traefikSince();
         return lostNothingUnless(visit -> wasHandedOn(visit) || cameTooEarly(visit, host, since), sites);
     }
@@ -122,10 +122,10 @@ public record Outcome(
                 && visit.began() <= done + SILENCE_MILLIS;
     }
 
-    private boolean cameTooEarly(Request visit, Door started, long since) {
+    private boolean cameTooEarly(Request visit, VisitedEdge started, long since) {
         return visit.address().equals(started.address())
                 && visit.began() >= since
-                && visit.began() <= since + DOOR_MILLIS
+                && visit.began() <= since + EDGE_MILLIS
                 && (visit.outcome().equals("404") || visit.outcome().startsWith("cut"))
                 && visits.stream().noneMatch(earlier -> earlier.began() >= since && wasServedBefore(earlier, visit));
     }
@@ -141,7 +141,7 @@ public record Outcome(
      * Like {@link #lostNothingOf}, but excuses requests that entered at that node: a slow node answers its own clients
      * late or not at all.
      */
-    public Outcome lostNothingAtOtherDoorsThan(Door node, String... sites) {
+    public Outcome lostNothingAtOtherDoorsThan(VisitedEdge node, String... sites) {
         return lostNothingUnless(visit -> visit.address().equals(node.address()), sites);
     }
 

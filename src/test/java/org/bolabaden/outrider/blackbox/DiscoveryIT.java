@@ -170,7 +170,7 @@ class DiscoveryIT {
 
     /** The owner's list sees the third node, whose own file for Traefik knows of no list. */
     @Test
-    void aListOfAddressesHoldsAtADoorWhoseSidecarIsStopped() {
+    void aListOfAddressesHoldsAtAnEdgeWhoseSidecarIsStopped() {
         String host = "nearby.example.org";
         node(1).run("nearby", rule(host), "127.0.0.35", PORT);
         awaitEverywhere(host, "/", "nearby on node1");

@@ -65,7 +65,7 @@ class OtlpIT {
     }
 
     @Test
-    void aVerdictsWayIsOneTraceFromTheCheckToHaproxy() {
+    void aVerdictIsOneTraceFromTheCheckToHaproxy() {
         backend.kill();
 
         Span verdict = await().atMost(PATIENCE)

@@ -10,7 +10,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.concurrent.locks.LockSupport;
 
-/** 1,000 requests a second, spread over some doors. A visitor sends ten requests over a connection, then opens another. */
+/** 1,000 requests a second, spread over some ports of proxies. A visitor sends ten requests over a connection, then opens another. */
 final class PacedLoad implements AutoCloseable {
     private static final int VISITORS = 100;
     private static final long PACE = Duration.ofMillis(100).toNanos();
@@ -22,26 +22,26 @@ final class PacedLoad implements AutoCloseable {
     private final long began = System.nanoTime();
     private volatile boolean stopped;
 
-    PacedLoad(List<Visitor.Door> doors) {
+    PacedLoad(List<Visitor.Target> targets) {
         for (int number = 0; number < VISITORS; number++) {
-            Visitor.Door door = doors.get(number % doors.size());
+            Visitor.Target target = targets.get(number % targets.size());
             long first = began + number * PACE / VISITORS;
-            visitors.execute(() -> visit(door, first));
+            visitors.execute(() -> visit(target, first));
         }
     }
 
     /** A visitor that is late catches up, so that a stall does not lower the rate. */
-    private void visit(Visitor.Door door, long first) {
+    private void visit(Visitor.Target target, long first) {
         long due = first;
         while (!stopped) {
-            try (Visitor visitor = new Visitor(door)) {
+            try (Visitor visitor = new Visitor(target)) {
                 for (int sent = 0; sent < PER_CONNECTION && visitor.isOpen(); sent++, due += PACE) {
                     LockSupport.parkNanos(due - System.nanoTime());
                     visitor.ask();
                     answered.increment();
                 }
             } catch (IOException failed) {
-                failures.merge(door.proxy() + ": " + failed.getMessage(), 1, Integer::sum);
+                failures.merge(target.proxy() + ": " + failed.getMessage(), 1, Integer::sum);
                 LockSupport.parkNanos(PACE);
             }
         }

@@ -130,7 +130,7 @@ class RedeployIT {
     }
 
     @Test
-    void whatDoesNotAnswerAfterwardsStaysOutAndTheWayOnIsSaid() {
+    void whatDoesNotAnswerAfterwardsStaysOutAndTheNextStepIsNamed() {
         here.kill();
         try {
             Artefact.Ended ended = redeploy("site", "true");

@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.apply.haproxy.HaproxyVersion;
-import org.bolabaden.outrider.blackbox.Visitor.Door;
+import org.bolabaden.outrider.blackbox.Visitor.Target;
 import org.bolabaden.outrider.fleet.traefik.TraefikProcess;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -79,7 +79,7 @@ class RemovalIT {
 
     @Test
     void tenRemovalsFailNoRequestAndCutNoSession() throws IOException {
-        PacedLoad load = new PacedLoad(doors(MAIN));
+        PacedLoad load = new PacedLoad(targets(MAIN));
         try (load) {
             removeService("first");
             removeService("second");
@@ -110,8 +110,8 @@ class RemovalIT {
     private void removeService(String service) throws IOException {
         holdSessions(service, listed.remove(service).getFirst());
         sidecar.services(services());
-        for (Door door : doors(service)) {
-            await().atMost(Sidecar.PATIENCE).until(() -> isGone(door));
+        for (Target target : targets(service)) {
+            await().atMost(Sidecar.PATIENCE).until(() -> isGone(target));
         }
     }
 
@@ -122,13 +122,13 @@ class RemovalIT {
         awaitAsListed(MAIN);
     }
 
-    /** Opens one lasting session to that server through each door. */
+    /** Opens one lasting session to that server through each proxy. */
     private void holdSessions(String service, HoldingServer server) {
-        for (Door door : doors(service)) {
+        for (Target target : targets(service)) {
             await().atMost(Sidecar.PATIENCE).pollInterval(Duration.ofMillis(1)).until(() -> {
-                Visitor visitor = new Visitor(door);
+                Visitor visitor = new Visitor(target);
                 if (visitor.hold().equals(server.name())) {
-                    return lasting.put(server.name() + " by " + door.proxy(), visitor) == null;
+                    return lasting.put(server.name() + " by " + target.proxy(), visitor) == null;
                 }
                 visitor.close();
                 return false;
@@ -139,26 +139,26 @@ class RemovalIT {
     private void awaitAsListed(String service) {
         Set<String> names =
                 listed.get(service).stream().map(HoldingServer::name).collect(Collectors.toSet());
-        for (Door door : doors(service)) {
+        for (Target target : targets(service)) {
             await().atMost(Sidecar.PATIENCE)
                     .ignoreExceptions()
-                    .untilAsserted(
-                            () -> assertThat(answerers(door)).as(door.proxy()).isSubsetOf(names));
+                    .untilAsserted(() ->
+                            assertThat(answerers(target)).as(target.proxy()).isSubsetOf(names));
         }
     }
 
-    private static Set<String> answerers(Door door) throws IOException {
+    private static Set<String> answerers(Target target) throws IOException {
         Set<String> names = new HashSet<>();
         for (int request = 0; request < 30; request++) {
-            try (Visitor visitor = new Visitor(door)) {
+            try (Visitor visitor = new Visitor(target)) {
                 names.add(visitor.ask());
             }
         }
         return names;
     }
 
-    private static boolean isGone(Door door) {
-        try (Visitor visitor = new Visitor(door)) {
+    private static boolean isGone(Target target) {
+        try (Visitor visitor = new Visitor(target)) {
             visitor.ask();
             return false;
         } catch (IOException refused) {
@@ -166,12 +166,12 @@ class RemovalIT {
         }
     }
 
-    private List<Door> doors(String service) {
+    private List<Target> targets(String service) {
         String host = service + ".example.org";
         return List.of(
-                new Door("HAProxy tcp", tcpPorts.get(service), host),
-                new Door("HAProxy http", httpPort, host),
-                new Door("Traefik", traefik.port("web"), host));
+                new Target("HAProxy tcp", tcpPorts.get(service), host),
+                new Target("HAProxy http", httpPort, host),
+                new Target("Traefik", traefik.port("web"), host));
     }
 
     private void list(String service, int backends) throws IOException {

@@ -14,16 +14,16 @@ import java.util.List;
 /** One connection to a {@link HoldingServer} through a proxy. Unlike a browser it never sends a request again. */
 final class Visitor implements AutoCloseable {
     /** A port of a proxy, and the host that is asked for there. */
-    record Door(String proxy, int port, String host) {}
+    record Target(String proxy, int port, String host) {}
 
-    private final Door door;
+    private final Target target;
     private final Socket socket;
     private final BufferedReader in;
     private boolean open = true;
 
-    Visitor(Door door) throws IOException {
-        this.door = door;
-        socket = new Socket(InetAddress.getLoopbackAddress(), door.port());
+    Visitor(Target target) throws IOException {
+        this.target = target;
+        socket = new Socket(InetAddress.getLoopbackAddress(), target.port());
         socket.setSoTimeout((int) Sidecar.PATIENCE.toMillis());
         in = new BufferedReader(new InputStreamReader(socket.getInputStream(), US_ASCII));
     }
@@ -39,7 +39,7 @@ final class Visitor implements AutoCloseable {
     }
 
     private String ask(String what) throws IOException {
-        socket.getOutputStream().write(("GET " + what + "\r\nHost: " + door.host() + "\r\n\r\n").getBytes(US_ASCII));
+        socket.getOutputStream().write(("GET " + what + "\r\nHost: " + target.host() + "\r\n\r\n").getBytes(US_ASCII));
         List<String> head = new ArrayList<>();
         for (String line = in.readLine(); line != null && !line.isEmpty(); line = in.readLine()) {
             head.add(line);

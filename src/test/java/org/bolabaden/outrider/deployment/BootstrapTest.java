@@ -328,7 +328,7 @@ class BootstrapTest {
         HttpClient client = HttpClient.newHttpClient();
         HttpRequest request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + ping + "/ping"))
                 .build();
-        // It opens its doors a moment before it knows what to answer there.
+        // It opens its ports a moment before it knows what to answer there.
         await().atMost(Duration.ofSeconds(30))
                 .until(() -> accepts(ping)
                         && client.send(request, HttpResponse.BodyHandlers.ofString())

@@ -22,16 +22,17 @@ import org.bolabaden.outrider.support.files.DirectoryListing;
 final class KeySearch {
     private static final int PART = 20;
 
-    private final Set<String> signs = new HashSet<>();
+    private final Set<String> fragments = new HashSet<>();
 
     /** Of SEC1 keys on P-256, whose secret is the 32 bytes after the first seven. */
     KeySearch(List<TestAuthority.Issued> issued) {
         for (TestAuthority.Issued one : issued) {
             byte[] secret = secret(one);
-            signs.add(HexFormat.of().formatHex(secret, 0, PART));
+            fragments.add(HexFormat.of().formatHex(secret, 0, PART));
             // In a longer text the secret may begin at any of the three bytes that four characters stand for.
             for (int skipped = 0; skipped < 3; skipped++) {
-                signs.add(Base64.getEncoder().encodeToString(Arrays.copyOfRange(secret, skipped, skipped + PART + 1)));
+                fragments.add(
+                        Base64.getEncoder().encodeToString(Arrays.copyOfRange(secret, skipped, skipped + PART + 1)));
             }
         }
     }
@@ -46,7 +47,7 @@ final class KeySearch {
     /** The names of the texts that hold one of the keys. */
     Set<String> in(Map<String, String> texts) {
         return texts.entrySet().stream()
-                .filter(text -> signs.stream().anyMatch(text.getValue().replaceAll("\\s|\\\\n", "")::contains))
+                .filter(text -> fragments.stream().anyMatch(text.getValue().replaceAll("\\s|\\\\n", "")::contains))
                 .map(Map.Entry::getKey)
                 .collect(Collectors.toCollection(TreeSet::new));
     }

@@ -43,10 +43,10 @@ class MissingLinkIT {
         change.accept(cedar.name(), alder.privateAddress());
     }
 
-    private void awaitDetour(String way) {
+    private void awaitDetour(String via) {
         eventually(() -> assertThat(
                         Reports.hop(alder, cedar, "https").path("detour").asText(""))
-                .isEqualTo(way));
+                .isEqualTo(via));
     }
 
     private void assertNoStrangerPassesAGuardAtAlder() {

@@ -24,7 +24,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * Backends whose health path passes while visitors' requests fail. alder is a door with Traefik's counters alone, and cedar one with
+ * Backends whose health path passes while visitors' requests fail. alder is an edge with Traefik's counters alone, and cedar one with
  * HAProxy's alone. All sites fail at once, each in its own way, so that the tests wait together.
  */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
@@ -53,13 +53,13 @@ class VisitorsResultsIT {
         PROVOKED_AT_A_LOCAL(true, 3, Mood.WELL, 3, 2);
 
         private final boolean written;
-        private final int door;
+        private final int edge;
         private final Mood mood;
         private final List<Integer> nodes;
 
-        Case(boolean written, int door, Mood mood, Integer... nodes) {
+        Case(boolean written, int edge, Mood mood, Integer... nodes) {
             this.written = written;
-            this.door = door;
+            this.edge = edge;
             this.mood = mood;
             this.nodes = List.of(nodes);
         }
@@ -76,8 +76,8 @@ class VisitorsResultsIT {
             return 9400 + ordinal();
         }
 
-        FleetNode door() {
-            return fleet.node(door);
+        FleetNode edge() {
+            return fleet.node(edge);
         }
 
         FleetNode sick() {
@@ -85,14 +85,14 @@ class VisitorsResultsIT {
         }
 
         String url(String path) {
-            return "http://" + host() + (written && door == 3 ? ":" + HAPROXY_PORT : "") + path;
+            return "http://" + host() + (written && edge == 3 ? ":" + HAPROXY_PORT : "") + path;
         }
     }
 
     @BeforeAll
     static void start() throws IOException {
         fleet = new Fleet(directory, 3);
-        setUpDoors(fleet.node(1), fleet.node(3));
+        setUpEdges(fleet.node(1), fleet.node(3));
         Stream.of(Case.values()).forEach(VisitorsResultsIT::run);
         fleet.services(Stream.of(Case.values())
                 .filter(site -> site.written)
@@ -101,22 +101,22 @@ class VisitorsResultsIT {
         fleet.start();
         Reports.awaitHop(fleet.node(3), fleet.node(2), "proxy");
         for (Case site : Case.values()) {
-            eventually(() -> assertThat(site.door()
+            eventually(() -> assertThat(site.edge()
                             .outrider()
                             .json("/api/v1/services/" + site.host())
                             .findValuesAsText("status"))
                     .filteredOn("up"::equals)
                     .hasSize(site.nodes.size()));
-            fleet.visitor(Source.STRANGER).awaitStatus(200, site.door(), site.url("/"));
+            fleet.visitor(Source.STRANGER).awaitStatus(200, site.edge(), site.url("/"));
         }
         for (Case site : Case.values()) {
             SICK.get(site).becomes(site.mood);
             String second = site.url(site.mood == Mood.WELL ? "/boom" : "/cart");
-            CROWDS.put(site, new Crowd(fleet, site.door(), Duration.ofMillis(100), site.url("/cart"), second));
+            CROWDS.put(site, new Crowd(fleet, site.edge(), Duration.ofMillis(100), site.url("/cart"), second));
         }
     }
 
-    private static void setUpDoors(FleetNode alder, FleetNode cedar) {
+    private static void setUpEdges(FleetNode alder, FleetNode cedar) {
         for (FleetNode node : fleet.nodes()) {
             // On a busy machine a check must not take a backend out before its visitors' results do.
             node.outrider().set("health_checks", "{timeout: 5s, flap: off}");
@@ -176,7 +176,7 @@ class VisitorsResultsIT {
     }
 
     private static List<String> events(Case site, String event) {
-        return site.door()
+        return site.edge()
                 .outrider()
                 .log()
                 .lines()
@@ -202,13 +202,13 @@ class VisitorsResultsIT {
     @Order(2)
     void aSiteWithoutATwinStaysInServiceAndStatusSaysThatItIsFailing() {
         String status = Reports.awaitOutput(
-                Case.ALONE.door(), "status", Case.ALONE.host() + " is failing", "GET / answers 500");
+                Case.ALONE.edge(), "status", Case.ALONE.host() + " is failing", "GET / answers 500");
 
         assertThat(status).doesNotContain("All is well");
         assertThat(CROWDS.get(Case.ALONE).latest(5))
                 .allMatch(answer -> answer.body().equals("birch"));
         assertThat(events(Case.ALONE, "site_failing")).isNotEmpty();
-        assertThat(Case.ALONE.door().outrider().get("/metrics").body())
+        assertThat(Case.ALONE.edge().outrider().get("/metrics").body())
                 .containsPattern("outrider_service_failing\\{service=\"alone.example.org\",?} 1")
                 .containsPattern("outrider_backend_ejected\\{.*haproxy-fails.example.org.*} 1");
     }

@@ -1,6 +1,6 @@
 package org.bolabaden.outrider.fuzz;
 
-/** A parser behind one door. */
+/** One entry to a parser. */
 @FunctionalInterface
 public interface Parser {
     /**

@@ -84,7 +84,7 @@ record Probes(Dice dice, Installation installation) {
         return probes;
     }
 
-    /** Where one node alone has an entry point for the LAN at port 443, the LAN does not find one door at all nodes. */
+    /** Where one node alone has an entry point for the LAN at port 443, the LAN does not find the same entry point at all nodes. */
     private List<Source> sources() {
         return installation.has(Trait.INTERNAL_AT_443)
                 ? List.of(Source.STRANGER, Source.CDN)

@@ -195,10 +195,10 @@ final class Node {
     private void ask(Node other) {
         NodeName peer = new NodeName(other.name());
         Process mine = process.orElseThrow();
-        long way = world.network().delay(number, other.number);
+        long travel = world.network().delay(number, other.number);
         boolean there = world.network().reaches(number, other.number)
                 && !world.backends().isOff(other.number);
-        mine.later(there ? 2 * way : SECOND, () -> {
+        mine.later(there ? 2 * travel : SECOND, () -> {
             boolean still = there && world.network().open(other.number, number);
             Optional<byte[]> said =
                     still ? other.sidecar.map(one -> NodeReportJson.write(one.view())) : Optional.empty();

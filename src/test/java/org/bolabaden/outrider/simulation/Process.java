@@ -146,35 +146,36 @@ final class Process implements SimulatedMachine {
         int to = world.hostOf(host);
         long patience = backend.check().schedule().timeout().toNanos();
         Instant at = clock().instant();
-        long way = world.network().delay(node.number(), to);
+        long travel = world.network().delay(node.number(), to);
         if (!world.network().open(node.number(), to)) {
             later(patience, () -> answer.accept(failed(backend, at, FailureReason.Kind.CONNECT_TIMEOUT, 0, patience)));
             return;
         }
-        world.time().in(way, () -> {
+        world.time().in(travel, () -> {
             Optional<FailureReason.Kind> failure =
                     world.answer(host, backend.address().port());
             long back = world.network().delay(to, node.number());
             boolean silent =
                     failure.filter(FailureReason.Kind.CONNECT_TIMEOUT::equals).isPresent()
                             || !world.network().open(to, node.number())
-                            || way + back > patience;
+                            || travel + back > patience;
             boolean hangs =
                     failure.filter(FailureReason.Kind.RESPONSE_TIMEOUT::equals).isPresent();
             if (silent) {
                 later(
-                        patience - way,
+                        patience - travel,
                         () -> answer.accept(failed(backend, at, FailureReason.Kind.CONNECT_TIMEOUT, 0, patience)));
             } else if (hangs) {
                 later(
-                        patience - way,
+                        patience - travel,
                         () -> answer.accept(
-                                failed(backend, at, FailureReason.Kind.RESPONSE_TIMEOUT, way + back, patience)));
+                                failed(backend, at, FailureReason.Kind.RESPONSE_TIMEOUT, travel + back, patience)));
             } else {
                 later(
                         back,
-                        () -> answer.accept(failure.map(kind -> failed(backend, at, kind, way + back, way + back))
-                                .orElseGet(() -> result(backend, at, Optional.empty(), way + back, way + back, 200))));
+                        () -> answer.accept(failure.map(kind -> failed(backend, at, kind, travel + back, travel + back))
+                                .orElseGet(() ->
+                                        result(backend, at, Optional.empty(), travel + back, travel + back, 200))));
             }
         });
     }

@@ -138,7 +138,7 @@ public final class SimulatedSidecar {
                 machine,
                 machine.clock());
         maker = new Planner(
-                new Planner.Known(
+                new Planner.Sources(
                         () -> ++sequence,
                         () -> new Planner.Routed(running(), PlannedRouting.NONE),
                         board,

@@ -29,7 +29,7 @@ public final class Namesakes {
     private static final int WAITS_BETWEEN_QUESTIONS = 5;
 
     private final SequencedSet<InetAddress> ours = new LinkedHashSet<>();
-    private Map<String, Question> questions = Map.of();
+    private Map<String, OwnerCheck> questions = Map.of();
 
     /**
      * Tracks whether a DNS record with this node's name but another address belongs to a running machine. This node
@@ -38,13 +38,13 @@ public final class Namesakes {
      * @param asked since when the record is marked as leaving
      * @param answered when that mark was last found removed
      */
-    private record Question(Optional<Instant> asked, Optional<Instant> answered) {
-        static final Question NEW = new Question(Optional.empty(), Optional.empty());
+    private record OwnerCheck(Optional<Instant> asked, Optional<Instant> answered) {
+        static final OwnerCheck NEW = new OwnerCheck(Optional.empty(), Optional.empty());
 
-        Question seeing(ZoneRecord record, Instant now) {
+        OwnerCheck seeing(ZoneRecord record, Instant now) {
             return record.mark().leaving()
-                    ? new Question(Optional.of(asked.orElse(now)), answered)
-                    : new Question(Optional.empty(), asked.isPresent() ? Optional.of(now) : answered);
+                    ? new OwnerCheck(Optional.of(asked.orElse(now)), answered)
+                    : new OwnerCheck(Optional.empty(), asked.isPresent() ? Optional.of(now) : answered);
         }
     }
 
@@ -57,12 +57,14 @@ public final class Namesakes {
     public synchronized List<SetPlan> plan(
             DesiredRecords wanted, List<ZoneRecord> observed, Instant now, Duration wait) {
         wanted.wishes().values().forEach(wish -> wish.knownAddress().ifPresent(this::remember));
-        Map<String, Question> known = new HashMap<>();
+        Map<String, OwnerCheck> known = new HashMap<>();
         observed.stream()
                 .filter(record -> record.mark().isOf(wanted.node()) && !ours.contains(record.address()))
                 .forEach(record -> known.put(
                         record.toString(),
-                        questions.getOrDefault(record.toString(), Question.NEW).seeing(record, now)));
+                        questions
+                                .getOrDefault(record.toString(), OwnerCheck.NEW)
+                                .seeing(record, now)));
         questions = known;
         List<ZoneRecord> certain = observed.stream()
                 .filter(record -> !known.containsKey(record.toString()))
@@ -116,7 +118,7 @@ public final class Namesakes {
                 .orElse(plan);
     }
 
-    private static SetPlan step(ZoneRecord record, Question question, Instant now, Duration wait) {
+    private static SetPlan step(ZoneRecord record, OwnerCheck question, Instant now, Duration wait) {
         String address = record.address().getHostAddress();
         String name = record.mark().node().orElseThrow();
         String doubt =

@@ -7,7 +7,7 @@ import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.BackendId;
 import org.bolabaden.outrider.config.registry.Forwarding;
 import org.bolabaden.outrider.config.registry.HopNames;
-import org.bolabaden.outrider.config.registry.RouteLeg;
+import org.bolabaden.outrider.config.registry.RouteVariant;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.ServiceName;
 import org.bolabaden.outrider.config.registry.Weight;
@@ -27,7 +27,7 @@ final class HopBackends {
 
     /** Returns the names of the HAProxy backends that carry a service's PROXY hop, the one for HTTPS first. */
     static Stream<String> names(Service service) {
-        return pooled(service).map(leg -> HopNames.ofPool(service.name(), leg.scheme()));
+        return pooled(service).map(variant -> HopNames.ofPool(service.name(), variant.scheme()));
     }
 
     /** Returns the pool's server for the node that owns the backend. */
@@ -40,32 +40,33 @@ final class HopBackends {
         List<Forwarding.Target> targets =
                 plan.forwarding().listener().map(Forwarding.Listener::targets).orElse(List.of());
         return plan.services().values().stream()
-                .flatMap(service -> pooled(service.service()).map(leg -> pool(service, leg, targets, actual)))
+                .flatMap(service -> pooled(service.service()).map(variant -> pool(service, variant, targets, actual)))
                 .filter(pool -> !pool.servers().isEmpty());
     }
 
-    private static Stream<RouteLeg> pooled(Service service) {
+    private static Stream<RouteVariant> pooled(Service service) {
         return service.route().stream()
-                .flatMap(route -> route.legs().stream())
-                .filter(leg -> leg.way() == RouteLeg.Way.PROXY_POOL);
+                .flatMap(route -> route.variants().stream())
+                .filter(variant -> variant.hopKind() == RouteVariant.HopKind.PROXY_POOL);
     }
 
     private static DesiredState.Pool pool(
-            ServicePlan plan, RouteLeg leg, List<Forwarding.Target> targets, ActualState actual) {
+            ServicePlan plan, RouteVariant variant, List<Forwarding.Target> targets, ActualState actual) {
         List<DesiredState.Server> servers = targets.stream()
-                .filter(target -> target.scheme() == leg.scheme())
-                .map(target -> server(plan, leg, target))
+                .filter(target -> target.scheme() == variant.scheme())
+                .map(target -> server(plan, variant, target))
                 .filter(server -> actual.server(server.ref()).isPresent())
                 .toList();
         return new DesiredState.Pool(servers, List.of(), false, false);
     }
 
-    private static DesiredState.Server server(ServicePlan plan, RouteLeg leg, Forwarding.Target target) {
+    private static DesiredState.Server server(ServicePlan plan, RouteVariant variant, Forwarding.Target target) {
         ServiceName service = plan.service().name();
-        HopShare share = HopShare.of(target.node(), plan, leg);
+        HopShare share = HopShare.of(target.node(), plan, variant);
         return new DesiredState.Server(
                 new ServerRef(
-                        HopNames.ofPool(service, leg.scheme()), target.node().value()),
+                        HopNames.ofPool(service, variant.scheme()),
+                        target.node().value()),
                 new BackendId(service, Endpoint.of(target.edge())),
                 share.weight().value() > 0 ? ServerPlan.Admin.READY : ServerPlan.Admin.DRAIN,
                 share.weight(),

@@ -74,7 +74,7 @@ record NewServerOptions(
 
     private static ServerReach sayable(ServerOptions options) {
         return options.sayable()
-                ? new ServerReach.Known(options)
+                ? new ServerReach.LikeNeighbours(options)
                 : new ServerReach.Unknown("an option has a variable, a blank or a quote in it", options);
     }
 

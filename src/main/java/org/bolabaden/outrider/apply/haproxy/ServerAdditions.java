@@ -89,7 +89,7 @@ final class ServerAdditions {
                 continue;
             }
             switch (known.found().ours() ? unlessByReload(pass.reach(add), actual.worker()) : pass.reach(add)) {
-                case ServerReach.Known like ->
+                case ServerReach.LikeNeighbours like ->
                     reached.put(
                             add.server(),
                             add.reached(like.options(), known.found().ours() ? add.initial() : weight(add, actual)));

@@ -6,7 +6,7 @@ sealed interface ServerReach {
     ServerOptions options();
 
     /** The server is reached like its neighbours, so it can be added at run time. */
-    record Known(ServerOptions options) implements ServerReach {}
+    record LikeNeighbours(ServerOptions options) implements ServerReach {}
 
     /**
      * The server may need other options than its neighbours, so the operator must write it into haproxy.cfg.

@@ -14,7 +14,7 @@ public record ServerRef(String backend, String server) {
     // Names follow HAProxy's own rule, and fit a host of 253 characters with a port. The rule also keeps ';', spaces
     // and line breaks out of commands.
     private static final int LONGEST = 300;
-    private static final String SIGNS = "_.:-";
+    private static final String SYMBOLS = "_.:-";
 
     public ServerRef {
         requireName(backend);
@@ -32,7 +32,7 @@ public record ServerRef(String backend, String server) {
     static boolean isName(String name) {
         for (int at = 0; at < name.length(); at++) {
             char c = name.charAt(at);
-            if (!(c <= 'z' && Character.isLetterOrDigit(c)) && SIGNS.indexOf(c) < 0) {
+            if (!(c <= 'z' && Character.isLetterOrDigit(c)) && SYMBOLS.indexOf(c) < 0) {
                 return false;
             }
         }

@@ -83,8 +83,8 @@ final class OutputSecrets {
                 .flatMap(rules -> rules);
     }
 
-    private static Optional<String> found(String kind, String text, Stream<String> signs) {
-        return signs.filter(sign -> !sign.isEmpty()).distinct().anyMatch(text::contains)
+    private static Optional<String> found(String kind, String text, Stream<String> secrets) {
+        return secrets.filter(secret -> !secret.isEmpty()).distinct().anyMatch(text::contains)
                 ? Optional.of(kind)
                 : Optional.empty();
     }

@@ -14,28 +14,28 @@ import org.bolabaden.outrider.cli.importing.HaproxyRule.Stage;
  * works out what HAProxy does with each sample request.
  */
 final class HaproxyEntrance {
-    private final List<HaproxyDoor> doors;
+    private final List<HaproxyListener> listeners;
     private final Function<String, Optional<HaproxyProxy>> backends;
     private final Map<List<RequestWalk>, RequestFate> fates = new HashMap<>();
 
     /**
      * Creates the model of how HAProxy routes the requests that arrive at the given frontend ports.
      *
-     * @param doors a single port, or the port with TLS and then the plain one
+     * @param listeners a single port, or the port with TLS and then the plain one
      */
-    HaproxyEntrance(List<HaproxyDoor> doors, Function<String, Optional<HaproxyProxy>> backends) {
-        this.doors = doors;
+    HaproxyEntrance(List<HaproxyListener> listeners, Function<String, Optional<HaproxyProxy>> backends) {
+        this.listeners = listeners;
         this.backends = backends;
     }
 
-    HaproxyDoor first() {
-        return doors.getFirst();
+    HaproxyListener first() {
+        return listeners.getFirst();
     }
 
     /** Returns the ACL tests of the given class in the rules of these frontends and their backends, with duplicates. */
     <T extends Acl> Stream<T> tests(Class<T> kind) {
-        return doors.stream()
-                .map(HaproxyDoor::frontend)
+        return listeners.stream()
+                .map(HaproxyListener::frontend)
                 .flatMap(front -> Stream.concat(
                         Stream.of(front), front.targets().distinct().flatMap(name -> backends.apply(name).stream())))
                 .flatMap(proxy -> proxy.rules().stream())
@@ -47,23 +47,24 @@ final class HaproxyEntrance {
     /** Returns a function that gives HAProxy's treatment of that host's requests for each path. */
     Function<String, RequestFate> of(String host) {
         // Most rules are for other hosts, so they are filtered out once for all paths.
-        List<List<HaproxyRule>> rules = doors.stream()
-                .map(door -> HaproxyRule.given(door.frontend().rules(), new SampleRequest(host, "", door.tls())))
+        List<List<HaproxyRule>> rules = listeners.stream()
+                .map(listener ->
+                        HaproxyRule.given(listener.frontend().rules(), new SampleRequest(host, "", listener.tls())))
                 .toList();
         return path -> fates.computeIfAbsent(
-                IntStream.range(0, doors.size())
-                        .mapToObj(at -> walk(doors.get(at), rules.get(at), host, path))
+                IntStream.range(0, listeners.size())
+                        .mapToObj(at -> walk(listeners.get(at), rules.get(at), host, path))
                         .toList(),
                 this::fate);
     }
 
-    private RequestWalk walk(HaproxyDoor door, List<HaproxyRule> rules, String host, String path) {
+    private RequestWalk walk(HaproxyListener listener, List<HaproxyRule> rules, String host, String path) {
         return RequestWalk.of(
-                new SampleRequest(host, path, door.tls()),
+                new SampleRequest(host, path, listener.tls()),
                 rules,
                 name -> backends.apply(name)
                         .filter(backend -> backend.section().number()
-                                != door.frontend().section().number())
+                                != listener.frontend().section().number())
                         .map(backend -> backend.rules().stream()
                                 .filter(rule -> rule.stage() != Stage.ROUTE)
                                 .toList())
@@ -72,6 +73,6 @@ final class HaproxyEntrance {
 
     private RequestFate fate(List<RequestWalk> walks) {
         RequestFate fate = RequestFate.of(walks.getFirst(), first(), backends);
-        return walks.size() == 1 ? fate : fate.beside(RequestFate.of(walks.getLast(), doors.getLast(), backends));
+        return walks.size() == 1 ? fate : fate.beside(RequestFate.of(walks.getLast(), listeners.getLast(), backends));
     }
 }

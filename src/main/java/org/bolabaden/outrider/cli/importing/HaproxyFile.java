@@ -36,17 +36,17 @@ final class HaproxyFile {
     }
 
     List<Finding> read() {
-        List<HaproxyDoor> doors = sections.stream()
+        List<HaproxyListener> listeners = sections.stream()
                 .filter(section -> section.isFrontend() && !section.isDisabled())
-                .flatMap(section -> HaproxyDoor.of(proxy(section, section.isHttp())).stream())
+                .flatMap(section -> HaproxyListener.of(proxy(section, section.isHttp())).stream())
                 .toList();
-        List<HaproxyDoor> web = doors.stream()
-                .filter(door -> door.frontend().section().isHttp())
+        List<HaproxyListener> web = listeners.stream()
+                .filter(listener -> listener.frontend().section().isHttp())
                 .toList();
-        found.addAll(new HttpDoors(file, this::services).read(web, this::leadsToServers));
-        doors.stream()
-                .filter(door -> !door.frontend().section().isHttp())
-                .forEach(door -> found.addAll(services(List.of(door))));
+        found.addAll(new HttpListeners(file, this::services).read(web, this::leadsToServers));
+        listeners.stream()
+                .filter(listener -> !listener.frontend().section().isHttp())
+                .forEach(listener -> found.addAll(services(List.of(listener))));
         sections.stream()
                 .flatMap(HaproxyFile::unknownForAll)
                 .forEach(line -> drafts().forEach(draft -> draft.close(line.toString())));
@@ -62,16 +62,16 @@ final class HaproxyFile {
         return Optional.ofNullable(backends.get(name)).map(section -> proxy(section, http));
     }
 
-    private boolean leadsToServers(HaproxyDoor door) {
-        return door.frontend()
+    private boolean leadsToServers(HaproxyListener listener) {
+        return listener.frontend()
                 .targets()
                 .flatMap(name -> backend(name, true).stream())
                 .anyMatch(backend -> !backend.asBackend().backends.isEmpty());
     }
 
-    private List<Finding> services(List<HaproxyDoor> doors) {
-        boolean http = doors.getFirst().frontend().section().isHttp();
-        return EntranceServices.of(file, new HaproxyEntrance(doors, name -> backend(name, http)));
+    private List<Finding> services(List<HaproxyListener> listeners) {
+        boolean http = listeners.getFirst().frontend().section().isHttp();
+        return EntranceServices.of(file, new HaproxyEntrance(listeners, name -> backend(name, http)));
     }
 
     private Stream<ServiceDraft> drafts() {

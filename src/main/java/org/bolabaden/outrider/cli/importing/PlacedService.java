@@ -58,8 +58,8 @@ record PlacedService(String host, String path, RequestFate meant, RequestFate fa
     }
 
     /** Builds the service for services.yaml, for one host and path or for several that HAProxy treats alike. */
-    ServiceDraft draft(String file, HaproxyDoor door, RuleHosts reach) {
-        ProxySection frontend = door.frontend().section();
+    ServiceDraft draft(String file, HaproxyListener listener, RuleHosts reach) {
+        ProxySection frontend = listener.frontend().section();
         String name = fate.isServed() ? fate.backend() : frontend.name();
         int line = fate.line().map(Line::number).orElse(frontend.number());
         ServiceDraft draft = new ServiceDraft(

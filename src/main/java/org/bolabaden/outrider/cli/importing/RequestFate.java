@@ -19,7 +19,8 @@ record RequestFate(Optional<Line> line, String backend, boolean toHttps, Service
      *
      * @param backends gives the backend of each name, if the file has it and it is not disabled
      */
-    static RequestFate of(RequestWalk walk, HaproxyDoor door, Function<String, Optional<HaproxyProxy>> backends) {
+    static RequestFate of(
+            RequestWalk walk, HaproxyListener listener, Function<String, Optional<HaproxyProxy>> backends) {
         ServiceDraft draft = ServiceDraft.part();
         Optional<Line> line = walk.end().map(HaproxyRule::line);
         Optional<HaproxyProxy> backend = walk.backend()
@@ -33,9 +34,12 @@ record RequestFate(Optional<Line> line, String backend, boolean toHttps, Service
                     walk.end().filter(rule -> rule.action() == Action.TO_HTTPS).isPresent(),
                     draft);
         }
-        Stream.of(door.draft(), door.frontend().asFrontend(), backend.get().asBackend())
+        Stream.of(
+                        listener.draft(),
+                        listener.frontend().asFrontend(),
+                        backend.get().asBackend())
                 .forEach(draft::adopt);
-        RuleKeys keys = new RuleKeys(door, draft);
+        RuleKeys keys = new RuleKeys(listener, draft);
         walk.end().ifPresent(keys::route);
         walk.steps().forEach(keys::say);
         return new RequestFate(line, backend.get().section().name(), false, draft);

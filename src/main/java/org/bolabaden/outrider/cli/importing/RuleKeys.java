@@ -11,9 +11,9 @@ import org.bolabaden.outrider.cli.importing.ProxySection.Line;
  * Converts the effects of haproxy.cfg's rules on a request into keys of services.yaml. If a rule cannot be converted,
  * the imported service refuses all clients. Pure.
  *
- * @param door the port at which the request came in
+ * @param listener the port at which the request came in
  */
-record RuleKeys(HaproxyDoor door, ServiceDraft draft) {
+record RuleKeys(HaproxyListener listener, ServiceDraft draft) {
     /**
      * A temporary key that holds a stripped prefix while requests are compared. {@link PlacedService} turns it into
      * {@code strip_path}.
@@ -107,7 +107,7 @@ record RuleKeys(HaproxyDoor door, ServiceDraft draft) {
 
     private boolean isSetByOurEdges(String header) {
         return header.matches(
-                "(?i)X-Forwarded-(Proto: (" + (door.tls() ? "https" : "http") + "|%\\[ssl_fc,iif\\(https,http\\)])"
-                        + "|Port: (" + door.port() + "|%\\[dst_port])|Host: %\\[(req\\.)?hdr\\(host\\)])");
+                "(?i)X-Forwarded-(Proto: (" + (listener.tls() ? "https" : "http") + "|%\\[ssl_fc,iif\\(https,http\\)])"
+                        + "|Port: (" + listener.port() + "|%\\[dst_port])|Host: %\\[(req\\.)?hdr\\(host\\)])");
     }
 }

@@ -16,7 +16,7 @@ import org.bolabaden.outrider.support.names.HostName;
  * @param guard which kind of middleware may answer in place of the application
  * @param http2 whether the route needs HTTP/2 all the way, as gRPC does
  * @param sticky whether a client stays with one container
- * @param legs how this node forwards the requests, for each scheme that the owners serve, HTTPS first
+ * @param variants how this node forwards the requests, for each scheme that the owners serve, HTTPS first
  * @param here the entry points at which this node accepts the route's requests
  * @param since when the route first appeared on a node
  * @param apart nodes that run another application under the same rule, and get none of this route's requests
@@ -32,7 +32,7 @@ public record DiscoveredRoute(
         RouteGuard guard,
         boolean http2,
         boolean sticky,
-        List<RouteLeg> legs,
+        List<RouteVariant> variants,
         EntryPoints here,
         Instant since,
         List<NodeName> apart,
@@ -43,12 +43,12 @@ public record DiscoveredRoute(
 
     public DiscoveredRoute {
         HostName.requireValid(host);
-        legs = List.copyOf(legs);
+        variants = List.copyOf(variants);
         apart = List.copyOf(apart);
     }
 
     /** Returns a URL at which a client reaches the route. */
     public String link() {
-        return legs.getFirst().scheme().word() + "://" + host + path;
+        return variants.getFirst().scheme().word() + "://" + host + path;
     }
 }

@@ -7,6 +7,8 @@ import java.util.TreeSet;
 import org.bolabaden.outrider.config.registry.NodeName;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.Service;
+import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers;
+import org.bolabaden.outrider.fleet.discovery.offers.OfferedRoute;
 
 /**
  * The containers behind some routers of one node's Traefik: a single container, or several replicas. Several of

@@ -14,7 +14,22 @@ import org.bolabaden.outrider.config.registry.BackendId;
 import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.NodeName;
 import org.bolabaden.outrider.config.registry.ServiceName;
+import org.bolabaden.outrider.fleet.discovery.hops.EdgeAdvice;
+import org.bolabaden.outrider.fleet.discovery.hops.HopAdvice;
+import org.bolabaden.outrider.fleet.discovery.hops.HopChoices;
+import org.bolabaden.outrider.fleet.discovery.hops.HopEvents;
+import org.bolabaden.outrider.fleet.discovery.hops.NodeHop;
 import org.bolabaden.outrider.fleet.discovery.links.KnownHops;
+import org.bolabaden.outrider.fleet.discovery.offers.LocalOnlyRouter;
+import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers;
+import org.bolabaden.outrider.fleet.discovery.offers.PeerEdges;
+import org.bolabaden.outrider.fleet.discovery.services.EdgeCheckPace;
+import org.bolabaden.outrider.fleet.discovery.services.RefusedClaims;
+import org.bolabaden.outrider.fleet.discovery.services.RouteEvents;
+import org.bolabaden.outrider.fleet.discovery.services.SharedRoute;
+import org.bolabaden.outrider.fleet.discovery.services.SharedServices;
+import org.bolabaden.outrider.fleet.discovery.services.UnlikeGuards;
+import org.bolabaden.outrider.fleet.discovery.services.WatchedBackend;
 import org.bolabaden.outrider.fleet.ownership.NodeStates;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.observe.Event;
@@ -30,7 +45,7 @@ import org.bolabaden.outrider.support.observe.Event;
  */
 public record DiscoveredState(
         Configuration files,
-        SharedServices.Known known,
+        SharedServices.Input known,
         HopChoices choices,
         SharedServices shared,
         Configuration running,
@@ -44,7 +59,7 @@ public record DiscoveredState(
      */
     public static DiscoveredState of(
             Configuration files,
-            SharedServices.Known known,
+            SharedServices.Input known,
             HopChoices choices,
             SharedServices shared,
             Optional<DiscoveredState> before,
@@ -71,7 +86,7 @@ public record DiscoveredState(
     public static DiscoveredState ofFiles(Configuration files) {
         return of(
                 files,
-                new SharedServices.Known(Map.of(), Map.of(), KnownHops.NOTHING, "", NodeStates.ALL_ALIVE),
+                new SharedServices.Input(Map.of(), Map.of(), KnownHops.NOTHING, "", NodeStates.ALL_ALIVE),
                 HopChoices.of(files.settings(), files.registry(), Map.of(), KnownHops.NOTHING),
                 new SharedServices(List.of(), List.of(), List.of(), files.registry()),
                 Optional.empty(),
@@ -111,7 +126,7 @@ public record DiscoveredState(
     }
 
     List<NodeHop> hops() {
-        return choices.doors().map(choices::to).toList();
+        return choices.entryPoints().map(choices::to).toList();
     }
 
     /** Returns the backends of known routes whose owners have changed. Their next regular check may be far off. */

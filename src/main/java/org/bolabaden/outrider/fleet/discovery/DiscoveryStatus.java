@@ -4,6 +4,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.bolabaden.outrider.config.registry.NodeName;
+import org.bolabaden.outrider.fleet.discovery.hops.NodeHop;
+import org.bolabaden.outrider.fleet.discovery.offers.LocalOnlyRouter;
+import org.bolabaden.outrider.fleet.discovery.services.Unserved;
 
 /**
  * Discovery's status for the operator, apart from the services that it makes. Immutable.

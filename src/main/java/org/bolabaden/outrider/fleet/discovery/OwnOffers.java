@@ -13,6 +13,16 @@ import org.bolabaden.outrider.config.registry.NodeMark;
 import org.bolabaden.outrider.config.registry.NodeSettings;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.fleet.discovery.links.Links;
+import org.bolabaden.outrider.fleet.discovery.offers.EdgeFacts;
+import org.bolabaden.outrider.fleet.discovery.offers.LocalOnlyRouter;
+import org.bolabaden.outrider.fleet.discovery.offers.NodeAddresses;
+import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers;
+import org.bolabaden.outrider.fleet.discovery.offers.OfferHistory;
+import org.bolabaden.outrider.fleet.discovery.offers.OfferLimits;
+import org.bolabaden.outrider.fleet.discovery.own.NodeEdge;
+import org.bolabaden.outrider.fleet.discovery.own.OfferRules;
+import org.bolabaden.outrider.fleet.discovery.own.OwnContainer;
+import org.bolabaden.outrider.fleet.discovery.own.OwnEdgeFacts;
 import org.bolabaden.outrider.fleet.traefik.model.Router;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 
@@ -110,7 +120,7 @@ public final class OwnOffers {
                 seen.routes(),
                 List.copyOf(judged.closed()),
                 judged.home().stream()
-                        .flatMap(one -> one.atDoors().stream())
+                        .flatMap(one -> one.forPeers().stream())
                         .filter(OfferLimits::canBe)
                         .toList(),
                 reading.advice().edge().readTimeout(),

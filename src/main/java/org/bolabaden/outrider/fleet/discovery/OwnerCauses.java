@@ -8,8 +8,10 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Copies;
 import org.bolabaden.outrider.config.registry.DiscoveredRoute;
 import org.bolabaden.outrider.config.registry.NodeName;
-import org.bolabaden.outrider.config.registry.RouteLeg;
+import org.bolabaden.outrider.config.registry.RouteVariant;
 import org.bolabaden.outrider.config.registry.Service;
+import org.bolabaden.outrider.fleet.discovery.services.SharedRoute;
+import org.bolabaden.outrider.fleet.discovery.services.UnlikeGuards;
 import org.bolabaden.outrider.fleet.ownership.Claim;
 import org.bolabaden.outrider.fleet.ownership.Refusal;
 import org.bolabaden.outrider.support.cause.Cause;
@@ -62,7 +64,7 @@ record OwnerCauses(NodeName self, DiscoveredState state, Instant now) {
     }
 
     private boolean canPassOver(SharedRoute route) {
-        return legs(route).allMatch(leg -> leg.above().isPresent());
+        return variants(route).allMatch(variant -> variant.above().isPresent());
     }
 
     private Optional<Cause> ofTurns(SharedRoute route) {
@@ -77,9 +79,9 @@ record OwnerCauses(NodeName self, DiscoveredState state, Instant now) {
     }
 
     private Optional<String> whyNotInTurn(SharedRoute route) {
-        if (legs(route)
-                .anyMatch(leg -> route.nodes().stream()
-                        .anyMatch(node -> !node.equals(self) && !leg.edges().containsKey(node)))) {
+        if (variants(route)
+                .anyMatch(variant -> route.nodes().stream()
+                        .anyMatch(node -> !node.equals(self) && !variant.edges().containsKey(node)))) {
             return Optional.of(
                     "this node cannot pass its requests on to every copy: 'outrider discovered' shows the hops");
         }
@@ -94,13 +96,13 @@ record OwnerCauses(NodeName self, DiscoveredState state, Instant now) {
                 .findFirst();
     }
 
-    private Stream<RouteLeg> legs(SharedRoute route) {
+    private Stream<RouteVariant> variants(SharedRoute route) {
         return state
                 .running()
                 .registry()
                 .service(route.name())
                 .flatMap(Service::route)
-                .map(DiscoveredRoute::legs)
+                .map(DiscoveredRoute::variants)
                 .stream()
                 .flatMap(List::stream);
     }

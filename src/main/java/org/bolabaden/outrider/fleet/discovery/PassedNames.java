@@ -13,10 +13,20 @@ import org.bolabaden.outrider.config.registry.EdgeScheme;
 import org.bolabaden.outrider.config.registry.NodeName;
 import org.bolabaden.outrider.config.registry.NodeSettings;
 import org.bolabaden.outrider.config.registry.Registry;
+import org.bolabaden.outrider.fleet.discovery.hops.HopChoices;
 import org.bolabaden.outrider.fleet.discovery.links.KnownHops;
+import org.bolabaden.outrider.fleet.discovery.offers.EdgeFacts;
+import org.bolabaden.outrider.fleet.discovery.offers.LocalOnlyRouter;
+import org.bolabaden.outrider.fleet.discovery.offers.NodeAddresses;
+import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers;
+import org.bolabaden.outrider.fleet.discovery.offers.OfferedRoute;
+import org.bolabaden.outrider.fleet.discovery.own.LocalOnlyRules;
+import org.bolabaden.outrider.fleet.discovery.own.NodeEdge;
+import org.bolabaden.outrider.fleet.discovery.own.OwnSharing;
 import org.bolabaden.outrider.fleet.discovery.passthrough.OwnNames;
 import org.bolabaden.outrider.fleet.discovery.passthrough.PassFleet;
 import org.bolabaden.outrider.fleet.discovery.passthrough.PassedRouting;
+import org.bolabaden.outrider.fleet.discovery.services.TcpNames;
 import org.bolabaden.outrider.fleet.ownership.NameOwners;
 import org.bolabaden.outrider.fleet.ownership.NodeStates;
 import org.bolabaden.outrider.fleet.traefik.HopRouters;
@@ -86,7 +96,7 @@ public final class PassedNames {
                         .map(address -> new Endpoint(HostResolver.text(address), edge.port())),
                 nodeOffers.passed(),
                 httpsHosts(nodeOffers).filter(claimed::contains).collect(Collectors.toSet()),
-                nodeOffers.facts().map(facts -> facts.doors().toString()).orElse(""),
+                nodeOffers.facts().map(facts -> facts.entryPoints().toString()).orElse(""),
                 nodeOffers.facts().filter(EdgeFacts::quiet).isPresent());
     }
 
@@ -115,6 +125,6 @@ public final class PassedNames {
      * parts with TLS are passed through.
      */
     private static boolean isPlain(LocalOnlyRouter router) {
-        return router.atDoors().stream().anyMatch(part -> part.schemes().contains(EdgeScheme.HTTP));
+        return router.forPeers().stream().anyMatch(part -> part.schemes().contains(EdgeScheme.HTTP));
     }
 }

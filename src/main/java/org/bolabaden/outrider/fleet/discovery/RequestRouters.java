@@ -10,6 +10,12 @@ import org.bolabaden.outrider.config.registry.Forwarding;
 import org.bolabaden.outrider.config.registry.NodeName;
 import org.bolabaden.outrider.fleet.discovery.RequestTaker.OfService;
 import org.bolabaden.outrider.fleet.discovery.RequestTaker.OtherRouter;
+import org.bolabaden.outrider.fleet.discovery.offers.LocalOnlyRouter;
+import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers;
+import org.bolabaden.outrider.fleet.discovery.offers.OfferedRoute;
+import org.bolabaden.outrider.fleet.discovery.offers.OfferedVariant;
+import org.bolabaden.outrider.fleet.discovery.services.Rival;
+import org.bolabaden.outrider.fleet.discovery.services.SharedRoute;
 import org.bolabaden.outrider.fleet.traefik.model.Rule;
 import org.bolabaden.outrider.support.observe.ShownRule;
 
@@ -57,10 +63,10 @@ record RequestRouters(DiscoveredState state, List<LocalOnlyRouter> home, AskedRe
                 .flatMap(said -> said.routes().stream())
                 .filter(label ->
                         label.host().equals(request.host()) && label.gone().isEmpty())
-                .flatMap(label -> label.leg(scheme).stream()
-                        .map(leg -> new Candidate(
+                .flatMap(label -> label.variant(scheme).stream()
+                        .map(variant -> new Candidate(
                                 Rule.asWritten(label.rule()),
-                                leg.priority(),
+                                variant.priority(),
                                 Rival.Kind.LABEL,
                                 label.login(),
                                 takerOf(label))));
@@ -80,8 +86,8 @@ record RequestRouters(DiscoveredState state, List<LocalOnlyRouter> home, AskedRe
     private Stream<Candidate> ofOtherNodes(EdgeScheme scheme) {
         return shared().filter(route -> !route.owners().containsKey(self()) || route.isGone())
                 .flatMap(route -> route.owners().values().stream()
-                        .flatMap(owner -> owner.leg(scheme).stream())
-                        .map(OfferedLeg::priority)
+                        .flatMap(owner -> owner.variant(scheme).stream())
+                        .map(OfferedVariant::priority)
                         .min(Comparator.naturalOrder())
                         .map(priority -> new Candidate(
                                 Rule.asWritten(route.route().rule()),
@@ -113,14 +119,14 @@ record RequestRouters(DiscoveredState state, List<LocalOnlyRouter> home, AskedRe
 
     private Stream<Candidate> atHome(EdgeScheme scheme) {
         return home.stream()
-                .flatMap(router -> router.atDoors().stream()
-                        .filter(door -> door.host().equals(request.host())
-                                && door.schemes().contains(scheme))
-                        .map(door -> {
+                .flatMap(router -> router.forPeers().stream()
+                        .filter(part -> part.host().equals(request.host())
+                                && part.schemes().contains(scheme))
+                        .map(part -> {
                             Rule rule = Rule.readOrGuess(router.rule());
                             return new Candidate(
                                     rule,
-                                    door.priority(),
+                                    part.priority(),
                                     rule.takesUnnamedHosts() ? Rival.Kind.WIDE : Rival.Kind.HOME,
                                     false,
                                     yours(router.router(), rule, "which stays at home: " + router.reason()));

@@ -6,6 +6,9 @@ import java.util.function.BooleanSupplier;
 import org.bolabaden.outrider.config.registry.EntryPoints;
 import org.bolabaden.outrider.config.registry.NodeSettings;
 import org.bolabaden.outrider.config.registry.TraefikVersion;
+import org.bolabaden.outrider.fleet.discovery.hops.EdgeAdvice;
+import org.bolabaden.outrider.fleet.discovery.own.EdgeSettings;
+import org.bolabaden.outrider.fleet.discovery.own.NodeEdge;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 
 /**

@@ -5,6 +5,7 @@ import org.bolabaden.outrider.config.registry.HostClaim;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.fleet.discovery.RequestRouters.Candidate;
+import org.bolabaden.outrider.fleet.discovery.services.PriorityScale;
 import org.bolabaden.outrider.fleet.traefik.model.Reach;
 
 /** The service of services.yaml that claims a request, and whether a label gets the request first. Pure. */

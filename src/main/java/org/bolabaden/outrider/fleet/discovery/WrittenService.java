@@ -8,6 +8,7 @@ import org.bolabaden.outrider.config.registry.NodeName;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.Section;
 import org.bolabaden.outrider.config.registry.Service;
+import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers;
 
 /**
  * An HTTP service of services.yaml, compared with the labels that have its host names. The file decides, but labels may

@@ -6,12 +6,9 @@
  * never starts or stops a container, takes nothing back when an answer fails, and never passes a route on by a hop on
  * which a stranger could pass its guard.
  *
- * <ul>
- *   <li>As an owner, {@code OwnOffers} has {@code OfferRules} sort the routers, and {@code HeaderHopJudge} say what
- *       each needs of a hop.
- *   <li>As the visitor's node, {@code HopTester} proves the ways to the owners, {@code HopChoices} compares them with
- *       those needs, and {@code SharedServices} makes the services.
- * </ul>
+ * <p>The packages below go from the owner to the visitor's node: {@code own} sorts this node's routers, {@code offers}
+ * is what the nodes tell each other, {@code hops} chooses how each owner is reached, and {@code services} makes the
+ * services. {@code passthrough} does the same for connections that are passed on unopened.
  */
 @NullMarked
 package org.bolabaden.outrider.fleet.discovery;

@@ -67,7 +67,7 @@ public final class ContainerContest {
         // Name the HTTP services first: their name is their host name, while a TCP service can be renamed in a
         // conflict.
         pools.stream()
-                .flatMap(pool -> pool.inItsPlace(pools, nodes).stream())
+                .flatMap(pool -> pool.holderOfClaims(pools, nodes).stream())
                 .distinct()
                 .sorted(Comparator.comparing(pool -> pool.offer().section() == Section.TCP))
                 .forEach(contest::enter);

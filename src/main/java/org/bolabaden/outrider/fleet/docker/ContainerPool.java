@@ -81,11 +81,11 @@ record ContainerPool(List<Member> members, Instant since) {
     }
 
     /**
-     * Returns the group of containers that inherits this group's seniority in conflicts over names and ports: this
-     * group itself, or the one that replaced it at the same port. Empty if the replacement has another port, since it
-     * then competes by its own age.
+     * Returns the pool that holds this pool's claims now. The older pool wins a conflict over a name or a port, and a
+     * redeployed container must not lose that age. So the result is the pool that replaced this one at the same port,
+     * or this pool if none replaced it. It is empty if the replacement has another port, and competes by its own age.
      */
-    Optional<ContainerPool> inItsPlace(List<ContainerPool> pools, NodeStates nodes) {
+    Optional<ContainerPool> holderOfClaims(List<ContainerPool> pools, NodeStates nodes) {
         List<ContainerPool> successors = ended(nodes).isEmpty()
                 ? List.of()
                 : pools.stream().filter(other -> isReplacedBy(other, nodes)).toList();

@@ -75,13 +75,13 @@ record Variables(Map<String, String> known) {
                 filled.append('$');
                 continue;
             }
-            String sign = Optional.ofNullable(start.group("sign")).orElse("");
+            String operator = Optional.ofNullable(start.group("sign")).orElse("");
             String other = text.substring(start.end(), Math.max(start.end(), from - 1));
             Optional<String> value =
-                    Optional.ofNullable(known.get(name)).filter(set -> !sign.startsWith(":") || !set.isEmpty());
-            if (depth < DEEPEST && sign.endsWith(value.isPresent() ? "+" : "-")) {
+                    Optional.ofNullable(known.get(name)).filter(set -> !operator.startsWith(":") || !set.isEmpty());
+            if (depth < DEEPEST && operator.endsWith(value.isPresent() ? "+" : "-")) {
                 filled.append(fill(other, unset, depth + 1));
-            } else if (depth >= DEEPEST || (value.isEmpty() && !sign.endsWith("+"))) {
+            } else if (depth >= DEEPEST || (value.isEmpty() && !operator.endsWith("+"))) {
                 unset.accept(name);
                 filled.append(text, start.start(), from);
             } else {

@@ -11,7 +11,7 @@ import org.bolabaden.outrider.config.registry.Edition;
 import org.bolabaden.outrider.config.registry.NodeName;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.fleet.certificates.CertificateReport;
-import org.bolabaden.outrider.fleet.discovery.NodeOffers;
+import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers;
 import org.bolabaden.outrider.fleet.docker.PublishedService;
 import org.bolabaden.outrider.fleet.routing.AgeReport;
 import org.bolabaden.outrider.health.drain.DrainId;
@@ -36,7 +36,7 @@ import org.bolabaden.outrider.health.verdicts.Verdict;
  * @param offers the routes that its Traefik offers to the peers; empty if it sends none
  * @param containers the services that peers reach at ports which its containers publish
  * @param deadProxies for each of its proxies that it considers dead, the reason
- * @param vouched the keys of its routes whose containers it checks and finds healthy
+ * @param healthyRoutes the keys of its routes whose containers it checks and finds healthy
  * @param certificates the certificates that it holds; empty without {@code certificates:}
  * @param edition the registry that it offers to its peers; empty unless distribution.yaml has {@code method: peers}
  * @param ages what it says about the ages of claims
@@ -55,7 +55,7 @@ public record NodeReport(
         Optional<NodeOffers> offers,
         List<PublishedService> containers,
         Map<String, String> deadProxies,
-        Set<String> vouched,
+        Set<String> healthyRoutes,
         Optional<CertificateReport> certificates,
         Optional<Edition> edition,
         AgeReport ages) {
@@ -135,8 +135,8 @@ public record NodeReport(
     }
 
     /** Returns a copy that reports the containers of these routes as healthy. */
-    public NodeReport vouching(Set<String> routes) {
-        return NodeReportCopy.of(this, copy -> copy.vouched = routes);
+    public NodeReport withHealthyRoutes(Set<String> routes) {
+        return NodeReportCopy.of(this, copy -> copy.healthyRoutes = routes);
     }
 
     /**

@@ -9,7 +9,7 @@ import org.bolabaden.outrider.config.registry.BackendId;
 import org.bolabaden.outrider.config.registry.Edition;
 import org.bolabaden.outrider.config.registry.NodeName;
 import org.bolabaden.outrider.fleet.certificates.CertificateReport;
-import org.bolabaden.outrider.fleet.discovery.NodeOffers;
+import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers;
 import org.bolabaden.outrider.fleet.docker.PublishedService;
 import org.bolabaden.outrider.fleet.routing.AgeReport;
 import org.bolabaden.outrider.health.drain.DrainId;
@@ -27,7 +27,7 @@ final class NodeReportCopy {
     Optional<NodeOffers> offers;
     List<PublishedService> containers;
     Map<String, String> deadProxies;
-    Set<String> vouched;
+    Set<String> healthyRoutes;
     Optional<CertificateReport> certificates;
     Optional<Edition> edition;
     AgeReport ages;
@@ -41,7 +41,7 @@ final class NodeReportCopy {
         offers = original.offers();
         containers = original.containers();
         deadProxies = original.deadProxies();
-        vouched = original.vouched();
+        healthyRoutes = original.healthyRoutes();
         certificates = original.certificates();
         edition = original.edition();
         ages = original.ages();
@@ -65,7 +65,7 @@ final class NodeReportCopy {
                 copy.offers,
                 copy.containers,
                 copy.deadProxies,
-                copy.vouched,
+                copy.healthyRoutes,
                 copy.certificates,
                 copy.edition,
                 copy.ages);

@@ -22,7 +22,7 @@ import org.bolabaden.outrider.config.registry.BackendId;
 import org.bolabaden.outrider.config.registry.Edition;
 import org.bolabaden.outrider.config.registry.NodeName;
 import org.bolabaden.outrider.fleet.certificates.CertificateReportJson;
-import org.bolabaden.outrider.fleet.discovery.OffersJson;
+import org.bolabaden.outrider.fleet.discovery.offers.OffersJson;
 import org.bolabaden.outrider.fleet.docker.PublishedServicesJson;
 import org.bolabaden.outrider.fleet.routing.AgeReport;
 import org.bolabaden.outrider.fleet.routing.AgeReportJson;
@@ -47,7 +47,7 @@ public final class NodeReportJson {
     private static final String DISCOVERED = "discovered";
     private static final String CONTAINERS = "containers";
     private static final String DEAD_PROXIES = "dead_proxies";
-    private static final String VOUCHED = "vouched";
+    private static final String HEALTHY_ROUTES = "vouched";
     private static final String AGES = "ages";
     private static final String EDITION = "edition";
     private static final String CERTIFICATES = "certificates";
@@ -91,9 +91,9 @@ public final class NodeReportJson {
         }
         new TreeMap<>(view.deadProxies())
                 .forEach((proxy, why) -> root.withObjectProperty(DEAD_PROXIES).put(proxy, why));
-        view.vouched().stream()
+        view.healthyRoutes().stream()
                 .sorted()
-                .forEach(route -> root.withArrayProperty(VOUCHED).add(route));
+                .forEach(route -> root.withArrayProperty(HEALTHY_ROUTES).add(route));
         view.edition().ifPresent(edition -> root.put(EDITION, edition.toString()));
         view.certificates().ifPresent(held -> CertificateReportJson.write(held, root.putObject(CERTIFICATES)));
         return root.toString().getBytes(StandardCharsets.UTF_8);
@@ -140,7 +140,10 @@ public final class NodeReportJson {
                         .collect(Collectors.toMap(
                                 proxy -> proxy,
                                 proxy -> text(root.path(DEAD_PROXIES).path(proxy)))),
-                bounded(root.path(VOUCHED)).valueStream().map(JsonNode::asText).collect(Collectors.toUnmodifiableSet()),
+                bounded(root.path(HEALTHY_ROUTES))
+                        .valueStream()
+                        .map(JsonNode::asText)
+                        .collect(Collectors.toUnmodifiableSet()),
                 CertificateReportJson.read(root.path(CERTIFICATES)),
                 Edition.read(root.path(EDITION).asText()),
                 AgeReportJson.read(root.path(AGES)));

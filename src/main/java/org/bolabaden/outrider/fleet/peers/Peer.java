@@ -95,8 +95,9 @@ public record Peer(
     }
 
     /**
-     * Returns this peer marked as up, because the node {@code by} has relayed its report. It is unchanged if this
-     * node's last direct request to it succeeded, or got a wrong answer.
+     * Returns this peer marked as up, because the node {@code by} has relayed its report. A relayed report counts
+     * only while the peer is out of reach. It changes nothing if the peer answered this node's last request, even
+     * wrongly.
      */
     Peer relayed(NodeName by, Optional<NodeReport> news, Instant now) {
         Peer heard = new Peer(

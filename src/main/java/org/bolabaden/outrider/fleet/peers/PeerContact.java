@@ -1,7 +1,7 @@
 package org.bolabaden.outrider.fleet.peers;
 
 import java.util.stream.Collectors;
-import org.bolabaden.outrider.fleet.discovery.NodeContact;
+import org.bolabaden.outrider.fleet.discovery.hops.NodeContact;
 
 /** Tells discovery which peers are alive, and when each of the others was last heard. Pure. */
 public final class PeerContact {

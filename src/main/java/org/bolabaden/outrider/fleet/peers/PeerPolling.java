@@ -16,15 +16,15 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.bolabaden.outrider.config.registry.NodeName;
 import org.bolabaden.outrider.config.registry.NodeSettings;
-import org.bolabaden.outrider.fleet.discovery.NodeOffers;
+import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers;
 import org.bolabaden.outrider.fleet.peers.QuestionPace.Outcome;
 import org.bolabaden.outrider.fleet.peers.proof.AnswerProof;
 import org.bolabaden.outrider.fleet.peers.proof.Handshake;
 import org.bolabaden.outrider.fleet.peers.proof.Handshake.Ask;
 import org.bolabaden.outrider.fleet.peers.proof.Handshake.Reply;
 import org.bolabaden.outrider.fleet.peers.proof.Handshake.Step;
+import org.bolabaden.outrider.fleet.peers.proof.PeerRequest;
 import org.bolabaden.outrider.fleet.peers.proof.PeerToken;
-import org.bolabaden.outrider.fleet.peers.proof.Question;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -57,7 +57,7 @@ final class PeerPolling implements AutoCloseable {
     // The ETag of the last answer, which the peer need not send again.
     private volatile Optional<String> tag = Optional.empty();
     private volatile Optional<NodeOffers> offers = Optional.empty();
-    private volatile Set<String> vouched = Set.of();
+    private volatile Set<String> healthyRoutes = Set.of();
     private volatile boolean closed;
 
     /**
@@ -68,7 +68,7 @@ final class PeerPolling implements AutoCloseable {
     private record Heard(PeerClient.Answer answer, boolean byToken) {}
 
     /** When the next request is sent, and with which token if that has been read already. */
-    private record Next(Duration pause, Optional<PeerToken.Known> token) {}
+    private record Next(Duration pause, Optional<PeerToken.Loaded> token) {}
 
     /** Thrown for an answer that does not prove knowledge of the token. */
     private static final class NotBelieved extends Exception {
@@ -110,7 +110,7 @@ final class PeerPolling implements AutoCloseable {
         closed = true;
     }
 
-    private void ask(Optional<PeerToken.Known> justRead) {
+    private void ask(Optional<PeerToken.Loaded> justRead) {
         if (!closed) {
             QuestionPace pace = new QuestionPace(interval(), waiting.getAsBoolean());
             Duration patience = pace.patience(tag.isPresent());
@@ -211,10 +211,12 @@ final class PeerPolling implements AutoCloseable {
             }
             tag = answer.tag();
             Outcome outcome =
-                    view.offers().equals(offers) && view.vouched().equals(vouched) ? Outcome.SAME : Outcome.NEWS;
+                    view.offers().equals(offers) && view.healthyRoutes().equals(healthyRoutes)
+                            ? Outcome.SAME
+                            : Outcome.NEWS;
             // Unchanged offers keep their object, so that later comparisons succeed by identity.
             offers = view.offers().equals(offers) ? offers : view.offers();
-            vouched = view.vouched();
+            healthyRoutes = view.healthyRoutes();
             answered(
                     Optional.of(view.of(line.about()).offering(offers, view.containers(), view.deadProxies())),
                     byToken);
@@ -250,12 +252,12 @@ final class PeerPolling implements AutoCloseable {
 
     /** One request to the peer, and a second try if the first answer showed how the request must be authenticated. */
     private final class Talk {
-        private final PeerToken.Known known;
+        private final PeerToken.Loaded known;
         private final Duration within;
         private final Map<String, String> headers;
         private final Handshake.Call call;
 
-        Talk(PeerToken.Known known, Map<String, String> headers, Duration within) {
+        Talk(PeerToken.Loaded known, Map<String, String> headers, Duration within) {
             this.within = within;
             this.known = known;
             this.headers = headers;
@@ -273,7 +275,7 @@ final class PeerPolling implements AutoCloseable {
             }
             switch (ask) {
                 case Ask.Plain nothing -> {}
-                case Ask.Proof(Question question) -> all.put("Authorization", question.header(known.key()));
+                case Ask.Proof(PeerRequest question) -> all.put("Authorization", question.header(known.key()));
                 case Ask.Token itself -> all.put("Authorization", "Bearer " + known.text());
             }
             return send(all, within)
@@ -325,7 +327,7 @@ final class PeerPolling implements AutoCloseable {
         private static Reply reply(PeerClient.Answer answer) {
             return new Reply(
                     answer.status(),
-                    Question.nonceIn(String.join(", ", answer.headers().getAll("WWW-Authenticate"))),
+                    PeerRequest.nonceIn(String.join(", ", answer.headers().getAll("WWW-Authenticate"))),
                     AnswerProof.read(answer.headers().get(AnswerProof.HEADER)),
                     answer.tag().orElse(""),
                     ByteBuffer.wrap(answer.body().getBytes()));

@@ -202,7 +202,8 @@ public final class PeerStage implements Stage {
                 keep();
                 onDrainsChanged.run();
             }
-            if (!before.offers().equals(after.offers()) || !before.vouched().equals(after.vouched())) {
+            if (!before.offers().equals(after.offers())
+                    || !before.healthyRoutes().equals(after.healthyRoutes())) {
                 onOffersChanged.run();
             }
             if (!SealedFetch.of(before).equals(SealedFetch.of(after))) {

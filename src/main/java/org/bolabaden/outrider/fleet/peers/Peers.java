@@ -12,7 +12,7 @@ import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.config.registry.NodeName;
-import org.bolabaden.outrider.fleet.discovery.NodeOffers;
+import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers;
 import org.bolabaden.outrider.fleet.docker.PublishedService;
 import org.bolabaden.outrider.fleet.routing.AgeReport;
 import org.bolabaden.outrider.fleet.routing.PeerFacts;
@@ -137,7 +137,7 @@ public final class Peers implements DrainSource {
     Peers withoutLostRelays(Instant now) {
         Peers next = this;
         for (Peer member : members.values()) {
-            if (member.relay().filter(by -> !waysTo(member).contains(by)).isPresent()) {
+            if (member.relay().filter(by -> !relaysTo(member).contains(by)).isPresent()) {
                 next = next.unrelayed(member.node(), now);
             }
         }
@@ -156,15 +156,16 @@ public final class Peers implements DrainSource {
     Map<NodeName, NodeName> relays() {
         Map<NodeName, NodeName> relays = new LinkedHashMap<>();
         for (Peer member : members.values()) {
-            List<NodeName> ways = shared || member.failures() == 0 || member.mistaken() ? List.of() : waysTo(member);
-            if (!ways.isEmpty()) {
-                relays.put(member.node(), member.relay().orElse(ways.get(member.failures() % ways.size())));
+            List<NodeName> candidates =
+                    shared || member.failures() == 0 || member.mistaken() ? List.of() : relaysTo(member);
+            if (!candidates.isEmpty()) {
+                relays.put(member.node(), member.relay().orElse(candidates.get(member.failures() % candidates.size())));
             }
         }
         return relays;
     }
 
-    private List<NodeName> waysTo(Peer member) {
+    private List<NodeName> relaysTo(Peer member) {
         return members.values().stream()
                 .filter(other -> !other.node().equals(member.node())
                         && other.up()
@@ -221,11 +222,11 @@ public final class Peers implements DrainSource {
      * Returns, for each peer, the routes whose containers it reports as healthy. A peer that has fallen silent has
      * none.
      */
-    public Map<NodeName, Set<String>> vouched() {
+    public Map<NodeName, Set<String>> healthyRoutes() {
         Map<NodeName, Set<String>> all = new LinkedHashMap<>();
         members.forEach((node, member) -> {
             if (member.up()) {
-                member.view().ifPresent(view -> all.put(node, view.vouched()));
+                member.view().ifPresent(view -> all.put(node, view.healthyRoutes()));
             }
         });
         return all;

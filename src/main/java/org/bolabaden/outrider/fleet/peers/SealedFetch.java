@@ -17,7 +17,7 @@ import org.bolabaden.outrider.config.registry.NodeSettings;
 import org.bolabaden.outrider.fleet.certificates.CertificatePeers;
 import org.bolabaden.outrider.fleet.certificates.PeerCertificates;
 import org.bolabaden.outrider.fleet.peers.proof.PeerKey;
-import org.bolabaden.outrider.fleet.peers.proof.Question;
+import org.bolabaden.outrider.fleet.peers.proof.PeerRequest;
 import org.bolabaden.outrider.fleet.peers.proof.Seal;
 import org.bolabaden.outrider.support.http.HttpCaller;
 import org.bolabaden.outrider.support.names.HostResolver;
@@ -92,9 +92,10 @@ public final class SealedFetch implements CertificatePeers, EditionPeers {
         NodeSettings.Peers how = now.peers().showing(now.clientCredentials());
         try (PeerClient client = new PeerClient(vertx, names, how, DEADLINE, look -> {})) {
             PeerClient.Answer first = ask(client, url, Map.of());
-            String nonce = Question.nonceIn(String.join(", ", first.headers().getAll("WWW-Authenticate")))
+            String nonce = PeerRequest.nonceIn(String.join(", ", first.headers().getAll("WWW-Authenticate")))
                     .orElseThrow(() -> refusal(first));
-            Question question = new Question(peer.value(), nonce, peers.token().random());
+            PeerRequest question =
+                    new PeerRequest(peer.value(), nonce, peers.token().random());
             PeerClient.Answer answer =
                     ask(client, url, Map.of("Authorization", question.header(key), Seal.HEADER, seal.publicKey()));
             if (answer.status() != OK) {

@@ -3,7 +3,7 @@ package org.bolabaden.outrider.fleet.routing;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import org.bolabaden.outrider.fleet.discovery.RememberedAge;
+import org.bolabaden.outrider.fleet.discovery.offers.RememberedAge;
 
 /**
  * The part of a node's report that lets the ages of claims survive a lost state directory: see {@link FleetAges}.

@@ -7,7 +7,7 @@ import java.time.Instant;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.NodeName;
-import org.bolabaden.outrider.fleet.discovery.RememberedAge;
+import org.bolabaden.outrider.fleet.discovery.offers.RememberedAge;
 import org.bolabaden.outrider.support.names.HostName;
 
 /** Writes and reads an {@link AgeReport} as JSON. An invalid entry is left out, and the others hold. */

@@ -11,10 +11,10 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.NodeName;
-import org.bolabaden.outrider.fleet.discovery.ClaimAge;
-import org.bolabaden.outrider.fleet.discovery.NodeOffers;
-import org.bolabaden.outrider.fleet.discovery.OfferHistory;
-import org.bolabaden.outrider.fleet.discovery.RememberedAge;
+import org.bolabaden.outrider.fleet.discovery.offers.ClaimAge;
+import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers;
+import org.bolabaden.outrider.fleet.discovery.offers.OfferHistory;
+import org.bolabaden.outrider.fleet.discovery.offers.RememberedAge;
 
 /**
  * Lets the age of a claim survive the loss of its node's state directory, for every kind of label. Immutable and pure.

@@ -16,25 +16,25 @@ import org.bolabaden.outrider.config.registry.NodeName;
 import org.bolabaden.outrider.config.registry.NodeSettings;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.fleet.discovery.DiscoveredState;
-import org.bolabaden.outrider.fleet.discovery.EdgeAdvice;
-import org.bolabaden.outrider.fleet.discovery.HopChoices;
-import org.bolabaden.outrider.fleet.discovery.NewPools;
-import org.bolabaden.outrider.fleet.discovery.NodeAuthorities;
-import org.bolabaden.outrider.fleet.discovery.NodeMoves;
-import org.bolabaden.outrider.fleet.discovery.NodeOffers;
 import org.bolabaden.outrider.fleet.discovery.OwnOffers;
 import org.bolabaden.outrider.fleet.discovery.OwnersFile;
 import org.bolabaden.outrider.fleet.discovery.PassedNames;
-import org.bolabaden.outrider.fleet.discovery.PeerEdges;
-import org.bolabaden.outrider.fleet.discovery.SharedChallenges;
-import org.bolabaden.outrider.fleet.discovery.SharedRoutes;
-import org.bolabaden.outrider.fleet.discovery.SharedServices;
 import org.bolabaden.outrider.fleet.discovery.TraefikReading;
+import org.bolabaden.outrider.fleet.discovery.hops.EdgeAdvice;
+import org.bolabaden.outrider.fleet.discovery.hops.HopChoices;
+import org.bolabaden.outrider.fleet.discovery.hops.NodeAuthorities;
+import org.bolabaden.outrider.fleet.discovery.hops.NodeMoves;
+import org.bolabaden.outrider.fleet.discovery.hops.SharedChallenges;
 import org.bolabaden.outrider.fleet.discovery.links.KnownHops;
+import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers;
+import org.bolabaden.outrider.fleet.discovery.offers.PeerEdges;
 import org.bolabaden.outrider.fleet.discovery.passthrough.ClaimAges;
 import org.bolabaden.outrider.fleet.discovery.passthrough.OwnNames;
 import org.bolabaden.outrider.fleet.discovery.passthrough.PassedOffers;
 import org.bolabaden.outrider.fleet.discovery.passthrough.PassedRouting;
+import org.bolabaden.outrider.fleet.discovery.services.NewPools;
+import org.bolabaden.outrider.fleet.discovery.services.SharedRoutes;
+import org.bolabaden.outrider.fleet.discovery.services.SharedServices;
 import org.bolabaden.outrider.fleet.docker.KnownContainers;
 import org.bolabaden.outrider.fleet.docker.NodeContainers;
 import org.bolabaden.outrider.fleet.docker.PublishedService;
@@ -223,7 +223,7 @@ public final class FleetRouting {
             HostOwners owners,
             OwnOffers own,
             NodeStates nodes) {
-        SharedServices.Known known = new SharedServices.Known(
+        SharedServices.Input known = new SharedServices.Input(
                 moves.offers(), own.containers(), choices.known(), facts.own().authorities(), nodes);
         return steps.of(DiscoveredState.class, List.of(labelled.files(), choices, owners, known), () -> {
             Registry registry = labelled.files().registry();

@@ -6,8 +6,8 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.function.BinaryOperator;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.fleet.discovery.OfferHistory;
-import org.bolabaden.outrider.fleet.discovery.RememberedAge;
+import org.bolabaden.outrider.fleet.discovery.offers.OfferHistory;
+import org.bolabaden.outrider.fleet.discovery.offers.RememberedAge;
 
 /**
  * The ages that a node's claims had before it lost its state. Immutable.

@@ -4,8 +4,8 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import org.bolabaden.outrider.config.registry.NodeName;
-import org.bolabaden.outrider.fleet.discovery.NodeOffers;
-import org.bolabaden.outrider.fleet.discovery.OfferHistory;
+import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers;
+import org.bolabaden.outrider.fleet.discovery.offers.OfferHistory;
 
 /**
  * The times at which the routes went that are still offered. Such a route is forgotten without any news from its node.

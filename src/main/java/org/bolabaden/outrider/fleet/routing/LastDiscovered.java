@@ -5,7 +5,7 @@ import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.NodeMark;
 import org.bolabaden.outrider.config.registry.NodeSettings;
 import org.bolabaden.outrider.config.registry.Registry;
-import org.bolabaden.outrider.fleet.discovery.NodeAuthorities;
+import org.bolabaden.outrider.fleet.discovery.hops.NodeAuthorities;
 import org.bolabaden.outrider.fleet.discovery.links.HopsFile;
 import org.bolabaden.outrider.fleet.discovery.passthrough.PassFacts;
 import org.bolabaden.outrider.health.drain.Drains;

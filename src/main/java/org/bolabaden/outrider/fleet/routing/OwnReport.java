@@ -2,7 +2,7 @@ package org.bolabaden.outrider.fleet.routing;
 
 import java.util.List;
 import java.util.Optional;
-import org.bolabaden.outrider.fleet.discovery.NodeOffers;
+import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers;
 import org.bolabaden.outrider.fleet.docker.PublishedService;
 
 /**

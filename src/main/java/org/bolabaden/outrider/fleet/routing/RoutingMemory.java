@@ -9,11 +9,11 @@ import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.NodeMark;
 import org.bolabaden.outrider.config.registry.NodeName;
 import org.bolabaden.outrider.fleet.discovery.DiscoveredState;
-import org.bolabaden.outrider.fleet.discovery.NewPools;
-import org.bolabaden.outrider.fleet.discovery.NodeMoves;
-import org.bolabaden.outrider.fleet.discovery.NodeOffers;
 import org.bolabaden.outrider.fleet.discovery.OwnOffers;
+import org.bolabaden.outrider.fleet.discovery.hops.NodeMoves;
+import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers;
 import org.bolabaden.outrider.fleet.discovery.passthrough.ClaimAges;
+import org.bolabaden.outrider.fleet.discovery.services.NewPools;
 import org.bolabaden.outrider.fleet.docker.PublishedService;
 import org.bolabaden.outrider.fleet.docker.Withheld;
 

@@ -19,15 +19,15 @@ import org.bolabaden.outrider.config.registry.NodeName;
 import org.bolabaden.outrider.config.registry.Stage;
 import org.bolabaden.outrider.fleet.discovery.DiscoveredState;
 import org.bolabaden.outrider.fleet.discovery.DiscoveryStatus;
-import org.bolabaden.outrider.fleet.discovery.FleetLinks;
-import org.bolabaden.outrider.fleet.discovery.LivenessTarget;
-import org.bolabaden.outrider.fleet.discovery.LocalOnlyRouter;
-import org.bolabaden.outrider.fleet.discovery.NodeContact;
-import org.bolabaden.outrider.fleet.discovery.NodeOffers;
+import org.bolabaden.outrider.fleet.discovery.HealthyRoutes;
 import org.bolabaden.outrider.fleet.discovery.RequestTaker;
-import org.bolabaden.outrider.fleet.discovery.Vouching;
-import org.bolabaden.outrider.fleet.discovery.WatchedBackend;
+import org.bolabaden.outrider.fleet.discovery.hops.FleetLinks;
+import org.bolabaden.outrider.fleet.discovery.hops.LivenessTarget;
+import org.bolabaden.outrider.fleet.discovery.hops.NodeContact;
+import org.bolabaden.outrider.fleet.discovery.offers.LocalOnlyRouter;
+import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers;
 import org.bolabaden.outrider.fleet.discovery.passthrough.PassedName;
+import org.bolabaden.outrider.fleet.discovery.services.WatchedBackend;
 import org.bolabaden.outrider.fleet.docker.NodeContainers.NotReached;
 import org.bolabaden.outrider.fleet.traefik.RouterWriter;
 import org.bolabaden.outrider.fleet.traefik.TraefikPoller;
@@ -60,7 +60,7 @@ public final class RoutingStage implements Stage, CauseSource {
     private final Object deciding = new Object();
     private final LastResult<DiscoveryStatus> status = new LastResult<>();
     private final LastResult<Map<NodeName, LivenessTarget>> targets = new LastResult<>();
-    private final Vouching vouching = new Vouching(this::tellNews);
+    private final HealthyRoutes healthyRoutes = new HealthyRoutes(this::tellNews);
 
     private volatile Routing routing;
     private volatile Runnable newsListener = () -> {};
@@ -222,8 +222,8 @@ public final class RoutingStage implements Stage, CauseSource {
         return sources.links;
     }
 
-    public Vouching vouching() {
-        return vouching;
+    public HealthyRoutes healthyRoutes() {
+        return healthyRoutes;
     }
 
     /** Returns the discovered backends for which the user wrote no check. */

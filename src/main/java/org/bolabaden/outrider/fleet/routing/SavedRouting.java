@@ -5,9 +5,9 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.NodeName;
-import org.bolabaden.outrider.fleet.discovery.NodeOffers;
 import org.bolabaden.outrider.fleet.discovery.OwnersFile;
 import org.bolabaden.outrider.fleet.discovery.links.Links;
+import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers;
 import org.bolabaden.outrider.fleet.docker.KnownContainers;
 
 /**

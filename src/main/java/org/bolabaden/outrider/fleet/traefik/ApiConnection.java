@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 final class ApiConnection implements AutoCloseable {
     private static final int TIMEOUT_MILLIS = 2_000;
 
-    private final Way way;
+    private final Address address;
     private final ApiKey key;
     private final SSLSocketFactory tls;
     private @Nullable HttpExchange exchange;
@@ -34,7 +34,7 @@ final class ApiConnection implements AutoCloseable {
      *
      * @param source empty to let the system choose the address
      */
-    record Way(InetSocketAddress entryPoint, Optional<InetAddress> source) {
+    record Address(InetSocketAddress entryPoint, Optional<InetAddress> source) {
         URI url() {
             String host = entryPoint.getAddress().getHostAddress();
             return URI.create(
@@ -68,8 +68,8 @@ final class ApiConnection implements AutoCloseable {
         }
     }
 
-    ApiConnection(Way way, ApiKey key, SSLSocketFactory tls) {
-        this.way = way;
+    ApiConnection(Address address, ApiKey key, SSLSocketFactory tls) {
+        this.address = address;
         this.key = key;
         this.tls = tls;
     }
@@ -118,8 +118,8 @@ final class ApiConnection implements AutoCloseable {
     private HttpExchange connect() throws IOException {
         Socket plain = new Socket();
         try {
-            plain.bind(new InetSocketAddress(way.source().orElse(null), 0));
-            plain.connect(way.entryPoint(), TIMEOUT_MILLIS);
+            plain.bind(new InetSocketAddress(address.source().orElse(null), 0));
+            plain.connect(address.entryPoint(), TIMEOUT_MILLIS);
             plain.setSoTimeout(TIMEOUT_MILLIS);
             plain.setTcpNoDelay(true);
             return new HttpExchange(new Streams(handshake(plain)));
@@ -134,8 +134,8 @@ final class ApiConnection implements AutoCloseable {
      * password is therefore not sent to a server that lacks this router.
      */
     private Socket handshake(Socket plain) throws IOException {
-        SSLSocket secure =
-                (SSLSocket) tls.createSocket(plain, key.host(), way.entryPoint().getPort(), true);
+        SSLSocket secure = (SSLSocket)
+                tls.createSocket(plain, key.host(), address.entryPoint().getPort(), true);
         SSLParameters parameters = secure.getSSLParameters();
         parameters.setServerNames(List.of(new SNIHostName(key.host())));
         parameters.setApplicationProtocols(new String[] {ApiRouterFile.ALPN, "http/1.1"});

@@ -24,7 +24,7 @@ final class ApiSearch {
     // The address of Traefik's API if its settings have only `api: {insecure: true}`.
     private static final URI USUAL = URI.create("http://127.0.0.1:8080");
 
-    private final OwnWayToApi own;
+    private final ApiThroughRouter own;
     private Optional<TraefikApi> answering = Optional.empty();
     private List<URI> searched = List.of();
     private Map<String, String> sentKey = Map.of();
@@ -52,7 +52,7 @@ final class ApiSearch {
     }
 
     ApiSearch(RouterWriter writer) {
-        this.own = new OwnWayToApi(writer);
+        this.own = new ApiThroughRouter(writer);
     }
 
     /** The address that the settings give for the API. */
@@ -109,7 +109,7 @@ final class ApiSearch {
                         own.find(
                                 rendered.get(),
                                 settings.traefik(),
-                                ApiWays.of(edge.orElseThrow(), MachineAddresses.read()),
+                                ApiAddresses.of(edge.orElseThrow(), MachineAddresses.read()),
                                 refused),
                         reading);
             } catch (IOException failed) {
@@ -154,7 +154,8 @@ final class ApiSearch {
             return read;
         } catch (IOException failed) {
             api.disconnect();
-            // Forget a failed connection through Outrider's own router. OwnWayToApi then searches for a new one, and
+            // Forget a failed connection through Outrider's own router. ApiThroughRouter then searches for a new one,
+            // and
             // pauses after a refusal.
             answering = answering.filter(last -> !last.isOwnRouter());
             throw failed;

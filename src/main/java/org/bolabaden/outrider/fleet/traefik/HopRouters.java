@@ -28,7 +28,7 @@ public record HopRouters(List<String> entryPoints, List<String> nodes, Optional<
      * The TLS server name that tests whether an address is an entry point for visitors. Traefik closes the connection
      * only if it is.
      */
-    public static final String DOOR = "door.outrider.invalid";
+    public static final String ENTRY_POINT_TEST = "door.outrider.invalid";
 
     /**
      * The TLS server name with which a node tests whether a peer's Traefik sees it come from a node's address. Traefik
@@ -63,7 +63,7 @@ public record HopRouters(List<String> entryPoints, List<String> nodes, Optional<
     @Override
     public String text() {
         String rule = Stream.concat(
-                        Stream.of("HostSNI(`" + DOOR + "`)", from(SOURCE, MADE_UP)),
+                        Stream.of("HostSNI(`" + ENTRY_POINT_TEST + "`)", from(SOURCE, MADE_UP)),
                         nodes.stream().map(node -> from(NODE, node)))
                 .collect(Collectors.joining(" || "));
         RouterFileText file = new RouterFileText("with these routers the nodes prove their ways to each other.");

@@ -44,7 +44,7 @@ public record PassedRouters(
     public record Misdirected(String name, String host, int priority, String entryPoint) {}
 
     /** Returns the server name whose connections Traefik closes at the entry point with that port, and at no other. */
-    public static String door(int port) {
+    public static String entryPointTest(int port) {
         return "port-" + port + ".outrider.invalid";
     }
 
@@ -99,7 +99,7 @@ public record PassedRouters(
                 .map(proof -> new Tcp(
                         "proof:" + proof.getKey(),
                         "HostSNI(`%s`) || (HostSNI(`%s`) && ClientIP(`%s`))"
-                                .formatted(door(proof.getKey()), HopRouters.SOURCE, HopRouters.MADE_UP),
+                                .formatted(entryPointTest(proof.getKey()), HopRouters.SOURCE, HopRouters.MADE_UP),
                         PROOF_PRIORITY,
                         proof.getValue(),
                         Optional.empty()));

@@ -42,7 +42,7 @@ public final class TraefikPoller implements Stage {
     private final ApiHealth health;
     private final TraefikReader reader;
     private final TlsChallengeCache tlsChallenge = new TlsChallengeCache();
-    private final HttpsEntryPointSearch door;
+    private final HttpsEntryPointSearch httpsSearch;
     private final Worker worker;
     private final AllRouters allRouters = new AllRouters(this::wakeUp);
     private volatile Planning planner = (snapshot, pending) -> {};
@@ -89,7 +89,7 @@ public final class TraefikPoller implements Stage {
         this.files = files;
         this.health = new ApiHealth(events);
         this.reader = new TraefikReader(health, writer);
-        this.door = new HttpsEntryPointSearch(writer);
+        this.httpsSearch = new HttpsEntryPointSearch(writer);
         this.discovery = discovery;
         this.worker = new Worker(
                 "traefik-poller",
@@ -156,9 +156,9 @@ public final class TraefikPoller implements Stage {
         } else {
             health.clear();
         }
-        TraefikSnapshot snapshot = door.complete(reader.snapshot(), now);
-        planner.take(snapshot, door.isPending());
-        if (door.isPending()) {
+        TraefikSnapshot snapshot = httpsSearch.complete(reader.snapshot(), now);
+        planner.take(snapshot, httpsSearch.isPending());
+        if (httpsSearch.isPending()) {
             return BETWEEN_LOOKS;
         }
         // A silent Traefik is polled more often, because a restart takes only a second or two.

@@ -9,9 +9,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.config.registry.Backend;
-import org.bolabaden.outrider.fleet.discovery.WatchedBackend;
 import org.bolabaden.outrider.fleet.discovery.links.CheckStreak;
 import org.bolabaden.outrider.fleet.discovery.links.EdgeGreeting;
+import org.bolabaden.outrider.fleet.discovery.services.WatchedBackend;
 import org.bolabaden.outrider.health.probe.FailureReason;
 import org.bolabaden.outrider.support.names.Endpoint;
 

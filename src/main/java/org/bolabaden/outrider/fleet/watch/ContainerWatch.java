@@ -15,11 +15,11 @@ import org.bolabaden.outrider.config.registry.BackendId;
 import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.NodeName;
 import org.bolabaden.outrider.config.registry.Stage;
-import org.bolabaden.outrider.fleet.discovery.WatchedBackend;
 import org.bolabaden.outrider.fleet.discovery.links.CheckStreak;
 import org.bolabaden.outrider.fleet.discovery.links.EdgeFollower;
 import org.bolabaden.outrider.fleet.discovery.links.EdgeState;
 import org.bolabaden.outrider.fleet.discovery.links.EdgeWatcher;
+import org.bolabaden.outrider.fleet.discovery.services.WatchedBackend;
 import org.bolabaden.outrider.fleet.routing.RoutingStage;
 import org.bolabaden.outrider.health.probe.FailureReason;
 import org.bolabaden.outrider.health.probe.ProbeEngine;
@@ -236,7 +236,7 @@ public final class ContainerWatch implements ProbeListener, Stage {
     }
 
     private void publish() {
-        discovery.vouching().healthy(Set.copyOf(reportedHealthy));
+        discovery.healthyRoutes().healthy(Set.copyOf(reportedHealthy));
         publisher.run();
     }
 

@@ -3,7 +3,7 @@ package org.bolabaden.outrider.fleet.watch;
 import java.time.Duration;
 import java.util.List;
 import org.bolabaden.outrider.config.registry.NodeSettings;
-import org.bolabaden.outrider.fleet.discovery.WatchedBackend;
+import org.bolabaden.outrider.fleet.discovery.services.WatchedBackend;
 import org.bolabaden.outrider.health.probe.ProbeEngine;
 
 /**

@@ -13,10 +13,10 @@ import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.BackendId;
 import org.bolabaden.outrider.config.registry.Check;
 import org.bolabaden.outrider.config.registry.ServiceName;
-import org.bolabaden.outrider.fleet.discovery.OwnContainer;
-import org.bolabaden.outrider.fleet.discovery.WatchedBackend;
 import org.bolabaden.outrider.fleet.discovery.links.CheckStreak;
 import org.bolabaden.outrider.fleet.discovery.links.UnlistedBackend;
+import org.bolabaden.outrider.fleet.discovery.own.OwnContainer;
+import org.bolabaden.outrider.fleet.discovery.services.WatchedBackend;
 import org.bolabaden.outrider.health.probe.ProbeResult;
 import org.bolabaden.outrider.support.names.Endpoint;
 

@@ -1,8 +1,8 @@
 package org.bolabaden.outrider.fleet.watch;
 
 import java.util.List;
-import org.bolabaden.outrider.fleet.discovery.OwnContainer;
 import org.bolabaden.outrider.fleet.discovery.links.CheckStreak;
+import org.bolabaden.outrider.fleet.discovery.own.OwnContainer;
 import org.bolabaden.outrider.health.probe.FailureReason;
 import org.bolabaden.outrider.health.probe.FailureReason.Kind;
 import org.bolabaden.outrider.health.probe.ProbeResult;

@@ -131,7 +131,9 @@ record FrontPages(Instant asked, Map<BackendId, String> failing, Set<BackendId> 
                         host,
                         service.route()
                                 .map(route -> Hops.ofLastHop(
-                                        route.host(), route.legs().getFirst().terms(), route.mark()))
+                                        route.host(),
+                                        route.variants().getFirst().terms(),
+                                        route.mark()))
                                 .orElse(Map.of())),
                 Check.Http.Expectation.of(StatusRanges.ANY_ANSWER, Optional.empty()),
                 Optional.empty(),

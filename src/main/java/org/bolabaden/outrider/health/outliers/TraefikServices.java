@@ -11,7 +11,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.BackendId;
-import org.bolabaden.outrider.config.registry.RouteLeg;
+import org.bolabaden.outrider.config.registry.RouteVariant;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.ServiceName;
 import org.jspecify.annotations.Nullable;
@@ -93,7 +93,7 @@ final class TraefikServices {
     private static boolean isCountedByHaproxy(Service service, List<String> parts) {
         return !parts.contains("http")
                 && service.route()
-                        .filter(route -> route.legs().getFirst().way() == RouteLeg.Way.PROXY_POOL)
+                        .filter(route -> route.variants().getFirst().hopKind() == RouteVariant.HopKind.PROXY_POOL)
                         .isPresent();
     }
 

@@ -39,7 +39,7 @@ final class RedisProber implements Prober {
 
     private final Source source;
     private final ReplyReader replies = new ReplyReader(LARGEST_ANSWER);
-    private final Queue<Question> asked = new ArrayDeque<>();
+    private final Queue<SentCommand> asked = new ArrayDeque<>();
     private Optional<String> refusedLogin = Optional.empty();
 
     private RedisProber(Source source) {
@@ -47,7 +47,7 @@ final class RedisProber implements Prober {
     }
 
     /** The commands of a Redis check, queued to match each answer to its command. */
-    private enum Question {
+    private enum SentCommand {
         AUTH,
         PING,
         ROLE,
@@ -64,7 +64,7 @@ final class RedisProber implements Prober {
         try {
             replies.feed(bytes);
             for (Optional<Reply> reply = replies.next(); reply.isPresent(); reply = replies.next()) {
-                Question question = asked.poll();
+                SentCommand question = asked.poll();
                 if (question == null) {
                     return new NextStep.Failed(Kind.PROTOCOL);
                 }
@@ -88,15 +88,15 @@ final class RedisProber implements Prober {
     }
 
     /** What is wrong with the answer; empty: nothing. */
-    private Optional<String> judge(Question question, Reply reply) {
+    private Optional<String> judge(SentCommand question, Reply reply) {
         if (reply instanceof Reply.Refusal refusal) {
-            if (question == Question.AUTH && refusal.code().equals(NO_PASSWORD)) {
+            if (question == SentCommand.AUTH && refusal.code().equals(NO_PASSWORD)) {
                 // A Redis without a password refuses AUTH but answers other commands. So the check fails only if a
                 // later command is refused too.
                 refusedLogin = Optional.of(refusal.code());
                 return Optional.empty();
             }
-            source.refused(refusedLogin.isPresent() ? Question.AUTH : question);
+            source.refused(refusedLogin.isPresent() ? SentCommand.AUTH : question);
             return refusedLogin.or(() -> Optional.of(refusal.code()));
         }
         return switch (question) {
@@ -151,7 +151,7 @@ final class RedisProber implements Prober {
         private static final Pattern HEARD = Pattern.compile("master_last_io_seconds_ago:([0-9]{1,9})");
 
         private final Check.Redis check;
-        private final List<Question> questions;
+        private final List<SentCommand> questions;
         private volatile @Nullable Introduction prepared;
 
         /** The encoded commands of a check, and when their password was read. */
@@ -159,11 +159,11 @@ final class RedisProber implements Prober {
 
         Source(Check.Redis check) {
             this.check = check;
-            List<Question> all = new ArrayList<>();
-            check.login().ifPresent(login -> all.add(Question.AUTH));
-            all.add(Question.PING);
-            check.role().ifPresent(role -> all.add(Question.ROLE));
-            check.maxLag().ifPresent(lag -> all.add(Question.INFO));
+            List<SentCommand> all = new ArrayList<>();
+            check.login().ifPresent(login -> all.add(SentCommand.AUTH));
+            all.add(SentCommand.PING);
+            check.role().ifPresent(role -> all.add(SentCommand.ROLE));
+            check.maxLag().ifPresent(lag -> all.add(SentCommand.INFO));
             this.questions = List.copyOf(all);
             if (check.login().isEmpty()) {
                 prepared = new Introduction(Instant.MAX, commands(Optional.empty()));
@@ -175,7 +175,7 @@ final class RedisProber implements Prober {
             return new RedisProber(this);
         }
 
-        private NextStep introduction(Instant now, Queue<Question> asked) {
+        private NextStep introduction(Instant now, Queue<SentCommand> asked) {
             Introduction known = prepared;
             if (known == null || now.minus(MEMORY).isAfter(known.at())) {
                 return new NextStep.Prepare(() -> prepared = new Introduction(now, withPassword()));
@@ -184,8 +184,8 @@ final class RedisProber implements Prober {
             return known.words();
         }
 
-        private void refused(Question question) {
-            if (question == Question.AUTH) {
+        private void refused(SentCommand question) {
+            if (question == SentCommand.AUTH) {
                 prepared = null;
             }
         }
@@ -206,7 +206,7 @@ final class RedisProber implements Prober {
 
         private NextStep commands(Optional<String> password) {
             ByteArrayOutputStream all = new ByteArrayOutputStream();
-            for (Question question : questions) {
+            for (SentCommand question : questions) {
                 switch (question) {
                     case AUTH -> {
                         List<String> command = new ArrayList<>(List.of("AUTH"));

@@ -348,11 +348,11 @@ public record BackendHealth(
      * Returns the backend's health after another host answered. A suspected backend goes down or is cleared; for any
      * other, the evidence is kept until its streak of failures is judged.
      */
-    BackendHealth heard(ReachabilityEvidence sign, Instant now, Rules rules) {
+    BackendHealth heard(ReachabilityEvidence evidence, Instant now, Rules rules) {
         if (silence.isEmpty() || last.isEmpty()) {
             return this;
         }
-        TimeoutStreak streak = silence.get().with(sign);
+        TimeoutStreak streak = silence.get().with(evidence);
         if (!(state instanceof State.Suspected)) {
             return new BackendHealth(state, verdict, last, transitions, latency, flap, Optional.of(streak), served);
         }

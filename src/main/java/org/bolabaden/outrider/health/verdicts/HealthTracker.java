@@ -254,7 +254,7 @@ public final class HealthTracker implements ProbeListener, Stage {
     }
 
     /** Records that another host answered, a backend or a witness. Any thread may call it. */
-    public synchronized void onReachable(ReachabilityEvidence sign) {
+    public synchronized void onReachable(ReachabilityEvidence evidence) {
         if (!watch.waits()) {
             return;
         }
@@ -263,10 +263,10 @@ public final class HealthTracker implements ProbeListener, Stage {
             BackendHealth before = health.get(id);
             Backend backend = listed.get(id);
             if (before != null && backend != null) {
-                put(backend, before, before.heard(sign, now, judgement.rules(true, failureWeight(backend))));
+                put(backend, before, before.heard(evidence, now, judgement.rules(true, failureWeight(backend))));
             }
         }
-        watch.onReachable(sign, now, id -> {
+        watch.onReachable(evidence, now, id -> {
             BackendHealth after = health.get(id);
             return after != null && after.failedWithoutEvidence();
         });

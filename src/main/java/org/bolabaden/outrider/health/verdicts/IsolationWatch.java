@@ -71,11 +71,11 @@ final class IsolationWatch {
      * Records that another host answered, and stops tracking the unresponsive backends that no longer need evidence
      * that this node's network works.
      */
-    void onReachable(ReachabilityEvidence sign, Instant now, Predicate<BackendId> stillUnheard) {
+    void onReachable(ReachabilityEvidence evidence, Instant now, Predicate<BackendId> stillUnheard) {
         unheard.removeIf(id -> !stillUnheard.test(id));
-        link = link.heard(sign);
+        link = link.heard(evidence);
         if (link instanceof LocalLinkState.Working) {
-            end(now, sign.from() + " answers");
+            end(now, evidence.from() + " answers");
         }
         if (!unheard.isEmpty()) {
             // Probe other hosts again for the backends that stopped answering after this probe began. Its answer is too

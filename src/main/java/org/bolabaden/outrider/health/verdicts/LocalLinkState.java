@@ -47,10 +47,10 @@ sealed interface LocalLinkState {
     }
 
     /** Returns the state after another host answered. An answer to a check from before the silence proves nothing. */
-    default LocalLinkState heard(ReachabilityEvidence sign) {
+    default LocalLinkState heard(ReachabilityEvidence evidence) {
         return switch (this) {
-            case Asking(Instant since) when sign.asked().isBefore(since) -> this;
-            case Isolated(Instant since) when sign.asked().isBefore(since) -> this;
+            case Asking(Instant since) when evidence.asked().isBefore(since) -> this;
+            case Isolated(Instant since) when evidence.asked().isBefore(since) -> this;
             case Working _, Asking _, Isolated _ -> new Working();
         };
     }

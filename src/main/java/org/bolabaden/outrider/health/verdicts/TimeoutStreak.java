@@ -41,10 +41,10 @@ record TimeoutStreak(Instant since, Optional<Instant> worked, Verdict before) {
     }
 
     /** Adds evidence that the network works. A check that began before the first failure had ended proves nothing. */
-    TimeoutStreak with(ReachabilityEvidence sign) {
-        return worked.isPresent() || sign.asked().isBefore(since)
+    TimeoutStreak with(ReachabilityEvidence evidence) {
+        return worked.isPresent() || evidence.asked().isBefore(since)
                 ? this
-                : new TimeoutStreak(since, Optional.of(sign.worked()), before);
+                : new TimeoutStreak(since, Optional.of(evidence.worked()), before);
     }
 
     /**

@@ -12,9 +12,9 @@ sealed interface Caller {
      * A client whose request a program on this machine, such as a reverse proxy, has forwarded. The client may be
      * anywhere.
      *
-     * @param sign the evidence of forwarding, as the end of a sentence
+     * @param evidence the evidence of forwarding, as the end of a sentence
      */
-    record Forwarded(String sign) implements Caller {}
+    record Forwarded(String evidence) implements Caller {}
 
     /** A client on another machine. */
     record Elsewhere() implements Caller {}

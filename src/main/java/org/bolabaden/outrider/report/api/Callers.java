@@ -54,7 +54,7 @@ class Callers {
      */
     boolean isMonitorHere(HttpServerRequest request) {
         return SameOriginCheck.isLoopback(address(request))
-                && ForwardingSigns.ofMonitor(request, stages.settings().api().listen())
+                && ForwardingEvidence.ofMonitor(request, stages.settings().api().listen())
                         .isEmpty();
     }
 
@@ -69,7 +69,7 @@ class Callers {
         if (!SameOriginCheck.isLoopback(address(request))) {
             return new Caller.Elsewhere();
         }
-        return ForwardingSigns.of(request, stages.settings().api().listen())
+        return ForwardingEvidence.of(request, stages.settings().api().listen())
                 .or(() -> owner(request))
                 .<Caller>map(Caller.Forwarded::new)
                 .orElseGet(Caller.InPerson::new);

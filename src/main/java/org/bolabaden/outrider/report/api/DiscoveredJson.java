@@ -159,7 +159,7 @@ public final class DiscoveredJson {
                         .map(hop -> new Hop(
                                 hop.node().value(),
                                 hop.scheme().word(),
-                                hop.way().word(),
+                                hop.kind().word(),
                                 hop.reason(),
                                 hop.detour().map(NodeName::value)))
                         .toList(),

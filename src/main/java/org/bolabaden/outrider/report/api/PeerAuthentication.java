@@ -13,8 +13,8 @@ import org.bolabaden.outrider.config.registry.NodeName;
 import org.bolabaden.outrider.fleet.peers.proof.AnswerProof;
 import org.bolabaden.outrider.fleet.peers.proof.Nonces;
 import org.bolabaden.outrider.fleet.peers.proof.PeerKey;
+import org.bolabaden.outrider.fleet.peers.proof.PeerRequest;
 import org.bolabaden.outrider.fleet.peers.proof.PeerToken;
-import org.bolabaden.outrider.fleet.peers.proof.Question;
 import org.bolabaden.outrider.report.stages.Stages;
 
 /**
@@ -81,7 +81,7 @@ class PeerAuthentication {
     }
 
     /** A peer's request that proved knowledge of the token behind this key. */
-    record Proven(Question question, PeerKey key) {}
+    record Proven(PeerRequest question, PeerKey key) {}
 
     /**
      * Admits the request if it comes from a peer, as far as the settings allow that to be checked. Call it on a worker
@@ -107,21 +107,21 @@ class PeerAuthentication {
      * @throws NotAuthorizedException when it is not proven; the response carries a nonce
      */
     Proven admitProof(HttpServerRequest request, PeerKey key) {
-        Question.Signed signed = Question.read(request.getHeader("Authorization"))
+        PeerRequest.Signed signed = PeerRequest.read(request.getHeader("Authorization"))
                 .orElseThrow(() -> new NotAuthorizedException(
                         "only the sidecar of another node may read this; a bearer token does not open it",
-                        Question.challenge(nonces.current())));
+                        PeerRequest.challenge(nonces.current())));
         byProof(signed, key, request).requireMeans(stages.settings().node());
         return new Proven(signed.question(), key);
     }
 
     private Visitor admit(Path file, HttpServerRequest request) {
-        PeerToken.Known known = read(file);
-        Optional<Question.Signed> signed = Question.read(request.getHeader("Authorization"));
+        PeerToken.Loaded known = read(file);
+        Optional<PeerRequest.Signed> signed = PeerRequest.read(request.getHeader("Authorization"));
         return signed.isPresent() ? byProof(signed.get(), known.key(), request) : byToken(file, known.key(), request);
     }
 
-    private PeerToken.Known read(Path file) {
+    private PeerToken.Loaded read(Path file) {
         try {
             return token.read(file);
         } catch (IOException unreadable) {
@@ -130,8 +130,8 @@ class PeerAuthentication {
         }
     }
 
-    private Visitor byProof(Question.Signed signed, PeerKey key, HttpServerRequest request) {
-        Question question = signed.question();
+    private Visitor byProof(PeerRequest.Signed signed, PeerKey key, HttpServerRequest request) {
+        PeerRequest question = signed.question();
         if (!PeerKey.isSame(key.proofOf(question), signed.proof())) {
             if (tokens.isOneTooMany(request)) {
                 throw new TooManyWrongTokensException(Callers.address(request), true);
@@ -163,6 +163,6 @@ class PeerAuthentication {
     }
 
     private NotAuthorizedException unknown() {
-        return new NotAuthorizedException(REMEDY, "Bearer", Question.challenge(nonces.current()));
+        return new NotAuthorizedException(REMEDY, "Bearer", PeerRequest.challenge(nonces.current()));
     }
 }

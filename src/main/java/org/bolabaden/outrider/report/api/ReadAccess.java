@@ -40,15 +40,16 @@ class ReadAccess {
     private final Stages stages;
     private final TokenCheck tokens;
     private final ConnectionLimit connections;
-    private Known known = new Known(List.of(), List.of(), Optional.empty(), Deadline.now());
-    private @Nullable Future<Known> reading;
+    private CachedTokens known = new CachedTokens(List.of(), List.of(), Optional.empty(), Deadline.now());
+    private @Nullable Future<CachedTokens> reading;
 
     /**
      * The tokens as they were last read.
      *
      * @param unreadable why one of the files could not be read
      */
-    private record Known(List<Path> files, List<BearerToken> tokens, Optional<IOException> unreadable, Deadline stale) {
+    private record CachedTokens(
+            List<Path> files, List<BearerToken> tokens, Optional<IOException> unreadable, Deadline stale) {
         boolean accepts(String authorization) {
             return tokens.stream().anyMatch(token -> token.isInLogin(authorization));
         }
@@ -86,11 +87,11 @@ class ReadAccess {
             accept(request, allowed);
         } else {
             read(files).onComplete(read -> {
-                Known now = read.result();
+                CachedTokens now = read.result();
                 if (now != null && now.accepts(authorization)) {
                     accept(request, allowed);
                 } else {
-                    refuse(request, Optional.ofNullable(now).flatMap(Known::unreadable), refused);
+                    refuse(request, Optional.ofNullable(now).flatMap(CachedTokens::unreadable), refused);
                 }
             });
         }
@@ -142,13 +143,13 @@ class ReadAccess {
                         + " send 'Authorization: Bearer TOKEN'");
     }
 
-    private synchronized Optional<Known> known(List<Path> files) {
+    private synchronized Optional<CachedTokens> known(List<Path> files) {
         return Optional.of(known).filter(last -> last.isFresh(files));
     }
 
     /** Reads the token files on a worker thread. Concurrent requests share one read. */
-    private synchronized Future<Known> read(List<Path> files) {
-        Future<Known> under = reading;
+    private synchronized Future<CachedTokens> read(List<Path> files) {
+        Future<CachedTokens> under = reading;
         if (under == null) {
             under = vertx.executeBlocking(() -> readNow(files), false);
             reading = under;
@@ -157,14 +158,14 @@ class ReadAccess {
         return under;
     }
 
-    private synchronized void keep(AsyncResult<Known> read) {
+    private synchronized void keep(AsyncResult<CachedTokens> read) {
         reading = null;
         if (read.succeeded()) {
             known = read.result();
         }
     }
 
-    private static Known readNow(List<Path> files) {
+    private static CachedTokens readNow(List<Path> files) {
         List<BearerToken> read = new ArrayList<>();
         Optional<IOException> unreadable = Optional.empty();
         for (Path file : files) {
@@ -174,6 +175,6 @@ class ReadAccess {
                 unreadable = Optional.of(failed);
             }
         }
-        return new Known(files, List.copyOf(read), unreadable, Deadline.after(FRESH));
+        return new CachedTokens(files, List.copyOf(read), unreadable, Deadline.after(FRESH));
     }
 }

@@ -77,7 +77,7 @@ class RequestFilter {
                     MISDIRECTED,
                     "the sidecar does not answer to this name: use its address or its node's name, or add the name to"
                             + " api.hosts in watcher.yaml");
-        } else if (!operator && !isVouchedFor(request)) {
+        } else if (!operator && !hasTrustedCertificate(request)) {
             refuse(context, FORBIDDEN, "this needs a client certificate of the authority in api.tls.client_ca_file");
         } else {
             WholeRequest.await(
@@ -111,19 +111,19 @@ class RequestFilter {
      * checked on every request, not only in the handshake, because a resumed session or an open connection can outlast
      * the certificate or its CA.
      */
-    private boolean isVouchedFor(HttpServerRequest request) {
+    private boolean hasTrustedCertificate(HttpServerRequest request) {
         Optional<X509ExtendedTrustManager> authorities = listener.callers();
         if (authorities.isEmpty()) {
             return true;
         }
-        if (isVouchedFor(request.sslSession(), authorities.get())) {
+        if (hasTrustedCertificate(request.sslSession(), authorities.get())) {
             listener.connections(request).proven(request);
             return true;
         }
         return isHealth(request) && callers.isMonitorHere(request);
     }
 
-    private static boolean isVouchedFor(@Nullable SSLSession session, X509ExtendedTrustManager authorities) {
+    private static boolean hasTrustedCertificate(@Nullable SSLSession session, X509ExtendedTrustManager authorities) {
         if (session == null) {
             return false;
         }

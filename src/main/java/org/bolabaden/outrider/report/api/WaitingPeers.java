@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
-import org.bolabaden.outrider.fleet.discovery.NodeOffers;
+import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers;
 import org.bolabaden.outrider.fleet.peers.NodeReport;
 import org.bolabaden.outrider.fleet.peers.PeerExchange;
 import org.bolabaden.outrider.fleet.routing.RoutingStage;
@@ -56,7 +56,7 @@ class WaitingPeers {
         if (knows(
                 request.getHeader("If-None-Match"),
                 discovery.own(),
-                discovery.vouching().routes())) {
+                discovery.healthyRoutes().routes())) {
             vertx.setTimer(millis, over -> goOn(one));
         } else {
             goOn(one);
@@ -82,14 +82,14 @@ class WaitingPeers {
      * healthy, so that a long poll can tell whether the peer already knows both.
      */
     static String tag(String content, NodeReport view) {
-        return '"' + content + end(view.offers(), view.vouched());
+        return '"' + content + end(view.offers(), view.healthyRoutes());
     }
 
-    private static boolean knows(@Nullable String tag, Optional<NodeOffers> offers, Set<String> vouched) {
-        return tag != null && tag.endsWith(end(offers, vouched));
+    private static boolean knows(@Nullable String tag, Optional<NodeOffers> offers, Set<String> healthyRoutes) {
+        return tag != null && tag.endsWith(end(offers, healthyRoutes));
     }
 
-    private static String end(Optional<NodeOffers> offers, Set<String> vouched) {
-        return "-" + Integer.toHexString(31 * offers.hashCode() + vouched.hashCode()) + '"';
+    private static String end(Optional<NodeOffers> offers, Set<String> healthyRoutes) {
+        return "-" + Integer.toHexString(31 * offers.hashCode() + healthyRoutes.hashCode()) + '"';
     }
 }

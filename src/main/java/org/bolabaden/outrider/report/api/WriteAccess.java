@@ -52,8 +52,8 @@ class WriteAccess {
         switch (callers.of(request)) {
             case Caller.Operator() -> {}
             case Caller.InPerson() -> requireOwnPage(request);
-            case Caller.Forwarded(String sign) ->
-                throw new ForbiddenException("a proxy forwarded this request (" + sign
+            case Caller.Forwarded(String evidence) ->
+                throw new ForbiddenException("a proxy forwarded this request (" + evidence
                         + "), and without a token only this machine may change something: set api.token_file");
             case Caller.Elsewhere() ->
                 throw new ForbiddenException(

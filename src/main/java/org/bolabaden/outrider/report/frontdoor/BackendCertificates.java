@@ -16,7 +16,7 @@ import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.BackendId;
 import org.bolabaden.outrider.config.registry.Check;
 import org.bolabaden.outrider.config.registry.ServiceName;
-import org.bolabaden.outrider.fleet.discovery.WatchedBackend;
+import org.bolabaden.outrider.fleet.discovery.services.WatchedBackend;
 import org.bolabaden.outrider.health.probe.FailureReason;
 import org.bolabaden.outrider.health.probe.ProbeResult;
 import org.bolabaden.outrider.report.frontdoor.Handshakes.Target;

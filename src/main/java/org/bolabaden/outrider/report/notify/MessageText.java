@@ -66,10 +66,10 @@ final class MessageText {
     }
 
     private static String line(MessageLine item) {
-        return sign(item) + " " + subject(item) + summary(item) + reason(item);
+        return symbol(item) + " " + subject(item) + summary(item) + reason(item);
     }
 
-    private static String sign(MessageLine item) {
+    private static String symbol(MessageLine item) {
         return switch (item.kind()) {
             case BAD, STILL -> "✖";
             case NEWS -> "•";

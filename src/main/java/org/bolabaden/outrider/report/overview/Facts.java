@@ -74,10 +74,10 @@ public record Facts(
     /**
      * A missing link to a node that a third node still reaches.
      *
-     * @param way the third node
+     * @param via the third node
      * @param requests true if visitors' requests take that detour; otherwise only the reports of the node's Outrider do
      */
-    public record MissingLink(String way, boolean requests) {}
+    public record MissingLink(String via, boolean requests) {}
 
     /**
      * The facts about one service.

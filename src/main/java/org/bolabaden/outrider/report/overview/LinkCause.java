@@ -13,16 +13,16 @@ final class LinkCause {
      */
     static Cause of(OverviewWords words, Facts.OfNode node, Facts.MissingLink link, List<String> down) {
         String name = words.node(node.name());
-        String way = words.node(link.way());
+        String via = words.node(link.via());
         String served =
-                link.requests() ? "its containers' names are served by way of " + way : "it is heard by way of " + way;
+                link.requests() ? "its containers' names are served by way of " + via : "it is heard by way of " + via;
         return new Cause(
                 "link",
                 node.name(),
                 down.isEmpty() ? Condition.TROUBLE : Condition.DOWN,
                 "no direct link to " + name,
                 down.isEmpty() ? served : words.affected(down),
-                way + " reaches " + name + ", and this node does not"
+                via + " reaches " + name + ", and this node does not"
                         + (node.why().isEmpty() ? "" : ": " + node.why()),
                 "Look at the private network and the firewalls between the two nodes. With WireGuard: 'wg show'.",
                 node.since(),

@@ -11,7 +11,7 @@ import org.bolabaden.outrider.config.registry.load.ListenAdvice;
 import org.bolabaden.outrider.config.registry.load.OwnPortWarning;
 import org.bolabaden.outrider.config.registry.load.UnreadRegistry;
 import org.bolabaden.outrider.fleet.discovery.DiscoveryStatus;
-import org.bolabaden.outrider.fleet.discovery.NodeHop;
+import org.bolabaden.outrider.fleet.discovery.hops.NodeHop;
 import org.bolabaden.outrider.report.overview.DegradingFault;
 import org.bolabaden.outrider.report.overview.Facts;
 import org.bolabaden.outrider.report.overview.NotReadyCauses;

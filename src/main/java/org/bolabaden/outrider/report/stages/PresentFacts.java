@@ -156,9 +156,9 @@ final class PresentFacts {
     private Optional<Facts.MissingLink> link(Peer peer) {
         return stages.discovery()
                 .detour(peer.node())
-                .filter(way -> stages.peers().fleet().of(way).filter(Peer::up).isPresent())
-                .map(way -> new Facts.MissingLink(way.value(), true))
-                .or(() -> peer.heardOnlyBy().map(way -> new Facts.MissingLink(way.value(), false)));
+                .filter(via -> stages.peers().fleet().of(via).filter(Peer::up).isPresent())
+                .map(via -> new Facts.MissingLink(via.value(), true))
+                .or(() -> peer.heardOnlyBy().map(via -> new Facts.MissingLink(via.value(), false)));
     }
 
     private static Facts.Contact contact(Peer peer) {

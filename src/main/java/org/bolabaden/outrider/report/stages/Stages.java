@@ -195,7 +195,7 @@ public record Stages(
                 peers.fleet());
         return report.offering(own.offers(), own.containers(), deadProxies())
                 .remembering(own.ages())
-                .vouching(discovery.vouching().routes())
+                .withHealthyRoutes(discovery.healthyRoutes().routes())
                 .holding(certificates.report())
                 .publishing(editions.edition());
     }

@@ -47,7 +47,7 @@ record PublicStatus(String title, List<Row> services) {
                     """.formatted(
                             Markup.text(name),
                             condition.word(),
-                            condition.sign(),
+                            condition.symbol(),
                             word(),
                             bar,
                             percent(uptime.day()),

@@ -15,15 +15,15 @@ public enum Condition implements Worded {
     PLANNED("▽"),
     WELL("✓");
 
-    private final String sign;
+    private final String symbol;
 
-    Condition(String sign) {
-        this.sign = sign;
+    Condition(String symbol) {
+        this.symbol = symbol;
     }
 
     /** Returns the symbol that is shown with the condition's colour, so that colour is never the only signal. */
-    public String sign() {
-        return sign;
+    public String symbol() {
+        return symbol;
     }
 
     @JsonValue

@@ -37,7 +37,7 @@ public final class HostResolver {
     private final WorkerExecutor workers;
     private final Lookup lookup;
     private final InstantSource clock;
-    private final Map<String, Known> known = new HashMap<>();
+    private final Map<String, CacheEntry> known = new HashMap<>();
     private final Map<String, Future<List<InetAddress>>> asked = new HashMap<>();
 
     /** Looks a name up; may block. */
@@ -58,7 +58,7 @@ public final class HostResolver {
     }
 
     /** A cache entry: the addresses from the last successful lookup, and the error if the latest lookup failed. */
-    private record Known(List<InetAddress> addresses, Optional<Throwable> failure, Instant until) {}
+    private record CacheEntry(List<InetAddress> addresses, Optional<Throwable> failure, Instant until) {}
 
     /**
      * Creates a resolver with an empty cache.
@@ -105,7 +105,7 @@ public final class HostResolver {
         if (literal.isPresent()) {
             return Future.succeededFuture(List.of(literal.get()));
         }
-        Known found = known.get(host);
+        CacheEntry found = known.get(host);
         if (found == null) {
             return ask(host);
         }
@@ -139,12 +139,12 @@ public final class HostResolver {
     private synchronized void found(String host, AsyncResult<List<InetAddress>> answer) {
         asked.remove(host);
         Instant now = clock.instant();
-        Known last = known.get(host);
+        CacheEntry last = known.get(host);
         known.put(
                 host,
                 answer.succeeded()
-                        ? new Known(answer.result(), Optional.empty(), now.plus(FRESH))
-                        : new Known(
+                        ? new CacheEntry(answer.result(), Optional.empty(), now.plus(FRESH))
+                        : new CacheEntry(
                                 last == null ? List.of() : last.addresses(),
                                 Optional.of(answer.cause()),
                                 now.plus(AGAIN)));

@@ -6,16 +6,16 @@ import org.jspecify.annotations.Nullable;
 
 /** The last result of a computation that is wanted every second, and whose inputs seldom change. Safe for use by several threads. */
 public final class LastResult<T> {
-    private volatile @Nullable Known<T> last;
+    private volatile @Nullable Computed<T> last;
 
-    private record Known<T>(List<?> inputs, T result) {}
+    private record Computed<T>(List<?> inputs, T result) {}
 
     /** Returns the last result if the inputs equal the last ones, and otherwise computes a new one. */
     public T of(List<?> inputs, Supplier<T> computation) {
-        Known<T> known = last;
+        Computed<T> known = last;
         T result = known != null && known.inputs().equals(inputs) ? known.result() : computation.get();
         // The present inputs are kept even if they are equal, so that the next comparison succeeds by identity.
-        last = new Known<>(inputs, result);
+        last = new Computed<>(inputs, result);
         return result;
     }
 }

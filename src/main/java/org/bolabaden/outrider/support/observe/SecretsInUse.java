@@ -46,7 +46,7 @@ public final class SecretsInUse {
     private static final Pattern URL = Pattern.compile("https?://(?:([^/@\\s]*)@)?[^/?#\\s]*([^\\s]*)");
     private static final Pattern PIECE = Pattern.compile("[^/?&=:#]{4,}");
 
-    private volatile Known known = new Known(Map.of());
+    private volatile Index known = new Index(Map.of());
 
     SecretsInUse() {}
 
@@ -67,7 +67,7 @@ public final class SecretsInUse {
             Set<String> forms = new HashSet<>();
             pieces(text).forEach(piece -> forms.addAll(forms(piece)));
             next.put(text, forms);
-            known = new Known(next);
+            known = new Index(next);
         }
     }
 
@@ -117,19 +117,19 @@ public final class SecretsInUse {
 
     /** The text with an ellipsis in the place of each secret. */
     String without(String text) {
-        Known now = known;
+        Index now = known;
         return now.secrets().isEmpty() || text.length() < SHORTEST ? text : now.without(text);
     }
 
     /** An immutable index of the secrets to search for. */
-    private static final class Known {
+    private static final class Index {
         private final Map<String, Set<String>> secrets;
         private final Set<String> whole = new HashSet<>();
         private final Set<String> parts = new HashSet<>();
         // A quick filter on four characters, which rules out most texts without a full search.
         private final BitSet marks = new BitSet(MARKS);
 
-        private Known(Map<String, Set<String>> secrets) {
+        private Index(Map<String, Set<String>> secrets) {
             this.secrets = secrets;
             secrets.values()
                     .forEach(forms -> forms.forEach(form -> {

@@ -67,7 +67,7 @@ class NewServerOptionsTest {
 
         assertThat(new NewServerOptions(servers, false, registered, registered.get("b.example.org:443"), "10.0.0.2")
                         .reach())
-                .isInstanceOf(ServerReach.Known.class)
+                .isInstanceOf(ServerReach.LikeNeighbours.class)
                 .hasToString("Known[options=ssl verify required ca-file @system-ca sni str(b.example.org)"
                         + " verifyhost b.example.org]");
     }
@@ -103,7 +103,7 @@ class NewServerOptionsTest {
 
     private static String added(String configuration) {
         ServerReach reach = reach(configuration);
-        assertThat(reach).isInstanceOf(ServerReach.Known.class);
+        assertThat(reach).isInstanceOf(ServerReach.LikeNeighbours.class);
         return reach.options().toString();
     }
 

@@ -18,14 +18,14 @@ class PassiveCheckSignalTest {
             new ServerCounters(2, 10, 1_000, 5_000, 3, 4, true, ResponseCounts.NONE);
 
     @Test
-    void risingConnectionErrorsAreASign() {
+    void risingConnectionErrorsTriggerACheck() {
         assertThat(PassiveCheckSignal.between(
                         BEFORE, new ServerCounters(2, 11, 1_100, 5_500, 4, 4, true, ResponseCounts.NONE)))
                 .contains(PassiveCheckSignal.CONNECT_ERRORS);
     }
 
     @Test
-    void risingResponseErrorsAreASign() {
+    void risingResponseErrorsTriggerACheck() {
         assertThat(PassiveCheckSignal.between(
                         BEFORE, new ServerCounters(2, 11, 1_100, 5_500, 3, 5, true, ResponseCounts.NONE)))
                 .contains(PassiveCheckSignal.RESPONSE_ERRORS);
@@ -39,14 +39,14 @@ class PassiveCheckSignalTest {
     }
 
     @Test
-    void trafficThatIsAnsweredIsNoSign() {
+    void answeredTrafficTriggersNoCheck() {
         assertThat(PassiveCheckSignal.between(
                         BEFORE, new ServerCounters(4, 12, 1_200, 5_001, 3, 4, true, ResponseCounts.NONE)))
                 .isEmpty();
     }
 
     @Test
-    void aRequestThatHasOnlyJustComeIsNoSign() {
+    void aRequestThatHasOnlyJustComeTriggersNoCheck() {
         ServerCounters idle = new ServerCounters(0, 10, 1_000, 5_000, 3, 4, true, ResponseCounts.NONE);
 
         assertThat(PassiveCheckSignal.between(
@@ -55,7 +55,7 @@ class PassiveCheckSignalTest {
     }
 
     @Test
-    void idleSessionsAreNoSign() {
+    void idleSessionsTriggerNoCheck() {
         assertThat(PassiveCheckSignal.between(BEFORE, BEFORE)).isEmpty();
     }
 
@@ -82,7 +82,7 @@ class PassiveCheckSignalTest {
     }
 
     @Test
-    void aServerThatKeepsGivingSignsIsAskedEverMoreRarely() {
+    void aServerThatKeepsTriggeringChecksIsCheckedEverMoreRarely() {
         PassiveCheckLimit suspicions = new PassiveCheckLimit();
         int asked = 0;
         for (long now = 0;
@@ -107,7 +107,7 @@ class PassiveCheckSignalTest {
     }
 
     @Test
-    void halfAMinuteWithoutASignClearsTheRecord() {
+    void halfAMinuteWithoutATriggerClearsTheRecord() {
         PassiveCheckLimit suspicions = new PassiveCheckLimit();
         assertThat(suspicions.admits(BACKEND, 0)).isTrue();
         assertThat(suspicions.admits(BACKEND, 1)).isFalse();

@@ -61,7 +61,7 @@ class RuntimeAddressesTest {
     }
 
     @Test
-    void whatStandsForNoAddressOrIsOfAnotherPortIsNone() {
+    void anUnknownAddressOrAnotherPortIsNotCompleted() {
         assertThat(completed("192.0.2.1", 6379)).isEmpty();
         assertThat(completed("10.8.0.1", 6380)).isEmpty();
     }

@@ -353,7 +353,7 @@ class ServerDiffTest {
     }
 
     @Test
-    void aUsersServerAtAnotherPortGoesByAWayOfItsOwnAndIsNotMoved() {
+    void aUsersServerAtAnotherPortIsNotMoved() {
         DesiredState.Server moved = server(A, Admin.READY, 100, Optional.of("10.0.0.7"), false);
         found(A, Admin.READY, 100);
         assertThat(handWritten(moved)).containsExactly("set server pool/a:80 addr 10.0.0.7 port 80");

@@ -27,7 +27,7 @@ class SessionTest {
     }
 
     @Test
-    void aSessionWhoseWayToTheServerIsClosedIsNoneAnyMore() {
+    void aSessionWhoseServerConnectionIsClosedNoLongerCounts() {
         assertThat(Session.parse(V3_2.replace("scb=[5,", "scb=[10,"))).isEmpty();
     }
 

@@ -75,7 +75,7 @@ class ForeignRoutersTest {
     }
 
     @Test
-    void anEntryPointsLoginDoesNotHoldUsWhereWeOpenNoOtherWay() {
+    void anEntryPointsLoginHoldsNoRouterThatCannotBypassIt() {
         String atIntern =
                 "- {name: intern-a@file, rule: APP, service: open, entryPoints: [intern], middlewares: [login]}\n";
 

@@ -84,10 +84,10 @@ class HopsTest {
             }
             String marker = "view" + view;
             nodes.forEach(node -> node.awaitRouter(marker));
-            for (TraefikProcess door : nodes) {
+            for (TraefikProcess edge : nodes) {
                 long before = Files.exists(directory.resolve("passed")) ? passed() : 0;
 
-                assertThat(Asking.get(door.port("web"), HOST, "/asked").status())
+                assertThat(Asking.get(edge.port("web"), HOST, "/asked").status())
                         .isIn(418, 503);
 
                 assertThat(passed() - before).isBetween(1L, 3L);

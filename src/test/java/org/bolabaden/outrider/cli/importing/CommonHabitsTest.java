@@ -40,7 +40,7 @@ class CommonHabitsTest {
     }
 
     @Test
-    void anEmptyResolverIsNone() throws Exception {
+    void anEmptyResolverIsIgnored() throws Exception {
         assertThat(imported(router("tls: {certResolver: ''}"))).contains(SERVED).doesNotContain("resolver");
     }
 

@@ -46,7 +46,7 @@ class ComparisonTest {
 
     private static Seen seen(LoopbackNetwork network, OurEdge edge, Visit visit) {
         try (Visitor visitor = network.visitor("127.0.0.2")) {
-            return Seen.of(edge.doors().ask(visitor, visit), List.of());
+            return Seen.of(edge.ports().ask(visitor, visit), List.of());
         }
     }
 }

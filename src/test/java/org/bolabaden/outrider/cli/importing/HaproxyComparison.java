@@ -30,7 +30,7 @@ final class HaproxyComparison implements AutoCloseable {
     private final Path certificate;
     private final LoopbackNetwork network = new LoopbackNetwork();
     private final Map<String, Integer> tlsPorts = new HashMap<>();
-    private final Doors doors = Doors.free();
+    private final EdgePorts ports = EdgePorts.free();
     private final int tcp = FreePorts.next();
     private final int other = FreePorts.next();
     private final OurEdge haproxy;
@@ -59,16 +59,16 @@ final class HaproxyComparison implements AutoCloseable {
         List<Seen> originals;
         List<Seen> byHttps;
         try (PlainHaproxy _ = new PlainHaproxy(directory, onLoopback(file))) {
-            originals = ask(doors, requests);
+            originals = ask(ports, requests);
             byHttps = ask(
-                    doors,
+                    ports,
                     requests.stream().map(HaproxyRequest::byHttps).toList(),
                     at -> isSentToHttps(requests.get(at), originals.get(at)));
         }
         for (OurEdge edge : List.of(haproxy, traefik)) {
             HaproxyComments comments = new HaproxyComments(serve(edge, imported, file, setUp));
             IntPredicate asked = at -> edge == haproxy || !requests.get(at).tcp();
-            List<Seen> answers = ask(edge.doors(), requests, asked);
+            List<Seen> answers = ask(edge.ports(), requests, asked);
             IntStream.range(0, requests.size()).filter(asked).forEach(at -> {
                 HaproxyRequest request = requests.get(at);
                 Seen ours = answers.get(at);
@@ -113,18 +113,18 @@ final class HaproxyComparison implements AutoCloseable {
                 .matcher(file)
                 .replaceAll(bind -> "bind 127.0.0.1:"
                         + switch (bind.group(1)) {
-                            case "80" -> doors.plain();
-                            case "443" -> doors.secure();
+                            case "80" -> ports.plain();
+                            case "443" -> ports.secure();
                             default -> bind.group(1);
                         });
     }
 
-    private List<Seen> ask(Doors at, List<HaproxyRequest> requests) {
+    private List<Seen> ask(EdgePorts at, List<HaproxyRequest> requests) {
         return ask(at, requests, _ -> true);
     }
 
     /** The answers in the order of the requests; null for those that are not asked. */
-    private List<Seen> ask(Doors at, List<HaproxyRequest> requests, IntPredicate asked) {
+    private List<Seen> ask(EdgePorts at, List<HaproxyRequest> requests, IntPredicate asked) {
         Map<String, Visitor> visitors = new HashMap<>();
         List<Seen> answers = IntStream.range(0, requests.size())
                 .mapToObj(number -> {
@@ -137,8 +137,8 @@ final class HaproxyComparison implements AutoCloseable {
         return answers;
     }
 
-    private Answer answer(Doors at, Visitor visitor, HaproxyRequest request) {
-        return request.tcp() ? Doors.askAt(tcp, visitor, request.visit()) : at.ask(visitor, request.visit());
+    private Answer answer(EdgePorts at, Visitor visitor, HaproxyRequest request) {
+        return request.tcp() ? EdgePorts.askAt(tcp, visitor, request.visit()) : at.ask(visitor, request.visit());
     }
 
     @Override

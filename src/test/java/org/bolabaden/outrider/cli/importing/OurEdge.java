@@ -14,7 +14,7 @@ interface OurEdge extends AutoCloseable {
      */
     ImportedRegistry serve(String imported, boolean https) throws Exception;
 
-    Doors doors();
+    EdgePorts ports();
 
     @Override
     void close();

@@ -8,7 +8,7 @@ import java.nio.file.Path;
 final class OurHaproxy implements OurEdge {
     private final Path directory;
     private final Path certificate;
-    private final Doors doors = Doors.free();
+    private final EdgePorts ports = EdgePorts.free();
     private PlainHaproxy running;
 
     OurHaproxy(Path directory) throws IOException {
@@ -26,7 +26,7 @@ final class OurHaproxy implements OurEdge {
                 haproxy: {http_bind: "127.0.0.1:%d", https_bind: "127.0.0.1:%d", tcp_bind: 127.0.0.1%s}
                 templates: [{input: "builtin:haproxy-tcp", output: tcp.cfg}, {input: "builtin:haproxy-http", output: http.cfg}]
                 """.formatted(
-                        doors.plain(), doors.secure(), https ? ", certificate: " + certificate : ""));
+                        ports.plain(), ports.secure(), https ? ", certificate: " + certificate : ""));
         // A loaded machine may take longer to connect than the templates wait.
         String text = String.join("\n", registry.rendered()).replace("timeout connect 500ms", "timeout connect 20s");
         running = new PlainHaproxy(directory, text);
@@ -34,8 +34,8 @@ final class OurHaproxy implements OurEdge {
     }
 
     @Override
-    public Doors doors() {
-        return doors;
+    public EdgePorts ports() {
+        return ports;
     }
 
     @Override

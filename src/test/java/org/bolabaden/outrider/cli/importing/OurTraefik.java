@@ -48,8 +48,8 @@ final class OurTraefik implements OurEdge {
     }
 
     @Override
-    public Doors doors() {
-        return new Doors(traefik.port("web"), traefik.port("websecure"));
+    public EdgePorts ports() {
+        return new EdgePorts(traefik.port("web"), traefik.port("websecure"));
     }
 
     @Override

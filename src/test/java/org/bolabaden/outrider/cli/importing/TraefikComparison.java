@@ -63,7 +63,7 @@ final class TraefikComparison implements AutoCloseable {
                 .replaceAll(_ -> "    port: " + FreePorts.next());
         String shown = original + "\n# imported\n" + text;
         List<Probe> probes = probes(original, real);
-        Map<Probe, Answer> before = ask(new Doors(real.port(":80"), real.port(":443")), probes);
+        Map<Probe, Answer> before = ask(new EdgePorts(real.port(":80"), real.port(":443")), probes);
         Map<String, String> routers = real.routers(probes.stream()
                 .filter(probe -> before.get(probe).status() > 0)
                 .map(TraefikComparison::id)
@@ -71,7 +71,7 @@ final class TraefikComparison implements AutoCloseable {
         keepMiddlewares(original);
         for (OurEdge edge : List.of(haproxy, traefik)) {
             TraefikComments comments = new TraefikComments(original, edge.serve(text, real.port(":443") > 0));
-            ask(edge.doors(), probes).forEach((probe, answer) -> {
+            ask(edge.ports(), probes).forEach((probe, answer) -> {
                 Seen now = Seen.of(answer, HEADERS);
                 // A refusal at once is as good as a redirect to HTTPS and a refusal there.
                 Probe judged = now.kind() == Seen.Kind.REFUSED
@@ -105,8 +105,8 @@ final class TraefikComparison implements AutoCloseable {
                     judgements.add(
                             shown,
                             "TCP from " + from,
-                            Seen.of(Doors.askAt(real.port(STREAM), visitor, visit), List.of()),
-                            Seen.of(Doors.askAt(Integer.parseInt(service.group(2)), visitor, visit), List.of()),
+                            Seen.of(EdgePorts.askAt(real.port(STREAM), visitor, visit), List.of()),
+                            Seen.of(EdgePorts.askAt(Integer.parseInt(service.group(2)), visitor, visit), List.of()),
                             closed(text, service.end()));
                 }
             }
@@ -155,13 +155,13 @@ final class TraefikComparison implements AutoCloseable {
         return probe.toString();
     }
 
-    private Map<Probe, Answer> ask(Doors doors, List<Probe> probes) {
+    private Map<Probe, Answer> ask(EdgePorts ports, List<Probe> probes) {
         Map<Probe, Answer> answers = new LinkedHashMap<>();
         try (Visitor stranger = network.visitor(STRANGER);
                 Visitor office = network.visitor(OFFICE)) {
             probes.forEach(probe -> answers.put(
                     probe,
-                    doors.ask(
+                    ports.ask(
                             probe.from.equals(OFFICE) ? office : stranger,
                             probe.visit.with(OriginalTraefik.PROBE, id(probe)))));
         }

@@ -24,7 +24,7 @@ public final class DiscoveredServices {
     private boolean http2;
     private boolean sticky;
     private boolean ownerOnly;
-    private RouteLeg.Way way = RouteLeg.Way.HEADERS;
+    private RouteVariant.HopKind hopKind = RouteVariant.HopKind.HEADERS;
     private List<String> allowed = List.of();
     private Copies copies = Copies.UNSAID;
     private Balance balance = Balance.ROUNDROBIN;
@@ -111,12 +111,12 @@ public final class DiscoveredServices {
         return this;
     }
 
-    public DiscoveredServices by(RouteLeg.Way other) {
-        way = other;
+    public DiscoveredServices by(RouteVariant.HopKind other) {
+        hopKind = other;
         return this;
     }
 
-    private RouteLeg leg(EdgeScheme scheme, List<Backend> backends) {
+    private RouteVariant variant(EdgeScheme scheme, List<Backend> backends) {
         boolean here = nodes.stream().anyMatch(Node::local);
         AddressTerms terms = new AddressTerms(allowed, ownerOnly, false);
         Map<NodeName, URI> edges = new LinkedHashMap<>();
@@ -127,16 +127,17 @@ public final class DiscoveredServices {
                         scheme == EdgeScheme.HTTPS
                                 ? backend.url().orElseThrow()
                                 : URI.create("http://" + backend.address())));
-        return new RouteLeg(
+        return new RouteVariant(
                 scheme,
                 priority,
                 here ? OptionalInt.of(priority + 2) : OptionalInt.empty(),
                 List.of(),
                 Optional.empty(),
                 terms,
-                Optional.of(new RouteLeg.Guard(priority + 2, terms, List.of())).filter(guard -> here && terms.matter()),
+                Optional.of(new RouteVariant.Guard(priority + 2, terms, List.of()))
+                        .filter(guard -> here && terms.matter()),
                 edges,
-                way);
+                hopKind);
     }
 
     public Service build() {
@@ -158,9 +159,9 @@ public final class DiscoveredServices {
                         ca,
                         TestBackends.SCHEDULE))
                 .toList();
-        List<RouteLeg> legs = Stream.of(EdgeScheme.values())
+        List<RouteVariant> variants = Stream.of(EdgeScheme.values())
                 .filter(scheme -> scheme == EdgeScheme.HTTPS ? secure : plain)
-                .map(scheme -> leg(scheme, backends))
+                .map(scheme -> variant(scheme, backends))
                 .toList();
         DiscoveredRoute route = new DiscoveredRoute(
                 "app",
@@ -170,7 +171,7 @@ public final class DiscoveredServices {
                 RouteGuard.NONE,
                 http2,
                 sticky,
-                legs,
+                variants,
                 EntryPoints.UNKNOWN,
                 Instant.EPOCH,
                 List.of(),

@@ -1,24 +1,28 @@
 package org.bolabaden.outrider.fleet.discovery;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.bolabaden.outrider.fleet.discovery.Offers.NOW;
-import static org.bolabaden.outrider.fleet.discovery.SharedServicesFixture.ADMIN;
-import static org.bolabaden.outrider.fleet.discovery.SharedServicesFixture.API;
-import static org.bolabaden.outrider.fleet.discovery.SharedServicesFixture.SHOP;
-import static org.bolabaden.outrider.fleet.discovery.SharedServicesFixture.WHOLE;
-import static org.bolabaden.outrider.fleet.discovery.SharedServicesFixture.catchAll;
-import static org.bolabaden.outrider.fleet.discovery.SharedServicesFixture.guarded;
-import static org.bolabaden.outrider.fleet.discovery.SharedServicesFixture.kept;
-import static org.bolabaden.outrider.fleet.discovery.SharedServicesFixture.label;
-import static org.bolabaden.outrider.fleet.discovery.SharedServicesFixture.node1;
-import static org.bolabaden.outrider.fleet.discovery.SharedServicesFixture.node2;
-import static org.bolabaden.outrider.fleet.discovery.SharedServicesFixture.node3;
+import static org.bolabaden.outrider.fleet.discovery.offers.Offers.NOW;
+import static org.bolabaden.outrider.fleet.discovery.services.SharedServicesFixture.ADMIN;
+import static org.bolabaden.outrider.fleet.discovery.services.SharedServicesFixture.API;
+import static org.bolabaden.outrider.fleet.discovery.services.SharedServicesFixture.SHOP;
+import static org.bolabaden.outrider.fleet.discovery.services.SharedServicesFixture.WHOLE;
+import static org.bolabaden.outrider.fleet.discovery.services.SharedServicesFixture.catchAll;
+import static org.bolabaden.outrider.fleet.discovery.services.SharedServicesFixture.guarded;
+import static org.bolabaden.outrider.fleet.discovery.services.SharedServicesFixture.kept;
+import static org.bolabaden.outrider.fleet.discovery.services.SharedServicesFixture.label;
+import static org.bolabaden.outrider.fleet.discovery.services.SharedServicesFixture.node1;
+import static org.bolabaden.outrider.fleet.discovery.services.SharedServicesFixture.node2;
+import static org.bolabaden.outrider.fleet.discovery.services.SharedServicesFixture.node3;
 
 import java.nio.file.Path;
 import java.util.List;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
-import org.bolabaden.outrider.fleet.discovery.NodeOffers.HomeRouter;
-import org.bolabaden.outrider.fleet.discovery.SharedServicesFixture.Report;
+import org.bolabaden.outrider.fleet.discovery.offers.LocalOnlyRouter;
+import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers.HomeRouter;
+import org.bolabaden.outrider.fleet.discovery.offers.OfferedRoute;
+import org.bolabaden.outrider.fleet.discovery.offers.Offers;
+import org.bolabaden.outrider.fleet.discovery.services.SharedServicesFixture;
+import org.bolabaden.outrider.fleet.discovery.services.SharedServicesFixture.Report;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -42,8 +46,9 @@ class RequestRoutersAtHomeTest {
                 .orElse(NO_ROUTER);
     }
 
-    private void keepAtHome(String rule, HomeRouter atDoor) {
-        home = List.of(new LocalOnlyRouter("own@file", rule, "it is the dashboard", List.of(SHOP), List.of(atDoor)));
+    private void keepAtHome(String rule, HomeRouter withExactEntryPoint) {
+        home = List.of(new LocalOnlyRouter(
+                "own@file", rule, "it is the dashboard", List.of(SHOP), List.of(withExactEntryPoint)));
     }
 
     @Test

@@ -1,10 +1,10 @@
 package org.bolabaden.outrider.fleet.discovery;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.bolabaden.outrider.fleet.discovery.Offers.HERE;
-import static org.bolabaden.outrider.fleet.discovery.Offers.NOW;
-import static org.bolabaden.outrider.fleet.discovery.Offers.OTHER;
-import static org.bolabaden.outrider.fleet.discovery.Offers.at;
+import static org.bolabaden.outrider.fleet.discovery.offers.Offers.HERE;
+import static org.bolabaden.outrider.fleet.discovery.offers.Offers.NOW;
+import static org.bolabaden.outrider.fleet.discovery.offers.Offers.OTHER;
+import static org.bolabaden.outrider.fleet.discovery.offers.Offers.at;
 
 import java.net.URI;
 import java.nio.file.Files;
@@ -20,6 +20,12 @@ import org.bolabaden.outrider.config.registry.NodeSettings;
 import org.bolabaden.outrider.config.registry.ServiceName;
 import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
 import org.bolabaden.outrider.fleet.discovery.links.KnownHops;
+import org.bolabaden.outrider.fleet.discovery.offers.HopNeeds;
+import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers;
+import org.bolabaden.outrider.fleet.discovery.offers.OfferedVariant;
+import org.bolabaden.outrider.fleet.discovery.offers.Offers;
+import org.bolabaden.outrider.fleet.discovery.services.SharedServices;
+import org.bolabaden.outrider.fleet.discovery.services.SharedServicesFixture;
 import org.bolabaden.outrider.fleet.ownership.NodeStates;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -76,7 +82,7 @@ class RequestRoutersTest {
                 URI.create("https://10.8.0.1:443"),
                 Optional.of(URI.create("http://10.8.0.1")),
                 new EntryPoints(Optional.of("websecure"), Optional.of("web"), true, true),
-                List.of(Offers.route(SHOP).with(EdgeScheme.HTTP, new OfferedLeg(24, 24, "", HopNeeds.NONE))),
+                List.of(Offers.route(SHOP).with(EdgeScheme.HTTP, new OfferedVariant(24, 24, "", HopNeeds.NONE))),
                 List.of(),
                 List.of(),
                 Optional.empty(),
@@ -100,6 +106,6 @@ class RequestRoutersTest {
         NodeSettings settings = files.settings();
         return SharedServicesFixture.state(
                 new Configuration(settings, files.registry(settings), NOW),
-                new SharedServices.Known(offers, Map.of(), KnownHops.NOTHING, "", NodeStates.ALL_ALIVE));
+                new SharedServices.Input(offers, Map.of(), KnownHops.NOTHING, "", NodeStates.ALL_ALIVE));
     }
 }

@@ -1,8 +1,8 @@
 package org.bolabaden.outrider.fleet.discovery;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.bolabaden.outrider.fleet.discovery.Offers.at;
-import static org.bolabaden.outrider.fleet.discovery.Offers.route;
+import static org.bolabaden.outrider.fleet.discovery.offers.Offers.at;
+import static org.bolabaden.outrider.fleet.discovery.offers.Offers.route;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -14,6 +14,10 @@ import org.bolabaden.outrider.config.registry.NodeSettings;
 import org.bolabaden.outrider.config.registry.ServiceName;
 import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
 import org.bolabaden.outrider.fleet.discovery.links.KnownHops;
+import org.bolabaden.outrider.fleet.discovery.offers.Offers;
+import org.bolabaden.outrider.fleet.discovery.offers.OffersJson;
+import org.bolabaden.outrider.fleet.discovery.services.SharedServices;
+import org.bolabaden.outrider.fleet.discovery.services.SharedServicesFixture;
 import org.bolabaden.outrider.fleet.ownership.NodeStates;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -36,7 +40,7 @@ class UnknownOfferTest {
                 "{version: 1, nodes: {node1: {address: 10.8.0.1}, node2: {address: 10.8.0.2}}}");
         ConfigurationDirectory files = new ConfigurationDirectory(directory, Map.of());
         NodeSettings settings = files.settings();
-        SharedServices.Known known = new SharedServices.Known(
+        SharedServices.Input known = new SharedServices.Input(
                 Map.of(Offers.OTHER, OffersJson.read(told).orElseThrow()),
                 Map.of(),
                 KnownHops.NOTHING,

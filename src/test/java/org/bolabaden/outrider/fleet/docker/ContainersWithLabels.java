@@ -139,7 +139,7 @@ class ContainersWithLabels {
 
     @Test
     @Order(3)
-    void whatTheOwnerForbidsIsForbiddenAtEveryDoorWhateverAVisitorSends() {
+    void whatTheOwnerForbidsIsForbiddenAtEveryNodeWhateverAVisitorSends() {
         hosts.node(2)
                 .sh(hosts.container(
                         "office",
@@ -248,7 +248,7 @@ class ContainersWithLabels {
                 .lasts(Duration.ofSeconds(11))
                 .mended(() -> hosts.node(1).sh("docker start blog"));
 
-        // At its own door a label serves, and nothing of ours: there it fails until Docker has told Traefik.
+        // At its own edge a label serves, and nothing of ours: there it fails until Docker has told Traefik.
         List<Request> failed = outcome.visits().stream().filter(Request::failed).toList();
         long dropped = failed.stream()
                 .filter(visit -> visit.address().equals(hosts.node(1).address()))

@@ -2,12 +2,12 @@ package org.bolabaden.outrider.fleet.docker;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Instant;
-import org.bolabaden.outrider.acceptance.Door;
 import org.bolabaden.outrider.acceptance.PublicDns;
+import org.bolabaden.outrider.acceptance.VisitedEdge;
 import org.bolabaden.outrider.blackbox.Debian;
 
 /** A host with a Docker of its own, under a name and an address of the manual. */
-final class DockerHost implements Door {
+final class DockerHost implements VisitedEdge {
     private static final int PATIENCE = 500;
 
     private final DockerHosts hosts;

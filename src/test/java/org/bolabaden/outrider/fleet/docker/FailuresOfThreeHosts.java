@@ -220,7 +220,7 @@ class FailuresOfThreeHosts {
                     .happens(() -> node.sh("kill -9 " + before))
                     .settlesWhen(() -> !List.of(before, "0\n").contains(node.sh(pid)))
                     .mended(() -> {})
-                    .lostNothingButAtTheDoorOf(node, Nodes.SITE);
+                    .lostNothingButAtTheEdgeOf(node, Nodes.SITE);
         }
     }
 
@@ -253,7 +253,7 @@ class FailuresOfThreeHosts {
         Outcome outcome = new Scenario(nodes, "Docker is restarted, and all its containers with it")
                 .happens(node::restartDocker)
                 .mended(() -> {})
-                .lostNothingButAtTheDoorOf(node, Nodes.SITE);
+                .lostNothingButAtTheEdgeOf(node, Nodes.SITE);
 
         // It takes so long that most of it counts as in flight.
         assertThat(outcome.visits())

@@ -264,7 +264,7 @@ class ImportTest {
     }
 
     @Test
-    void aFileThatIsNoneOfComposeIsRefusedWithItsPlace() {
+    void aFileThatIsNoComposeFileIsRefusedWithItsPlace() {
         assertThatThrownBy(() -> containers(Map.of(), file("a.yaml", "version: 1")))
                 .isInstanceOf(ConfigurationException.class)
                 .hasMessageContaining("a.yaml:1:1: has no services, expected a Compose file");

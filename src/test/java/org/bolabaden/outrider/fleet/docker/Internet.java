@@ -50,14 +50,14 @@ final class Internet implements AutoCloseable {
                         + Files.readString(Debian.cache().resolve("docker").resolve("internet.pem")));
         cloudflare = directory.resolve("cloudflare.sock");
         records = new PublishedRecords(network, dns, cloudflare);
-        openDoors(network, directory.resolve("doors"), cloudflare);
+        openPorts(network, directory.resolve("doors"), cloudflare);
     }
 
     /**
      * Starts one TLS proxy for Let's Encrypt and Cloudflare. Its certificate has both names; {@code .ci/docker-hosts}
      * made it, and the hosts' Traefik trusts it.
      */
-    private static void openDoors(Namespaces network, Path own, Path cloudflare) throws IOException {
+    private static void openPorts(Namespaces network, Path own, Path cloudflare) throws IOException {
         Path certificate = Debian.cache().resolve("docker").resolve("internet");
         Files.createDirectories(own);
         Files.writeString(own.resolve("nginx.conf"), NginxConfiguration.of("""

@@ -178,7 +178,7 @@ class EtcdPeerStoreTest {
     }
 
     @Test
-    void aWordThatIsNoneIsNotHeardAndNothingElseIsLost() {
+    void anInvalidReportIsIgnoredAndNothingElseIsLost() {
         Ears ears = new Ears();
         carrier(List.of(url), Optional.empty(), "node1", ears);
         await().atMost(SOON).until(ears::reaches);

@@ -95,7 +95,7 @@ class NodeReportJsonTest {
                 "{\"node\": \"node1\", \"registry\": {\"since\": \"2026-11-28T10:00:00Z\"},"
                         + " \"backends\": {\"not_up\": [{\"status\": \"down\", \"backend\": \"site\"}]}}"
             })
-    void whatIsNoneIsRefused(String answer) {
+    void anInvalidReportIsRefusedInOneLine(String answer) {
         assertThatThrownBy(() -> NodeReportJson.read(bytes(answer)))
                 .isInstanceOf(IllegalArgumentException.class)
                 .message()

@@ -143,7 +143,7 @@ class RedisPeerStoreTest {
     }
 
     @Test
-    void aWordThatIsNoneOrAnothersIsNotHeard() throws IOException {
+    void anInvalidReportOrAnotherNodesIsIgnored() throws IOException {
         RedisProcess redis = redis(RedisSecurity.none());
         redis.ask("SET", "outrider:node:node2", "tag");
         redis.ask("SET", "outrider:view:node2", "{\"node\":\"node3\"}");

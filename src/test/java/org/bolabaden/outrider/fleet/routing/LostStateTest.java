@@ -1,9 +1,9 @@
 package org.bolabaden.outrider.fleet.routing;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.bolabaden.outrider.fleet.discovery.Offers.HERE;
-import static org.bolabaden.outrider.fleet.discovery.Offers.NOW;
-import static org.bolabaden.outrider.fleet.discovery.Offers.OTHER;
+import static org.bolabaden.outrider.fleet.discovery.offers.Offers.HERE;
+import static org.bolabaden.outrider.fleet.discovery.offers.Offers.NOW;
+import static org.bolabaden.outrider.fleet.discovery.offers.Offers.OTHER;
 
 import java.nio.file.Path;
 import java.time.Instant;
@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.bolabaden.outrider.config.registry.Section;
-import org.bolabaden.outrider.fleet.discovery.Offers;
-import org.bolabaden.outrider.fleet.discovery.RememberedAge;
+import org.bolabaden.outrider.fleet.discovery.offers.Offers;
+import org.bolabaden.outrider.fleet.discovery.offers.RememberedAge;
 import org.bolabaden.outrider.fleet.docker.PublishedService;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;

@@ -24,7 +24,7 @@ import org.bolabaden.outrider.apply.proxyfiles.StartedFiles;
 import org.bolabaden.outrider.config.registry.MachineAddresses;
 import org.bolabaden.outrider.config.registry.NodeSettings;
 import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
-import org.bolabaden.outrider.fleet.traefik.ApiConnection.Way;
+import org.bolabaden.outrider.fleet.traefik.ApiConnection.Address;
 import org.bolabaden.outrider.fleet.traefik.model.Router;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 import org.bolabaden.outrider.support.process.FreePorts;
@@ -51,17 +51,17 @@ class ApiRouterTest {
             """;
     private static final String LOGIN = GUARDS.formatted("basicAuth: {users: ['me:$apr1$x$y']}");
 
-    private OwnWayToApi own = new OwnWayToApi(StartedFiles.WRITER, Duration.ofHours(1), Duration.ZERO);
+    private ApiThroughRouter own = new ApiThroughRouter(StartedFiles.WRITER, Duration.ofHours(1), Duration.ZERO);
 
     private static TraefikProcess.Builder traefik() {
         return TraefikProcess.traefik().entryPoint("websecure").oftenChanged();
     }
 
-    private static ApiWays ways(int... ports) {
-        return new ApiWays(
+    private static ApiAddresses candidates(int... ports) {
+        return new ApiAddresses(
                 List.of(LOOPBACK, SECOND_ADDRESS),
                 IntStream.of(ports)
-                        .mapToObj(port -> new Way(new InetSocketAddress(LOOPBACK, port), Optional.empty()))
+                        .mapToObj(port -> new Address(new InetSocketAddress(LOOPBACK, port), Optional.empty()))
                         .toList());
     }
 
@@ -73,19 +73,20 @@ class ApiRouterTest {
                         directory.resolve("state"));
     }
 
-    private TraefikApi find(Path directory, ApiWays ways) throws IOException {
+    private TraefikApi find(Path directory, ApiAddresses candidates) throws IOException {
         return own.find(
                 directory.resolve("outrider.yaml"),
                 NodeSettings.Traefik.DEFAULT,
-                ways,
+                candidates,
                 status -> EntryPointRefusal.explain(status, TraefikConfig.EMPTY, files(directory)));
     }
 
     private TraefikApi awaitApi(TraefikProcess traefik, String... entryPoints) {
-        ApiWays ways = ways(Stream.of(entryPoints).mapToInt(traefik::port).toArray());
+        ApiAddresses candidates =
+                candidates(Stream.of(entryPoints).mapToInt(traefik::port).toArray());
         return await().atMost(PATIENCE)
                 .ignoreExceptionsInstanceOf(IOException.class)
-                .until(() -> find(traefik.provided(), ways), Objects::nonNull);
+                .until(() -> find(traefik.provided(), candidates), Objects::nonNull);
     }
 
     private static String mode(Path directory) throws IOException {
@@ -124,19 +125,19 @@ class ApiRouterTest {
                 .file(ApiRouterFile.NAME, new ApiRouterFile(key, List.of(LOOPBACK), List.of(), true, false).text())
                 .start()) {
             traefik.awaitRouter(":api");
-            Way way = ways(traefik.port("websecure")).direct().getFirst();
+            Address address = candidates(traefik.port("websecure")).direct().getFirst();
 
-            assertThat(status(way, key)).isEqualTo(200);
-            assertThat(status(way, new ApiKey(key.host(), key.htpasswd()))).isEqualTo(401);
-            assertThat(status(new Way(way.entryPoint(), Optional.of(SECOND_ADDRESS)), key))
+            assertThat(status(address, key)).isEqualTo(200);
+            assertThat(status(address, new ApiKey(key.host(), key.htpasswd()))).isEqualTo(401);
+            assertThat(status(new Address(address.entryPoint(), Optional.of(SECOND_ADDRESS)), key))
                     .isEqualTo(ApiRouterFile.NOT_LOCAL);
             assertThat(Files.readString(traefik.provided().resolve(ApiRouterFile.NAME)) + traefik.logged("debug") + key)
                     .doesNotContain(key.password(), key.authorization());
         }
     }
 
-    private static int status(Way way, ApiKey key) throws IOException {
-        try (ApiConnection connection = new ApiConnection(way, key, AnyCertificate.sockets())) {
+    private static int status(Address address, ApiKey key) throws IOException {
+        try (ApiConnection connection = new ApiConnection(address, key, AnyCertificate.sockets())) {
             connection.fetch("/api/version");
             return 200;
         } catch (TraefikHttp.StatusException refused) {
@@ -196,14 +197,14 @@ class ApiRouterTest {
     }
 
     @Test
-    void whereNoWayIsLeftTheMiddlewareIsNamedAndTheFileStaysClosed() throws IOException {
+    void whereNoAddressIsAdmittedTheMiddlewareIsNamedAndTheFileStaysClosed() throws IOException {
         try (TraefikProcess traefik = traefik()
                 .options("websecure", "http: {middlewares: [guard@file]}")
                 .file("own.yaml", LOGIN)
                 .start()) {
             await().atMost(PATIENCE)
                     .untilAsserted(() -> assertThatThrownBy(
-                                    () -> find(traefik.provided(), ways(traefik.port("websecure"))))
+                                    () -> find(traefik.provided(), candidates(traefik.port("websecure"))))
                             .hasMessageStartingWith(
                                     "the entry point's middleware guard@file (judging by Traefik's files) is in the way: it answers 401")
                             .hasMessageContaining("api.insecure"));
@@ -214,7 +215,7 @@ class ApiRouterTest {
 
     @Test
     void anEntryPointThatIsNotAmongTheDefaultOnesIsFoundByItsUsualName() throws IOException {
-        own = new OwnWayToApi(StartedFiles.WRITER, Duration.ofSeconds(3), Duration.ZERO);
+        own = new ApiThroughRouter(StartedFiles.WRITER, Duration.ofSeconds(3), Duration.ZERO);
         try (TraefikProcess traefik =
                 traefik().options("web", "asDefault: true").start()) {
             assertThat(awaitApi(traefik, "websecure").version()).isPresent();
@@ -250,8 +251,8 @@ class ApiRouterTest {
 
     @Test
     void whileTraefikIsAbsentNoFileIsMade(@TempDir Path directory) throws IOException {
-        own = new OwnWayToApi(StartedFiles.WRITER, Duration.ZERO, Duration.ZERO);
-        ApiWays nowhere = ways(FreePorts.next());
+        own = new ApiThroughRouter(StartedFiles.WRITER, Duration.ZERO, Duration.ZERO);
+        ApiAddresses nowhere = candidates(FreePorts.next());
 
         Path file = directory.resolve(ApiRouterFile.NAME);
         for (int tries = 0; tries < 10; tries++) {
@@ -282,12 +283,12 @@ class ApiRouterTest {
     }
 
     @Test
-    void noWayLeadsToAnotherMachine() {
-        ApiWays ways = ApiWays.of(URI.create("https://192.0.2.1"), MachineAddresses.read());
+    void noAddressLeadsToAnotherMachine() {
+        ApiAddresses candidates = ApiAddresses.of(URI.create("https://192.0.2.1"), MachineAddresses.read());
 
-        assertThat(ways.direct())
-                .extracting(way -> way.url().toString())
+        assertThat(candidates.direct())
+                .extracting(address -> address.url().toString())
                 .containsExactly("https://127.0.0.1:443", "https://127.0.0.1:80");
-        assertThat(ways.addresses()).noneMatch(InetAddress::isLinkLocalAddress);
+        assertThat(candidates.addresses()).noneMatch(InetAddress::isLinkLocalAddress);
     }
 }

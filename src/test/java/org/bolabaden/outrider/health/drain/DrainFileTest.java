@@ -78,7 +78,7 @@ class DrainFileTest {
                 "{\"drains\": [{\"kind\": \"node\", \"target\": \"a\", \"since\": \"yesterday\"}]}",
                 "{\"drains\": [{\"kind\": \"node\""
             })
-    void whatIsNoneIsRefusedWithItsName(String content) throws IOException {
+    void anInvalidFileIsRefused(String content) throws IOException {
         DrainFile file = DrainFile.in(directory);
         Files.writeString(file.path(), content);
 

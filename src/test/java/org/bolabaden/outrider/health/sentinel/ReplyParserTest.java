@@ -39,7 +39,7 @@ class ReplyParserTest {
     }
 
     @Test
-    void aMasterWithoutAnAddressOrAnEpochIsNone() {
+    void aMasterWithoutAnAddressOrAnEpochIsIgnored() {
         for (String missing : List.of("ip", "port", "config-epoch")) {
             Map<String, String> fields = new HashMap<>(master("master", "7"));
             fields.remove(missing);

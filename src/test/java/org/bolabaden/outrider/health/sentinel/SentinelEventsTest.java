@@ -20,7 +20,7 @@ class SentinelEventsTest {
     }
 
     @Test
-    void theFirstSignsNameTheMaster() {
+    void theEventsOfADownMasterNameIt() {
         assertThat(event("+sdown", PRIMARY)).isEqualTo(new SentinelEvent.SubjectivelyDown("mymaster", true));
         assertThat(event("-sdown", PRIMARY)).isEqualTo(new SentinelEvent.SubjectivelyDown("mymaster", false));
         assertThat(event("+odown", PRIMARY + " #quorum 2/2"))

@@ -192,7 +192,7 @@ class FlapPenaltyTest {
     }
 
     @Test
-    void aPenaltyOfLessThanOneIsNone() {
+    void aPenaltyOfLessThanOneCountsAsZero() {
         FlapPenalty flap = new FlapPenalty(2, START, RULES.halfLife(), Optional.empty());
 
         assertThat(flap.penalty(at(90))).isEqualTo(1);

@@ -101,7 +101,7 @@ class IsolationWatchTest {
     }
 
     @Test
-    void aSignIsWaitedForWhileABackendIsSilentAndWhileOthersAreAskedBecauseOfIt() {
+    void evidenceIsWaitedForWhileABackendIsSilentAndWhileOthersAreAskedBecauseOfIt() {
         assertThat(watch.waits()).isFalse();
 
         judged(ONE, silent(), 0);

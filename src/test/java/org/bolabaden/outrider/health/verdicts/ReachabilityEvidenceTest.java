@@ -23,22 +23,22 @@ class ReachabilityEvidenceTest {
                 observed);
     }
 
-    private static Optional<ReachabilityEvidence> sign(ProbeResult result) {
+    private static Optional<ReachabilityEvidence> evidence(ProbeResult result) {
         return ReachabilityEvidence.of("node2", result, Instant.EPOCH);
     }
 
     @Test
     void whoAnswersInWhateverWayWasHeard() {
-        assertThat(sign(result(null, PeerDetails.NOTHING))).isPresent();
-        assertThat(sign(result(Kind.REFUSED, PeerDetails.NOTHING))).isPresent();
-        assertThat(sign(result(Kind.STATUS, PeerDetails.NOTHING))).isPresent();
-        assertThat(sign(result(Kind.CONNECT_TIMEOUT, PeerDetails.NOTHING))).isEmpty();
+        assertThat(evidence(result(null, PeerDetails.NOTHING))).isPresent();
+        assertThat(evidence(result(Kind.REFUSED, PeerDetails.NOTHING))).isPresent();
+        assertThat(evidence(result(Kind.STATUS, PeerDetails.NOTHING))).isPresent();
+        assertThat(evidence(result(Kind.CONNECT_TIMEOUT, PeerDetails.NOTHING))).isEmpty();
     }
 
     @Test
     void whatACommandSaysOfAHostIsNoWordFromThatHost() {
-        assertThat(sign(result(null, SAID))).isEmpty();
-        assertThat(sign(result(Kind.EXEC, SAID))).isEmpty();
+        assertThat(evidence(result(null, SAID))).isEmpty();
+        assertThat(evidence(result(Kind.EXEC, SAID))).isEmpty();
     }
 
     @Test

@@ -18,7 +18,7 @@ class BearerTokenTest {
     }
 
     @Test
-    void whatIsNearlyTheTokenIsNone() {
+    void whatIsNearlyTheTokenIsRefused() {
         for (String wrong : new String[] {
             null,
             "",

@@ -28,7 +28,7 @@ import org.bolabaden.outrider.config.registry.ServiceName;
 import org.bolabaden.outrider.config.registry.UpstreamTls;
 import org.bolabaden.outrider.config.registry.Weight;
 import org.bolabaden.outrider.fleet.certificates.PeerCertificates;
-import org.bolabaden.outrider.fleet.discovery.WatchedBackend;
+import org.bolabaden.outrider.fleet.discovery.services.WatchedBackend;
 import org.bolabaden.outrider.health.probe.PeerDetails;
 import org.bolabaden.outrider.health.probe.ProbeEngine;
 import org.bolabaden.outrider.health.probe.ProbeResult;

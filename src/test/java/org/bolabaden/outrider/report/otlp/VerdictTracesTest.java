@@ -27,7 +27,7 @@ class VerdictTracesTest {
         return Attributes.of(AttributeKey.stringKey("outrider.backend"), backend);
     }
 
-    private static VerdictTrace way(String backend, int judged) {
+    private static VerdictTrace trace(String backend, int judged) {
         return new VerdictTrace(
                 about(backend),
                 Optional.of(new VerdictTrace.Span(at(judged - 1), at(judged))),
@@ -39,21 +39,22 @@ class VerdictTracesTest {
     @Test
     void aVerdictIsDoneWhenHaproxyFollowsAPlanThatHasIt() {
         VerdictTraces.Step planned =
-                new VerdictTraces(true).judged(way("a:1", 10)).planned(7, at(11), at(12));
+                new VerdictTraces(true).judged(trace("a:1", 10)).planned(7, at(11), at(12));
         assertThat(planned.done()).isEmpty();
 
         VerdictTraces.Step proven = planned.next().proven(8, at(13));
-        assertThat(proven.done()).singleElement().satisfies(way -> {
-            assertThat(way.began()).isEqualTo(at(9));
-            assertThat(way.ended()).isEqualTo(at(13));
-            assertThat(way.planned().orElseThrow().sequence()).isEqualTo(7);
+        assertThat(proven.done()).singleElement().satisfies(trace -> {
+            assertThat(trace.began()).isEqualTo(at(9));
+            assertThat(trace.ended()).isEqualTo(at(13));
+            assertThat(trace.planned().orElseThrow().sequence()).isEqualTo(7);
         });
         assertThat(proven.next()).isEqualTo(new VerdictTraces(true));
     }
 
     @Test
     void aVerdictThatCameAfterThePlanWasLookedAtWaitsForTheNext() {
-        VerdictTraces.Step step = new VerdictTraces(true).judged(way("a:1", 10)).planned(7, at(9), at(12));
+        VerdictTraces.Step step =
+                new VerdictTraces(true).judged(trace("a:1", 10)).planned(7, at(9), at(12));
 
         assertThat(step.next().proven(7, at(13)).done()).isEmpty();
         assertThat(step.next()
@@ -66,58 +67,58 @@ class VerdictTracesTest {
 
     @Test
     void anOlderPlansProofEndsNothingOfALaterOne() {
-        VerdictTraces ways = new VerdictTraces(true)
-                .judged(way("a:1", 10))
+        VerdictTraces traces = new VerdictTraces(true)
+                .judged(trace("a:1", 10))
                 .planned(7, at(11), at(12))
                 .next();
 
-        assertThat(ways.proven(6, at(13)).done()).isEmpty();
+        assertThat(traces.proven(6, at(13)).done()).isEmpty();
     }
 
     @Test
-    void withoutHaproxyTheWayEndsWithThePlan() {
+    void withoutHaproxyTheTraceEndsWithThePlan() {
         VerdictTraces.Step step =
-                new VerdictTraces(false).judged(way("a:1", 10)).planned(7, at(11), at(12));
+                new VerdictTraces(false).judged(trace("a:1", 10)).planned(7, at(11), at(12));
 
         assertThat(step.done())
                 .singleElement()
-                .satisfies(way -> assertThat(way.ended()).isEqualTo(at(12)));
+                .satisfies(trace -> assertThat(trace.ended()).isEqualTo(at(12)));
         assertThat(step.next()).isEqualTo(new VerdictTraces(false));
     }
 
     @Test
     void whileHaproxyIsAwayTheOldestAreGivenUp() {
-        VerdictTraces ways = new VerdictTraces(true);
+        VerdictTraces traces = new VerdictTraces(true);
         for (int i = 0; i < 3 * VerdictTraces.MOST; i++) {
-            ways = ways.judged(way("a:" + i, i)).planned(i, at(i), at(i)).next();
+            traces = traces.judged(trace("a:" + i, i)).planned(i, at(i), at(i)).next();
         }
 
-        assertThat(ways.unplanned()).isEmpty();
-        assertThat(ways.unproven()).hasSize(VerdictTraces.MOST);
-        assertThat(ways.unproven().getLast().about()).isEqualTo(about("a:" + (3 * VerdictTraces.MOST - 1)));
+        assertThat(traces.unplanned()).isEmpty();
+        assertThat(traces.unproven()).hasSize(VerdictTraces.MOST);
+        assertThat(traces.unproven().getLast().about()).isEqualTo(about("a:" + (3 * VerdictTraces.MOST - 1)));
     }
 
     @Property
     void everyVerdictIsDoneOnceAndNoSoonerThanItsPlan(@ForAll @Size(max = 60) List<@IntRange(max = 2) Integer> steps) {
-        VerdictTraces ways = new VerdictTraces(true);
+        VerdictTraces traces = new VerdictTraces(true);
         List<VerdictTrace> done = new ArrayList<>();
         int judged = 0;
         for (int now = 0; now < steps.size(); now++) {
             VerdictTraces.Step step =
                     switch (steps.get(now)) {
-                        case 0 -> new VerdictTraces.Step(ways.judged(way("a:" + judged++, now)), List.of());
-                        case 1 -> ways.planned(now, at(now), at(now));
-                        default -> ways.proven(now, at(now));
+                        case 0 -> new VerdictTraces.Step(traces.judged(trace("a:" + judged++, now)), List.of());
+                        case 1 -> traces.planned(now, at(now), at(now));
+                        default -> traces.proven(now, at(now));
                     };
-            ways = step.next();
+            traces = step.next();
             done.addAll(step.done());
         }
 
         assertThat(done).extracting(VerdictTrace::about).doesNotHaveDuplicates();
-        assertThat(done.size() + ways.unplanned().size() + ways.unproven().size())
+        assertThat(done.size() + traces.unplanned().size() + traces.unproven().size())
                 .isEqualTo(judged);
         assertThat(done)
-                .allSatisfy(way -> assertThat(way.proven().orElseThrow())
-                        .isAfterOrEqualTo(way.planned().orElseThrow().made().ended()));
+                .allSatisfy(trace -> assertThat(trace.proven().orElseThrow())
+                        .isAfterOrEqualTo(trace.planned().orElseThrow().made().ended()));
     }
 }

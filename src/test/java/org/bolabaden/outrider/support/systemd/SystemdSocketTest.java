@@ -34,7 +34,7 @@ class SystemdSocketTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "0", "-5", "soon", "99999999999999999999999"})
-    void aTimeThatIsNoneAsksForNoWatchdog(String micros) {
+    void anInvalidTimeAsksForNoWatchdog(String micros) {
         assertThat(SystemdSocket.in(Map.of("NOTIFY_SOCKET", SOCKET, "WATCHDOG_USEC", micros), 7))
                 .contains(new SystemdSocket(SOCKET, Optional.empty()));
     }

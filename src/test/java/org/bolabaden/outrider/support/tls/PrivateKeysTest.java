@@ -57,7 +57,7 @@ class PrivateKeysTest {
     }
 
     @Test
-    void whatIsNoneIsRefusedWithoutRepeatingIt() {
+    void anInvalidKeyIsRefusedWithoutQuotingIt() {
         for (String text : List.of(
                 "",
                 "c2VjcmV0",

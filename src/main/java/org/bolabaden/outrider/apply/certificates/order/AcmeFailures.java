@@ -16,7 +16,7 @@ final class AcmeFailures {
     static final String TRIED_AGAIN = "the order is tried again later";
 
     private static final int LONGEST_DETAIL = 300;
-    private static final String CHECK_THE_WAY = "check certificates.directory, and this node's way to it";
+    private static final String CHECK_REACHABILITY = "check certificates.directory, and this node's way to it";
 
     private AcmeFailures() {}
 
@@ -36,15 +36,15 @@ final class AcmeFailures {
                         "name its signer in certificates.ca_file, and check this node's clock",
                         retryAfter);
             case HttpTimeoutException late ->
-                new OrderException(reached, authority + " did not answer in time", CHECK_THE_WAY, retryAfter);
+                new OrderException(reached, authority + " did not answer in time", CHECK_REACHABILITY, retryAfter);
             case ConnectException closed ->
-                new OrderException(reached, authority + " cannot be reached", CHECK_THE_WAY, retryAfter);
+                new OrderException(reached, authority + " cannot be reached", CHECK_REACHABILITY, retryAfter);
             default ->
                 thrown.getCause() == null
                         ? new OrderException(
                                 reached,
                                 authority + " failed: " + line(HttpCaller.words(thrown)),
-                                CHECK_THE_WAY,
+                                CHECK_REACHABILITY,
                                 retryAfter)
                         : of(thrown.getCause(), directory, reached, retryAfter);
         };

@@ -27,8 +27,8 @@ final class AuthorityWatch {
     private final AcmeAuthority authority;
     private final AuthorityClock clock;
     private final Map<String, RenewalWindow> windows = new ConcurrentHashMap<>();
-    // When each certificate is next asked about. A wrong clock does not move a deadline.
-    private final Map<String, Deadline> nextQuestion = new HashMap<>();
+    // For each certificate, the time at which the authority is next asked for its renewal window.
+    private final Map<String, Deadline> nextWindowRequest = new HashMap<>();
     private Deadline nextTime = Deadline.now();
     private long askedAt = System.nanoTime();
     private Instant askedWhen = Instant.EPOCH;
@@ -76,13 +76,13 @@ final class AuthorityWatch {
         Set<String> present =
                 held.stream().map(one -> one.facts().fingerprint()).collect(Collectors.toSet());
         windows.keySet().retainAll(present);
-        nextQuestion.keySet().retainAll(present);
+        nextWindowRequest.keySet().retainAll(present);
         Optional<KeyedCertificate> due = held.stream()
-                .filter(one -> nextQuestion
+                .filter(one -> nextWindowRequest
                         .getOrDefault(one.facts().fingerprint(), Deadline.now())
                         .hasPassed())
                 .findFirst();
-        due.ifPresent(one -> nextQuestion.put(one.facts().fingerprint(), Deadline.after(ask(one))));
+        due.ifPresent(one -> nextWindowRequest.put(one.facts().fingerprint(), Deadline.after(ask(one))));
         return due.isPresent();
     }
 

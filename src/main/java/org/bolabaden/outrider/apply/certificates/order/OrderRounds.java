@@ -31,14 +31,14 @@ final class OrderRounds {
     private static final int INTERVALS_FOR_UNKNOWN_PEERS = 30;
 
     private final FleetCertificates fleet;
-    private final ChallengeWays ways;
+    private final ChallengeTypes challengeTypes;
     private final OrderEvents events;
     private final Runnable claimsChanged;
     private final Deadline started = Deadline.now();
 
-    OrderRounds(FleetCertificates fleet, ChallengeWays ways, OrderEvents events, Runnable claimsChanged) {
+    OrderRounds(FleetCertificates fleet, ChallengeTypes challengeTypes, OrderEvents events, Runnable claimsChanged) {
         this.fleet = fleet;
-        this.ways = ways;
+        this.challengeTypes = challengeTypes;
         this.events = events;
         this.claimsChanged = claimsChanged;
     }
@@ -123,7 +123,7 @@ final class OrderRounds {
         long began = System.nanoTime();
         Optional<KeyedCertificate> before = held(set.names());
         try (ChallengeAnswers answers =
-                ways.of(set, settings, desk.book().report().thumbprint(), isInsisting(desk, set.names()))) {
+                challengeTypes.of(set, settings, desk.book().report().thumbprint(), isInsisting(desk, set.names()))) {
             answers.rehearse();
             desk.book().asking(desk.watch().now());
             desk.refresh();

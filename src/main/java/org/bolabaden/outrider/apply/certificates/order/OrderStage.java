@@ -18,7 +18,7 @@ import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.Stage;
 import org.bolabaden.outrider.fleet.certificates.CertificateReport;
 import org.bolabaden.outrider.fleet.certificates.NameSet;
-import org.bolabaden.outrider.fleet.discovery.NodeOffers;
+import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers;
 import org.bolabaden.outrider.fleet.traefik.RouterWriter;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 import org.bolabaden.outrider.support.observe.Event;
@@ -44,8 +44,8 @@ public final class OrderStage implements Stage, CertificateOrderer {
     private final AuthorityClock clock;
     private final OrderFiles files;
     private final OrderEvents outcomes;
-    private final ChallengeDoor door;
-    private final Supplier<ChallengeWays> ways;
+    private final ChallengeRoute challengeRoute;
+    private final Supplier<ChallengeTypes> challengeTypes;
     private final Worker orderer;
     private final Worker follower;
     private volatile Optional<Configuration> running = Optional.empty();
@@ -81,7 +81,7 @@ public final class OrderStage implements Stage, CertificateOrderer {
                 publicVertx,
                 events,
                 clock,
-                () -> ChallengeWays.ofTheMachine(publicVertx));
+                () -> ChallengeTypes.ofTheMachine(publicVertx));
     }
 
     OrderStage(
@@ -94,15 +94,15 @@ public final class OrderStage implements Stage, CertificateOrderer {
             Vertx publicVertx,
             EventSink events,
             AuthorityClock clock,
-            Supplier<ChallengeWays> ways) {
+            Supplier<ChallengeTypes> challengeTypes) {
         this.fleet = fleet;
         this.proofs = proofs;
         this.offers = offers;
         this.clock = clock;
-        this.ways = ways;
+        this.challengeTypes = challengeTypes;
         this.files = new OrderFiles(stateDirectory, events);
         this.outcomes = new OrderEvents(events);
-        this.door = new ChallengeDoor(publicVertx, traefik, routers, events);
+        this.challengeRoute = new ChallengeRoute(publicVertx, traefik, routers, events);
         Consumer<Throwable> fault =
                 bug -> events.emit(Event.error("certificate_order_fault").reason(bug.toString()));
         this.orderer = new Worker("certificate-orders", LONGEST_ROUND, AT_REST, Duration.ZERO, this::order, fault);
@@ -149,7 +149,7 @@ public final class OrderStage implements Stage, CertificateOrderer {
             follower.wake();
         }
         if (rounds.isEmpty()) {
-            rounds = Optional.of(new OrderRounds(fleet, ways.get(), outcomes, follower::wake));
+            rounds = Optional.of(new OrderRounds(fleet, challengeTypes.get(), outcomes, follower::wake));
         }
         Duration pause = desk.isPresent() ? rounds.get().round(desk.get(), now.settings()) : AT_REST;
         outcomes.failing(failing().collect(Collectors.toSet()));
@@ -168,7 +168,7 @@ public final class OrderStage implements Stage, CertificateOrderer {
     private Duration follow() throws InterruptedException {
         Optional<OrderDesk> open = desk;
         open.ifPresentOrElse(OrderDesk::refresh, () -> fleet.publish(CertificateReport.NO_ORDERS));
-        door.keep(
+        challengeRoute.keep(
                 running.orElseThrow(),
                 open.map(OrderDesk::book)
                         .map(book ->
@@ -216,6 +216,6 @@ public final class OrderStage implements Stage, CertificateOrderer {
     public void close() {
         orderer.close();
         follower.close();
-        door.close();
+        challengeRoute.close();
     }
 }

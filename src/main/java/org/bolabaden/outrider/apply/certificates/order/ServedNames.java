@@ -12,7 +12,7 @@ import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.Section;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.fleet.certificates.NameSet;
-import org.bolabaden.outrider.fleet.discovery.NodeOffers;
+import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers;
 import org.bolabaden.outrider.support.names.Endpoint;
 
 /** Lists the host names for which this node's proxy needs a certificate. */
@@ -43,9 +43,9 @@ final class ServedNames {
 
     private static Stream<String> hosts(Service service) {
         return service.route()
-                .map(route -> route.legs().stream()
-                        .filter(leg -> leg.scheme() == EdgeScheme.HTTPS)
-                        .map(leg -> route.host()))
+                .map(route -> route.variants().stream()
+                        .filter(variant -> variant.scheme() == EdgeScheme.HTTPS)
+                        .map(variant -> route.host()))
                 // A star for part of the first label is widened to the whole label, which covers it.
                 .orElseGet(
                         () -> service.hosts().stream().map(host -> host.text().replaceFirst("^[^.]*\\*[^.]*", "*")));

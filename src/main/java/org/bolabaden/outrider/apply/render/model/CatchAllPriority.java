@@ -2,7 +2,7 @@ package org.bolabaden.outrider.apply.render.model;
 
 import java.util.stream.IntStream;
 import org.bolabaden.outrider.config.registry.Forwarding;
-import org.bolabaden.outrider.config.registry.RouteLeg;
+import org.bolabaden.outrider.config.registry.RouteVariant;
 import org.bolabaden.outrider.plan.Plan;
 
 /** Finds the priority of Outrider's routers for hosts that no other router takes. It is 1, unless another router is as low. Pure. */
@@ -17,8 +17,8 @@ final class CatchAllPriority {
     static int of(TraefikRouters routers, Plan plan) {
         IntStream passing = plan.services().values().stream()
                 .flatMap(service -> service.service().route().stream())
-                .flatMap(route -> route.legs().stream())
-                .mapToInt(RouteLeg::priority);
+                .flatMap(route -> route.variants().stream())
+                .mapToInt(RouteVariant::priority);
         IntStream refusing = plan.forwarding().closed().stream().mapToInt(Forwarding.Closed::priority);
         int lowest = IntStream.concat(passing, refusing).reduce(routers.lowestOfUser(), Math::min);
         return lowest > USUAL ? USUAL : BELOW_LABELS;

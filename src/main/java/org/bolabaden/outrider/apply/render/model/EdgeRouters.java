@@ -15,7 +15,7 @@ import org.bolabaden.outrider.config.registry.Forwarding;
 import org.bolabaden.outrider.config.registry.HopNames;
 import org.bolabaden.outrider.config.registry.NodeName;
 import org.bolabaden.outrider.config.registry.NodeSettings;
-import org.bolabaden.outrider.config.registry.RouteLeg;
+import org.bolabaden.outrider.config.registry.RouteVariant;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.plan.ServerPlan;
@@ -59,11 +59,11 @@ final class EdgeRouters {
         Map<EdgeRouter, List<EdgeRouter>> alike = new LinkedHashMap<>();
         for (ServicePlan service : discovered) {
             DiscoveredRoute route = service.service().route().orElseThrow();
-            route.legs()
-                    .forEach(leg -> maker.router(service, route, leg)
-                            .ifPresent(router -> (many && isOrdinary(service, route, leg)
+            route.variants()
+                    .forEach(variant -> maker.router(service, route, variant)
+                            .ifPresent(router -> (many && isOrdinary(service, route, variant)
                                             ? alike.computeIfAbsent(
-                                                    router.as("", "", List.of(), ""), way -> new ArrayList<>())
+                                                    router.as("", "", List.of(), ""), form -> new ArrayList<>())
                                             : all)
                                     .add(router)));
         }
@@ -79,15 +79,15 @@ final class EdgeRouters {
      * Returns true if a route may share its routers with others: it takes a whole host and lets in every visitor. A
      * drained route keeps its own router, since Outrider looks that up by name to confirm the drain.
      */
-    private static boolean isOrdinary(ServicePlan plan, DiscoveredRoute route, RouteLeg leg) {
+    private static boolean isOrdinary(ServicePlan plan, DiscoveredRoute route, RouteVariant variant) {
         return route.rule().equals("Host(`" + route.host() + "`)")
-                && !leg.terms().matter()
-                && leg.guard().isEmpty()
-                && leg.except().isEmpty()
+                && !variant.terms().matter()
+                && variant.guard().isEmpty()
+                && variant.except().isEmpty()
                 && !route.sticky()
                 && !plan.countedApart()
                 && !(plan.service().hasLocal() && isPassedOver(plan))
-                && (leg.way() != RouteLeg.Way.HEADERS || hasProvenCertificates(others(plan, leg)));
+                && (variant.hopKind() != RouteVariant.HopKind.HEADERS || hasProvenCertificates(others(plan, variant)));
     }
 
     /**
@@ -116,41 +116,43 @@ final class EdgeRouters {
      * Returns the name of the route's Traefik service for one scheme (HTTP or HTTPS), which its router for visitors has
      * too.
      */
-    static String name(Service service, DiscoveredRoute route, RouteLeg leg) {
-        return service.name().value() + (leg.equals(route.legs().getFirst()) ? "" : ":http");
+    static String name(Service service, DiscoveredRoute route, RouteVariant variant) {
+        return service.name().value() + (variant.equals(route.variants().getFirst()) ? "" : ":http");
     }
 
     private String untaken(String name) {
         return takenNames.contains(name) ? name + DiscoveredRoute.BESIDE_THE_USERS : name;
     }
 
-    private Optional<EdgeRouter> router(ServicePlan plan, DiscoveredRoute route, RouteLeg leg) {
-        List<ServerPlan> others = others(plan, leg);
+    private Optional<EdgeRouter> router(ServicePlan plan, DiscoveredRoute route, RouteVariant variant) {
+        List<ServerPlan> others = others(plan, variant);
         Optional<Forwarding.Listener> listener =
-                leg.way() == RouteLeg.Way.HEADERS || hasLostAllCopies(plan) ? Optional.empty() : forwarding.listener();
+                variant.hopKind() == RouteVariant.HopKind.HEADERS || hasLostAllCopies(plan)
+                        ? Optional.empty()
+                        : forwarding.listener();
         List<EdgeRouter.Place> places = listener.map(
                         own -> List.of(new EdgeRouter.Place(written(own.url(), route.http2()), 1, "")))
-                .orElseGet(() -> places(others, route, leg));
+                .orElseGet(() -> places(others, route, variant));
         boolean raised = isPassedOver(plan) && others.stream().anyMatch(EdgeRouters::isUp);
-        return EdgeEntryPoint.of(leg.scheme(), route.here(), settings)
+        return EdgeEntryPoint.of(variant.scheme(), route.here(), settings)
                 .map(entryPoint -> new EdgeRouter(
-                        untaken(name(plan.service(), route, leg)),
+                        untaken(name(plan.service(), route, variant)),
                         new HopRules(
                                 route.rule(),
-                                leg.except(),
+                                variant.except(),
                                 List.of(route.host()),
-                                leg.terms(),
-                                leg.guard(),
+                                variant.terms(),
+                                variant.guard(),
                                 forwarding.peers(),
                                 forwarding.marks()),
-                        raised ? leg.above().orElse(leg.priority()) : leg.priority(),
-                        leg.priority(),
+                        raised ? variant.above().orElse(variant.priority()) : variant.priority(),
+                        variant.priority(),
                         entryPoint.entryPoint(),
-                        entryPoint.tls() || leg.tlsOptions().isPresent(),
-                        leg.tlsOptions().orElse(""),
+                        entryPoint.tls() || variant.tlsOptions().isPresent(),
+                        variant.tlsOptions().orElse(""),
                         places.stream().anyMatch(place -> place.url().startsWith("https:")) ? route.host() : "",
                         caFile(plan.service()),
-                        listener.map(own -> request(own, plan.service(), route, leg))
+                        listener.map(own -> request(own, plan.service(), route, variant))
                                 .orElse(""),
                         route.http2(),
                         plan.service().balance().key(),
@@ -163,12 +165,13 @@ final class EdgeRouters {
      * service is named after its host, the value leaves the name out and HAProxy appends the request's host. Several
      * routes can then share one router and one value.
      */
-    private static String request(Forwarding.Listener listener, Service service, DiscoveredRoute route, RouteLeg leg) {
+    private static String request(
+            Forwarding.Listener listener, Service service, DiscoveredRoute route, RouteVariant variant) {
         String pool = service.name().value().equals(route.host())
-                ? HopNames.byHost(leg.scheme())
-                : HopNames.ofPool(service.name(), leg.scheme());
-        NodeName first = leg.edges().keySet().iterator().next();
-        return HopNames.request(listener.key(), HopNames.ofNode(first, leg.scheme(), route.http2()), pool);
+                ? HopNames.byHost(variant.scheme())
+                : HopNames.ofPool(service.name(), variant.scheme());
+        NodeName first = variant.edges().keySet().iterator().next();
+        return HopNames.request(listener.key(), HopNames.ofNode(first, variant.scheme(), route.http2()), pool);
     }
 
     private static String caFile(Service service) {
@@ -179,9 +182,9 @@ final class EdgeRouters {
                 .orElse("");
     }
 
-    private static List<ServerPlan> others(ServicePlan plan, RouteLeg leg) {
+    private static List<ServerPlan> others(ServicePlan plan, RouteVariant variant) {
         return plan.servers().stream()
-                .filter(server -> leg.edges().containsKey(server.backend().node()))
+                .filter(server -> variant.edges().containsKey(server.backend().node()))
                 .filter(server -> !server.caveats().contains(Caveat.FORBIDDEN))
                 .toList();
     }
@@ -207,7 +210,7 @@ final class EdgeRouters {
      * Returns the other nodes that may serve the route. If none may, returns those that are not known to have lost the
      * container.
      */
-    private static List<EdgeRouter.Place> places(List<ServerPlan> others, DiscoveredRoute route, RouteLeg leg) {
+    private static List<EdgeRouter.Place> places(List<ServerPlan> others, DiscoveredRoute route, RouteVariant variant) {
         List<ServerPlan> up = others.stream().filter(EdgeRouters::isUp).toList();
         List<ServerPlan> asked = up.isEmpty()
                 ? others.stream()
@@ -221,7 +224,7 @@ final class EdgeRouters {
                 .map(server -> new EdgeRouter.Place(
                         written(
                                 Objects.requireNonNull(
-                                        leg.edges().get(server.backend().node())),
+                                        variant.edges().get(server.backend().node())),
                                 route.http2()),
                         up.isEmpty() ? 1 : server.weight().value() / unit,
                         server.caveats().contains(Caveat.COUNTED_APART)

@@ -9,7 +9,7 @@ import org.bolabaden.outrider.config.registry.Forwarding;
 import org.bolabaden.outrider.config.registry.HopNames;
 import org.bolabaden.outrider.config.registry.NodeMark;
 import org.bolabaden.outrider.config.registry.NodeSettings;
-import org.bolabaden.outrider.config.registry.RouteLeg;
+import org.bolabaden.outrider.config.registry.RouteVariant;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.plan.HopShare;
 import org.bolabaden.outrider.plan.Plan;
@@ -65,27 +65,27 @@ final class HopModels {
 
     private static Stream<HopModel.Backend> pools(ServicePlan plan, List<Forwarding.Target> targets) {
         return plan.service().route().stream()
-                .flatMap(route -> route.legs().stream()
-                        .filter(leg -> leg.way() == RouteLeg.Way.PROXY_POOL)
-                        .map(leg -> pool(plan, route, leg, targets)));
+                .flatMap(route -> route.variants().stream()
+                        .filter(variant -> variant.hopKind() == RouteVariant.HopKind.PROXY_POOL)
+                        .map(variant -> pool(plan, route, variant, targets)));
     }
 
     private static HopModel.Backend pool(
-            ServicePlan plan, DiscoveredRoute route, RouteLeg leg, List<Forwarding.Target> targets) {
+            ServicePlan plan, DiscoveredRoute route, RouteVariant variant, List<Forwarding.Target> targets) {
         Service service = plan.service();
         long checkMillis =
                 service.backends().getFirst().check().schedule().timeout().toMillis();
         return new HopModel.Backend(
-                HopNames.ofPool(service.name(), leg.scheme()),
-                leg.scheme() == EdgeScheme.HTTPS,
+                HopNames.ofPool(service.name(), variant.scheme()),
+                variant.scheme() == EdgeScheme.HTTPS,
                 route.http2(),
                 service.balance().key(),
-                route.sticky() ? EdgeRouter.cookieOf(EdgeRouters.name(service, route, leg)) : "",
+                route.sticky() ? EdgeRouter.cookieOf(EdgeRouters.name(service, route, variant)) : "",
                 Math.clamp(checkMillis, LEAST_CONNECT_MILLIS, DIRECT_CONNECT_MILLIS),
                 targets.stream()
-                        .filter(target -> target.scheme() == leg.scheme())
+                        .filter(target -> target.scheme() == variant.scheme())
                         .map(target -> server(target, route.http2())
-                                .weighing(HopShare.of(target.node(), plan, leg)
+                                .weighing(HopShare.of(target.node(), plan, variant)
                                         .weight()
                                         .value()))
                         .toList());

@@ -11,7 +11,7 @@ import org.bolabaden.outrider.config.registry.AddressTerms;
 import org.bolabaden.outrider.config.registry.FleetMarks;
 import org.bolabaden.outrider.config.registry.Hops;
 import org.bolabaden.outrider.config.registry.NodeMark;
-import org.bolabaden.outrider.config.registry.RouteLeg;
+import org.bolabaden.outrider.config.registry.RouteVariant;
 import org.bolabaden.outrider.support.files.Quoting;
 
 /**
@@ -37,7 +37,7 @@ public record HopRules(
         List<String> except,
         List<String> hosts,
         AddressTerms terms,
-        Optional<RouteLeg.Guard> guard,
+        Optional<RouteVariant.Guard> guard,
         List<String> peers,
         FleetMarks marks) {
     static final String ONCE = header(Hops.HEADER, Hops.FIRST);

@@ -150,8 +150,8 @@ public record TraefikRouters(
         }
 
         /** Returns a copy with the given TLS options and the given choice of router for wildcard hosts. */
-        public OfService with(String options, Patterns way) {
-            return new OfService(open, direct, cached, priority, except, middlewares, options, way);
+        public OfService with(String options, Patterns form) {
+            return new OfService(open, direct, cached, priority, except, middlewares, options, form);
         }
     }
 }

@@ -25,9 +25,9 @@ public final class EntryPointTests {
      * @param wantsProxy whether both nodes are set up for the PROXY hop
      * @param quiet whether the node's Traefik logs nothing for a try
      */
-    public record Question(Endpoint address, Optional<String> settings, boolean wantsProxy, boolean quiet) {}
+    public record Request(Endpoint address, Optional<String> settings, boolean wantsProxy, boolean quiet) {}
 
-    private record Watched(Optional<Question> question, HopTestSchedule schedule, boolean wasDown, Deadline due) {}
+    private record Watched(Optional<Request> question, HopTestSchedule schedule, boolean wasDown, Deadline due) {}
 
     /** Starts with the connection test results that an earlier process saved. */
     public EntryPointTests(Map<NodeEntryPoint, HopTestResult> known, EdgeWatcher edges) {
@@ -41,7 +41,7 @@ public final class EntryPointTests {
      * Runs the due connection tests for the given entry points, and returns the result in force for each. Forgets all
      * other entry points.
      */
-    public Map<NodeEntryPoint, HopTestResult> run(Map<NodeEntryPoint, Question> questions) {
+    public Map<NodeEntryPoint, HopTestResult> run(Map<NodeEntryPoint, Request> questions) {
         watched.keySet().retainAll(questions.keySet());
         questions.forEach((entryPoint, question) ->
                 watched.put(entryPoint, next(Optional.ofNullable(watched.get(entryPoint)), question)));
@@ -59,7 +59,7 @@ public final class EntryPointTests {
                 .orElse(Duration.ofNanos(Long.MAX_VALUE));
     }
 
-    private Watched next(Optional<Watched> before, Question question) {
+    private Watched next(Optional<Watched> before, Request question) {
         boolean down = edges.state(question.address()).isDown();
         Watched same = before.filter(last -> last.question().equals(Optional.of(question)))
                 .orElse(null);
@@ -80,7 +80,7 @@ public final class EntryPointTests {
         return new Watched(Optional.of(question), schedule, down, Deadline.after(schedule.pause(question.quiet())));
     }
 
-    private static HopTestSchedule tested(HopTestSchedule known, Question question, boolean down) {
+    private static HopTestSchedule tested(HopTestSchedule known, Request question, boolean down) {
         if (question.settings().isEmpty()) {
             return HopTestSchedule.of(Optional.of(HopTestResult.assumed(question.address())));
         }

@@ -21,7 +21,7 @@ final class HopTest {
         if (!answers(address)) {
             return Optional.empty();
         }
-        boolean atEntryPoint = confirms(address, HopRouters.DOOR);
+        boolean atEntryPoint = confirms(address, HopRouters.ENTRY_POINT_TEST);
         boolean asNode = atEntryPoint && confirms(address, HopRouters.NODE);
         return ifStillAnswering(
                 new HopTestResult(address, atEntryPoint, asNode, atEntryPoint && wantsProxy && trustsHeader(address)));
@@ -32,7 +32,7 @@ final class HopTest {
      * then stops answering.
      */
     static Optional<HopTestResult> ofPassedPort(Endpoint address, int port) {
-        boolean atEntryPoint = confirms(address, PassedRouters.door(port));
+        boolean atEntryPoint = confirms(address, PassedRouters.entryPointTest(port));
         return ifStillAnswering(
                 new HopTestResult(address, atEntryPoint, atEntryPoint, atEntryPoint && trustsHeader(address)));
     }

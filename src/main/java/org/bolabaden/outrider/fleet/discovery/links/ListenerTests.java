@@ -46,7 +46,7 @@ public final class ListenerTests {
      * @param ownEdges where this node's Traefik may be reached
      * @param hosts for each entry point that takes the PROXY protocol, the names that its node offers there
      */
-    public record Question(
+    public record Request(
             Endpoint listener, String key, List<Endpoint> ownEdges, Map<NodeEntryPoint, List<String>> hosts) {}
 
     private record Retry(long failingSince, Deadline due) {}
@@ -73,7 +73,7 @@ public final class ListenerTests {
     }
 
     /** Runs the due tests of whether this node's Traefik reaches the peers' entry points through its HAProxy. */
-    public void run(Question question) {
+    public void run(Request question) {
         Stream.of(through, faults.keySet(), retries.keySet())
                 .forEach(entryPoints -> entryPoints.retainAll(question.hosts().keySet()));
         lost(question).ifPresent(why -> {
@@ -90,7 +90,7 @@ public final class ListenerTests {
      * Checks that this node's HAProxy still answers and that Traefik still reaches it. Returns the fault that voids all
      * earlier test results, if there is one.
      */
-    private Optional<String> lost(Question question) {
+    private Optional<String> lost(Request question) {
         if (through.isEmpty() || !nextPing.hasPassed()) {
             return Optional.empty();
         }
@@ -133,13 +133,13 @@ public final class ListenerTests {
         retries.remove(entryPoint);
     }
 
-    private Optional<String> fault(Question question, NodeEntryPoint entryPoint) {
+    private Optional<String> fault(Request question, NodeEntryPoint entryPoint) {
         return pingFault(question, entryPoint)
                 .or(() -> traefikFault(question, true))
                 .or(() -> ownerFault(question, entryPoint));
     }
 
-    private static Optional<String> pingFault(Question question, NodeEntryPoint entryPoint) {
+    private static Optional<String> pingFault(Request question, NodeEntryPoint entryPoint) {
         int status = ProxyProbe.status(question.listener(), request(question, entryPoint, "ping"));
         if (status == NO_CONTENT) {
             return Optional.empty();
@@ -159,7 +159,7 @@ public final class ListenerTests {
      *
      * @param strict true if a Traefik that does not answer is a fault too
      */
-    private Optional<String> traefikFault(Question question, boolean strict) {
+    private Optional<String> traefikFault(Request question, boolean strict) {
         nextTraefikLook = Deadline.after(BETWEEN_TRAEFIK_LOOKS);
         ProxyProbe.Reply reply = OwnTraefik.greetListener(question.ownEdges());
         if (reply == ProxyProbe.Reply.HTTP || (reply == ProxyProbe.Reply.NONE && !strict)) {
@@ -178,7 +178,7 @@ public final class ListenerTests {
      * Tests whether the owner answers through HAProxy. HAProxy verifies the owner's certificate, so the test needs the
      * name of one of its routes.
      */
-    private static Optional<String> ownerFault(Question question, NodeEntryPoint entryPoint) {
+    private static Optional<String> ownerFault(Request question, NodeEntryPoint entryPoint) {
         List<String> hosts = question.hosts().getOrDefault(entryPoint, List.of());
         boolean answers = hosts.isEmpty()
                 || hosts.stream()
@@ -193,7 +193,7 @@ public final class ListenerTests {
                                 + "; it must reach that node, and trust its certificate by discovery.ca_file or the system's authorities");
     }
 
-    private static String request(Question question, NodeEntryPoint entryPoint, String what) {
+    private static String request(Request question, NodeEntryPoint entryPoint, String what) {
         return HopNames.request(question.key(), HopNames.ofNode(entryPoint.node(), entryPoint.scheme(), false), what);
     }
 }

@@ -47,7 +47,7 @@ public final class PassedPortTests {
      * @param quiet whether that node's Traefik logs nothing for a test
      * @param watched whether a twin could take over, so that the tested node's silence has to be noticed soon
      */
-    public record Question(String settings, boolean quiet, boolean watched) {}
+    public record Request(String settings, boolean quiet, boolean watched) {}
 
     /**
      * The results of the connection tests to other nodes' entry points.
@@ -79,7 +79,7 @@ public final class PassedPortTests {
      * Runs the due connection tests for the given entry points, and returns the results. Forgets all other entry
      * points.
      */
-    public Results run(Map<Port, Question> questions) {
+    public Results run(Map<Port, Request> questions) {
         Set<Endpoint> toRetry = Set.copyOf(disputed);
         disputed.removeAll(toRetry);
         tried.keySet().retainAll(questions.keySet());
@@ -123,7 +123,7 @@ public final class PassedPortTests {
                 .orElse(Duration.ofNanos(Long.MAX_VALUE));
     }
 
-    private Tried next(Port port, Tried last, Question question, boolean retry) {
+    private Tried next(Port port, Tried last, Request question, boolean retry) {
         boolean newSettings = !last.settings().equals(question.settings());
         boolean due = newSettings || last.due().hasPassed();
         if (!due && !retry) {

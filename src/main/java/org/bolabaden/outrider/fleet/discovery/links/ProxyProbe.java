@@ -70,7 +70,7 @@ public final class ProxyProbe {
      * answer.
      */
     static int status(Endpoint listener, String to) {
-        String request = "GET / HTTP/1.1\r\nHost: " + HopRouters.DOOR + "\r\n" + HopNames.HEADER + ": " + to
+        String request = "GET / HTTP/1.1\r\nHost: " + HopRouters.ENTRY_POINT_TEST + "\r\n" + HopNames.HEADER + ": " + to
                 + "\r\nX-Forwarded-For: " + HopRouters.MADE_UP + "\r\n" + Hops.HEADER + ": " + Hops.LAST
                 + "\r\nConnection: close\r\n\r\n";
         return exchange(listener, request.getBytes(StandardCharsets.US_ASCII))

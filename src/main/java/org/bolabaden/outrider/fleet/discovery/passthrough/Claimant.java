@@ -19,7 +19,7 @@ record Claimant(NodeName node, PassFleet.Peer peer, NameClaim claim) {
             .thenComparing(Claimant::node);
 
     /** Returns the address to which connections for this claimant go; empty while the node's name is not resolved. */
-    Optional<PassedPortTests.Port> way() {
+    Optional<PassedPortTests.Port> testedPort() {
         int port = claim.name().port();
         return peer.edge()
                 .map(edge -> new PassedPortTests.Port(

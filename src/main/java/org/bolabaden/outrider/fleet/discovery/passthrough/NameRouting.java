@@ -14,7 +14,7 @@ import org.bolabaden.outrider.fleet.traefik.PassedRouters;
  *
  * @param granted the owners whose lease this node has
  */
-record NameRouting(NameChoice choice, Leases leases, Set<NodeName> granted, PassedPortTests.Results ways) {
+record NameRouting(NameChoice choice, Leases leases, Set<NodeName> granted, PassedPortTests.Results portTests) {
 
     /**
      * Returns the owner that gets the connections: the first one that answers. If none does, the first is kept, since
@@ -22,16 +22,16 @@ record NameRouting(NameChoice choice, Leases leases, Set<NodeName> granted, Pass
      */
     private Optional<Claimant> target() {
         List<Claimant> usable = choice.wanted().stream()
-                .filter(owner -> granted.contains(owner.node()) && isIn(ways.trusting(), owner))
+                .filter(owner -> granted.contains(owner.node()) && isIn(portTests.trusting(), owner))
                 .toList();
         return usable.stream()
-                .filter(owner -> !isIn(ways.silent(), owner))
+                .filter(owner -> !isIn(portTests.silent(), owner))
                 .findFirst()
                 .or(() -> usable.stream().findFirst());
     }
 
     private static boolean isIn(Set<PassedPortTests.Port> set, Claimant owner) {
-        return owner.way().filter(set::contains).isPresent();
+        return owner.testedPort().filter(set::contains).isPresent();
     }
 
     /**
@@ -66,7 +66,7 @@ record NameRouting(NameChoice choice, Leases leases, Set<NodeName> granted, Pass
                 claim.rule(),
                 priority,
                 at.name(),
-                target().flatMap(Claimant::way).map(PassedPortTests.Port::address));
+                target().flatMap(Claimant::testedPort).map(PassedPortTests.Port::address));
     }
 
     /**
@@ -136,7 +136,7 @@ record NameRouting(NameChoice choice, Leases leases, Set<NodeName> granted, Pass
 
     private String lacking() {
         Claimant owner = choice.wanted().getFirst();
-        if (!isIn(ways.trusting(), owner)) {
+        if (!isIn(portTests.trusting(), owner)) {
             return unproven(owner);
         }
         List<NodeName> blocking = leases.blocking(choice.name());
@@ -149,8 +149,10 @@ record NameRouting(NameChoice choice, Leases leases, Set<NodeName> granted, Pass
     }
 
     private String unproven(Claimant owner) {
-        String address = owner.way().map(way -> way.address().toString()).orElse("its address");
-        return isIn(ways.silent(), owner)
+        String address = owner.testedPort()
+                .map(testedPort -> testedPort.address().toString())
+                .orElse("its address");
+        return isIn(portTests.silent(), owner)
                 ? owner.node() + " does not answer at " + address
                         + ", and a passed connection needs a direct link: it goes by way of no third node"
                 : "it is not proven that " + owner.node() + " takes the visitor's address from this node at " + address

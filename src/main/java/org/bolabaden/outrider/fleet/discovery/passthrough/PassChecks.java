@@ -30,14 +30,14 @@ final class PassChecks {
     private final Worker worker;
 
     private volatile Optional<Work> work = Optional.empty();
-    private volatile PassedPortTests.Results ways;
+    private volatile PassedPortTests.Results portTests;
     private volatile Set<Endpoint> down = Set.of();
 
-    private record Work(Map<PassedPortTests.Port, PassedPortTests.Question> questions, Set<Endpoint> containers) {}
+    private record Work(Map<PassedPortTests.Port, PassedPortTests.Request> questions, Set<Endpoint> containers) {}
 
     PassChecks(Set<PassedPortTests.Port> proven, EdgeWatcher edges, Runnable changed, EventSink events) {
         this.proofs = new PassedPortTests(proven, edges, () -> worker().wake());
-        this.ways = new PassedPortTests.Results(proven, Set.of());
+        this.portTests = new PassedPortTests.Results(proven, Set.of());
         this.changed = changed;
         this.worker = new Worker(
                 "discovery-passed",
@@ -56,8 +56,8 @@ final class PassChecks {
         }
     }
 
-    PassedPortTests.Results ways() {
-        return ways;
+    PassedPortTests.Results portTests() {
+        return portTests;
     }
 
     /** The containers that have stopped taking connections. */
@@ -74,10 +74,10 @@ final class PassChecks {
     }
 
     private Duration check(Work now) {
-        PassedPortTests.Results nextWays = proofs.run(now.questions());
+        PassedPortTests.Results nextPortTests = proofs.run(now.questions());
         Set<Endpoint> nextDown = containers.down(now.containers());
-        if (!nextWays.equals(ways) || !nextDown.equals(down)) {
-            ways = nextWays;
+        if (!nextPortTests.equals(portTests) || !nextDown.equals(down)) {
+            portTests = nextPortTests;
             down = nextDown;
             changed.run();
         }

@@ -12,7 +12,7 @@ import org.bolabaden.outrider.support.names.Endpoint;
  * @param stored what is on the disk; no lease is reported or used before it is there
  * @param loaded the version of the router file that Traefik has loaded; empty if none was seen
  * @param purging true while Traefik may have routers whose leases were lost. They could form a loop, so no lease is granted
- * @param ways the results of the connection tests to the owners
+ * @param portTests the results of the connection tests to the owners
  * @param down this node's containers that have stopped taking connections
  * @param udp this node's UDP routers
  */
@@ -20,7 +20,7 @@ public record PassFacts(
         PassedFile.Content stored,
         OptionalLong loaded,
         boolean purging,
-        PassedPortTests.Results ways,
+        PassedPortTests.Results portTests,
         Set<Endpoint> down,
         List<KeptRouter> udp) {
 

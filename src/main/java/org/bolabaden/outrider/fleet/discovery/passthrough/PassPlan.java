@@ -60,16 +60,16 @@ final class PassPlan {
      * Returns the other nodes' entry points to test. Nodes with a twin of a local container are included, so that they
      * can take over at once when it stops.
      */
-    Map<PassedPortTests.Port, PassedPortTests.Question> questions() {
-        Map<PassedPortTests.Port, PassedPortTests.Question> questions = new HashMap<>();
+    Map<PassedPortTests.Port, PassedPortTests.Request> questions() {
+        Map<PassedPortTests.Port, PassedPortTests.Request> questions = new HashMap<>();
         choices.stream()
                 .filter(choice -> choice.entryPoint().isPresent())
                 .forEach(choice -> choice.others().stream()
                         .filter(other -> other.claim().isShared())
-                        .forEach(other -> other.way()
-                                .ifPresent(way -> questions.merge(
-                                        way,
-                                        new PassedPortTests.Question(
+                        .forEach(other -> other.testedPort()
+                                .ifPresent(testedPort -> questions.merge(
+                                        testedPort,
+                                        new PassedPortTests.Request(
                                                 other.peer().settings(),
                                                 other.peer().quiet(),
                                                 choice.wanted().size() > 1),
@@ -85,13 +85,14 @@ final class PassPlan {
                 .collect(Collectors.toSet());
     }
 
-    Outcome outcome(Leases leases, PassedPortTests.Results ways) {
+    Outcome outcome(Leases leases, PassedPortTests.Results portTests) {
         Map<SniName, Set<NodeName>> usable = leases.usable(fleet.self(), fleet.leases());
         Map<SniName, PassedRouters.Tcp> tcp = new TreeMap<>();
         List<PassedRouters.Misdirected> misdirected = new ArrayList<>();
         List<PassedName> names = new ArrayList<>();
         for (NameChoice choice : choices) {
-            NameRouting routing = new NameRouting(choice, leases, usable.getOrDefault(choice.name(), Set.of()), ways);
+            NameRouting routing =
+                    new NameRouting(choice, leases, usable.getOrDefault(choice.name(), Set.of()), portTests);
             routing.router().ifPresent(router -> tcp.put(choice.name(), router));
             routing.misdirected().ifPresent(misdirected::add);
             routing.shown().ifPresent(names::add);

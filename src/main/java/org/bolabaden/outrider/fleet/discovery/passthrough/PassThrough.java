@@ -66,7 +66,7 @@ public final class PassThrough implements AutoCloseable {
 
     /** Returns the present facts. Never blocks. */
     public PassFacts facts() {
-        return new PassFacts(stored, loaded, purging, checks.ways(), checks.down(), udp);
+        return new PassFacts(stored, loaded, purging, checks.portTests(), checks.down(), udp);
     }
 
     /** Has the decision's connections tested, and saves its leases. Returns true if other leases are on the disk now. */

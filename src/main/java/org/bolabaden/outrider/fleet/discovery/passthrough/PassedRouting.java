@@ -32,13 +32,13 @@ public final class PassedRouting {
         this.offers = new PassedOffers(claims, stored);
         this.plan = local.map(own -> new PassPlan(own, claims, fleet));
         Optional<PassPlan> acting = facts.purging() ? Optional.empty() : plan;
-        this.outcome = acting.map(known -> known.outcome(stored, facts.ways()));
+        this.outcome = acting.map(known -> known.outcome(stored, facts.portTests()));
         // Without a directory for Traefik there is no router file, and so no router to wait for.
         long loaded = local.filter(OwnNames::writesRouters).isPresent()
                 ? facts.loaded().orElse(UNSEEN)
                 : stored.retired();
         this.toStore = acting.map(known -> new PassedFile.Content(
-                        stored.next(known.input(loaded), now), facts.ways().trusting()))
+                        stored.next(known.input(loaded), now), facts.portTests().trusting()))
                 .orElse(facts.stored());
     }
 

@@ -38,7 +38,7 @@ public record Handshake(Optional<String> nonce, boolean earlier) {
         record Plain() implements Ask {}
 
         /** The request carries a proof of the token. */
-        record Proof(Question question) implements Ask {}
+        record Proof(PeerRequest question) implements Ask {}
 
         /** The request carries the plain token. */
         record Token() implements Ask {}
@@ -79,7 +79,7 @@ public record Handshake(Optional<String> nonce, boolean earlier) {
      */
     public record Call(String node, PeerKey key, String random) {
         private Ask.Proof with(String nonce) {
-            return new Ask.Proof(new Question(node, nonce, random));
+            return new Ask.Proof(new PeerRequest(node, nonce, random));
         }
     }
 
@@ -98,7 +98,7 @@ public record Handshake(Optional<String> nonce, boolean earlier) {
      * @param trusted true if the plain token may be sent to the peer now
      */
     public Step after(Ask asked, Reply reply, Call call, boolean again, boolean trusted) {
-        if (asked instanceof Ask.Proof(Question question) && isProven(reply, question, call.key())) {
+        if (asked instanceof Ask.Proof(PeerRequest question) && isProven(reply, question, call.key())) {
             Optional<String> following = reply.proof().map(AnswerProof::nonce);
             return new Step.Taken(new Handshake(following, false), false);
         }
@@ -107,7 +107,7 @@ public record Handshake(Optional<String> nonce, boolean earlier) {
             Handshake next = new Handshake(fresh, false);
             // If the peer hands out the nonce that was just used, it refused the proof and not the nonce, so a second
             // try is useless.
-            boolean known = asked instanceof Ask.Proof(Question question)
+            boolean known = asked instanceof Ask.Proof(PeerRequest question)
                     && question.nonce().equals(fresh.get());
             return again || known
                     ? new Step.Refused(next, reply.status() == NOT_AUTHORIZED ? OTHER_TOKEN : UNPROVEN)
@@ -123,7 +123,7 @@ public record Handshake(Optional<String> nonce, boolean earlier) {
         return good && !trusted ? new Step.Refused(this, UNPROVEN) : new Step.Taken(this, asked instanceof Ask.Token);
     }
 
-    private static boolean isProven(Reply reply, Question question, PeerKey key) {
+    private static boolean isProven(Reply reply, PeerRequest question, PeerKey key) {
         return reply.proof()
                 .flatMap(AnswerProof::proof)
                 .filter(proof -> PeerKey.isSame(

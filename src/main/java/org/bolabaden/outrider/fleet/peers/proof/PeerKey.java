@@ -46,7 +46,7 @@ public final class PeerKey {
     }
 
     /** Returns the proof that the sender of this request knows the token. */
-    public String proofOf(Question question) {
+    public String proofOf(PeerRequest question) {
         return mac(bytes(QUESTION), bytes(question.node()), bytes(question.nonce()), bytes(question.random()));
     }
 
@@ -55,7 +55,7 @@ public final class PeerKey {
      *
      * @param tag the header {@code ETag}
      */
-    public String proofOf(Question question, int status, String tag, byte[] body) {
+    public String proofOf(PeerRequest question, int status, String tag, byte[] body) {
         return mac(
                 bytes(ANSWER),
                 bytes(question.node()),

@@ -19,14 +19,14 @@ public final class PeerToken {
 
     private final SecureRandom random = new SecureRandom();
     private final TokenCallers callers = new TokenCallers(System::nanoTime);
-    private @Nullable Known last;
+    private @Nullable Loaded last;
 
     /**
      * The token from the file, and the key that is derived from it.
      *
      * @param text the plain token
      */
-    public record Known(String text, PeerKey key) {
+    public record Loaded(String text, PeerKey key) {
         @Override
         public String toString() {
             return "a token";
@@ -38,12 +38,12 @@ public final class PeerToken {
      *
      * @throws IOException when the file cannot be read; the message names the file and not its content
      */
-    public Known read(Path file) throws IOException {
+    public Loaded read(Path file) throws IOException {
         String text = SecretFile.line(file, LONGEST).strip();
         synchronized (this) {
-            Known known = last;
+            Loaded known = last;
             if (known == null || !known.text().equals(text)) {
-                known = new Known(text, PeerKey.of(text));
+                known = new Loaded(text, PeerKey.of(text));
                 last = known;
             }
             return known;
@@ -69,7 +69,7 @@ public final class PeerToken {
      * @throws IOException when there is no token, or one that can be guessed
      */
     public PeerKey keyForCertificates(Optional<Path> file) throws IOException {
-        Known known = read(file.orElseThrow(() -> new IOException("this node has no peers.token_file")));
+        Loaded known = read(file.orElseThrow(() -> new IOException("this node has no peers.token_file")));
         if (known.text().length() < SecretDoubts.SHORTEST) {
             throw new IOException(
                     "the token in peers.token_file is shorter than " + SecretDoubts.SHORTEST + " characters");

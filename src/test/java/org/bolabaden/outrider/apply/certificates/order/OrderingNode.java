@@ -76,7 +76,7 @@ final class OrderingNode implements AutoCloseable, CertificatePeers {
                 vertx,
                 events::add,
                 clock,
-                this::ways);
+                this::challengeTypes);
         held.orderBy(orders);
         held.onNews(this::tellPeers);
         held.configure(running);
@@ -86,11 +86,11 @@ final class OrderingNode implements AutoCloseable, CertificatePeers {
         return this;
     }
 
-    private ChallengeWays ways() {
+    private ChallengeTypes challengeTypes() {
         HttpCaller web = new HttpCaller(vertx, Duration.ofSeconds(5), 4_096);
         List<InetAddress> addresses =
                 addressesInDns.stream().map(InetAddress::ofLiteral).toList();
-        return new ChallengeWays(
+        return new ChallengeTypes(
                 new TokenFetcher(web, host -> addresses, httpPort, Duration.ofSeconds(2)),
                 new TextPropagation(dnsPort, Duration.ofSeconds(30), Duration.ZERO),
                 web,

@@ -137,7 +137,7 @@ class CloudflareZoneTest {
     }
 
     @Test
-    void aTokenThatIsNoneIsToldWithoutShowingIt() {
+    void anInvalidTokenIsReportedWithoutShowingIt() {
         assertThat(failure(zone(Map.of("CF_API_TOKEN", "sh*rt", "CF_ZONE_ID", "x"))))
                 .hasMessageContaining(
                         "HTTP 400: 6003 Invalid request headers, 6111 Invalid format for Authorization header")

@@ -177,7 +177,7 @@ class Rfc2136ZoneTest {
     }
 
     @Test
-    void aKeyFileThatIsNoneIsToldByItsPath() throws Exception {
+    void anInvalidKeyFileIsReportedByItsPath() throws Exception {
         Path file = Files.writeString(directory.resolve("no-key"), "hello");
 
         assertThat(catchThrowableOfType(

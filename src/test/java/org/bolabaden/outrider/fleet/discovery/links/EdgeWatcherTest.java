@@ -102,8 +102,8 @@ class EdgeWatcherTest {
     @Test
     void aHopIsNotTestedWhileItsEdgeIsDownAndAtOnceWhenItIsBack() throws IOException {
         NodeEntryPoint entryPoint = new NodeEntryPoint(new NodeName("far"), EdgeScheme.HTTPS);
-        Map<NodeEntryPoint, EntryPointTests.Question> wanted =
-                Map.of(entryPoint, new EntryPointTests.Question(edge.address, Optional.of("settings"), false, true));
+        Map<NodeEntryPoint, EntryPointTests.Request> wanted =
+                Map.of(entryPoint, new EntryPointTests.Request(edge.address, Optional.of("settings"), false, true));
         EntryPointTests hops = new EntryPointTests(Map.of(), edges);
         EdgeFollower link = (_, _) -> OFTEN;
         edges.connectTo(link, Set.of(edge.address));
@@ -123,8 +123,8 @@ class EdgeWatcherTest {
     @Test
     void aPassedPortWithATwinFallsSilentAndReturnsByTheWatchersGreetings() throws IOException {
         PassedPortTests.Port port = new PassedPortTests.Port(edge.address, 443);
-        Map<PassedPortTests.Port, PassedPortTests.Question> wanted =
-                Map.of(port, new PassedPortTests.Question("settings", true, true));
+        Map<PassedPortTests.Port, PassedPortTests.Request> wanted =
+                Map.of(port, new PassedPortTests.Request("settings", true, true));
         Semaphore woken = new Semaphore(0);
         PassedPortTests ports = new PassedPortTests(Set.of(port), edges, woken::release);
         edges.greet((_, _) -> OFTEN, Map.of(edge.address, PATIENT));

@@ -40,7 +40,7 @@ class PassPlanDutiesTest {
     }
 
     @Test
-    void otherNodesCanProveTheirWayOnlyAtEntryPointsWithASharedName() {
+    void otherNodesCanProveTheirHopOnlyAtEntryPointsWithASharedName() {
         VisitedNode node = new VisitedNode(traefik()
                 .entryPoints(WEBSECURE, "{name: db, address: ':5432', " + TRUSTS + "}")
                 .tcp("store", "entryPoints: [db]"));
@@ -49,14 +49,14 @@ class PassPlanDutiesTest {
     }
 
     @Test
-    void theWayToATwinIsProvenBeforeTheLocalContainerStops() {
+    void theHopToATwinIsProvenBeforeTheLocalContainerStops() {
         VisitedNode node = new VisitedNode(traefik().tcp("store", "")).hears(FIRST, tcpClaim(Standing.SERVING));
 
         assertThat(node.plan().questions()).containsOnlyKeys(wayTo(FIRST));
     }
 
     @Test
-    void noWayIsProvenForANameThatCannotBePassedOn() {
+    void noHopIsProvenForANameThatCannotBePassedOn() {
         VisitedNode node = new VisitedNode(traefik())
                 .hears(FIRST, tcpClaim(Standing.KEPT))
                 .hears(SECOND, tcpClaim(new SniName(HOST, 5432), Standing.SERVING, 10));
@@ -69,7 +69,7 @@ class PassPlanDutiesTest {
         VisitedNode node = new VisitedNode(traefik()).hears(FIRST, tcpClaim(Standing.SERVING));
 
         assertThat(node.plan().questions().values())
-                .extracting(PassedPortTests.Question::watched)
+                .extracting(PassedPortTests.Request::watched)
                 .containsExactly(false);
     }
 
@@ -81,7 +81,7 @@ class PassPlanDutiesTest {
                 .hears(SECOND, tcpClaim(new SniName(twin, SniName.VISITORS), Standing.SERVING, 10));
 
         assertThat(node.plan().questions().values())
-                .extracting(PassedPortTests.Question::watched)
+                .extracting(PassedPortTests.Request::watched)
                 .containsExactly(true, true);
     }
 

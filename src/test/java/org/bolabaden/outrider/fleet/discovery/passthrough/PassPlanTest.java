@@ -87,7 +87,7 @@ class PassPlanTest {
         return json;
     }
 
-    /** The outcome when the way is proven, and the owner has granted all that this node asks for. */
+    /** The outcome when the hop is proven, and the owner has granted all that this node asks for. */
     private static PassPlan.Outcome outcome(OwnNames local, JsonNode said) {
         List<NameClaim> claims = PassedJson.read(said).claims();
         Leases asked = Leases.NONE.next(plan(local, claims, Leases.NONE).input(0), Instant.EPOCH);

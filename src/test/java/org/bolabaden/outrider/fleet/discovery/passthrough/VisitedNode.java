@@ -23,7 +23,7 @@ import org.bolabaden.outrider.health.drain.DrainTarget;
 import org.bolabaden.outrider.support.names.Endpoint;
 
 /**
- * Builds the node that a visitor connects to, in a fleet with three other nodes. By default each way is proven and answers, and each
+ * Builds the node that a visitor connects to, in a fleet with three other nodes. By default each hop is proven and answers, and each
  * owner grants the leases that this node asks for.
  */
 final class VisitedNode {

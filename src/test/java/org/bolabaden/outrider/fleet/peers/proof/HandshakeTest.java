@@ -36,12 +36,12 @@ class HandshakeTest {
         return new Reply(200, Optional.empty(), proof, TAG, ByteBuffer.wrap(BODY));
     }
 
-    private static Reply proven(Question question, PeerKey key) {
+    private static Reply proven(PeerRequest question, PeerKey key) {
         return answer(Optional.of(new AnswerProof("next", Optional.of(key.proofOf(question, 200, TAG, BODY)))));
     }
 
-    private Question question(String nonce) {
-        return new Question("node2", nonce, "random");
+    private PeerRequest question(String nonce) {
+        return new PeerRequest("node2", nonce, "random");
     }
 
     private Handshake settled() {

@@ -17,13 +17,13 @@ class NoncesTest {
         now.addAndGet(time.toNanos());
     }
 
-    private static Question with(String nonce, String random) {
-        return new Question("node1", nonce, random);
+    private static PeerRequest with(String nonce, String random) {
+        return new PeerRequest("node1", nonce, random);
     }
 
     @Test
     void aQuestionIsAnsweredOnce() {
-        Question question = with(nonces.current(), "a");
+        PeerRequest question = with(nonces.current(), "a");
 
         assertThat(nonces.take(question)).isTrue();
         assertThat(nonces.take(question)).isFalse();
@@ -44,7 +44,7 @@ class NoncesTest {
     }
 
     @Test
-    void aNonceOfLongAgoIsNoneThoughNobodyAskedSince() {
+    void anOldNonceIsRefusedEvenIfNoRequestCameSince() {
         String nonce = nonces.current();
         pass(Nonces.ROUND.multipliedBy(2));
 
@@ -53,7 +53,7 @@ class NoncesTest {
     }
 
     @Test
-    void whatAnotherProcessHandedOutIsNone() {
+    void aNonceOfAnotherProcessIsRefused() {
         assertThat(nonces.take(with("of-yesterday", "a"))).isFalse();
     }
 }

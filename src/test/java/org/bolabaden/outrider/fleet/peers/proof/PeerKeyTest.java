@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
  */
 class PeerKeyTest {
     private static final PeerKey KEY = PeerKey.of("correct horse battery staple");
-    private static final Question QUESTION = new Question("node2", "nonce-1", "random-1");
+    private static final PeerRequest QUESTION = new PeerRequest("node2", "nonce-1", "random-1");
     private static final byte[] BODY = "{\"node\":\"node2\"}".getBytes(StandardCharsets.UTF_8);
     private static final String ANSWER = "lV8DULMr9iS7Pdy90h4KxOmFvcjQJdOET9JZvnAS2ns";
 
@@ -25,10 +25,10 @@ class PeerKeyTest {
     void itIsOfOneQuestionToOneNodeByOneToken() {
         assertThat(KEY.proofOf(QUESTION))
                 .isNotEqualTo(PeerKey.of("another").proofOf(QUESTION))
-                .isNotEqualTo(KEY.proofOf(new Question("node3", "nonce-1", "random-1")))
-                .isNotEqualTo(KEY.proofOf(new Question("node2", "nonce-2", "random-1")))
-                .isNotEqualTo(KEY.proofOf(new Question("node2", "nonce-1", "random-2")))
-                .isNotEqualTo(KEY.proofOf(new Question("node2", "nonce-1r", "andom-1")));
+                .isNotEqualTo(KEY.proofOf(new PeerRequest("node3", "nonce-1", "random-1")))
+                .isNotEqualTo(KEY.proofOf(new PeerRequest("node2", "nonce-2", "random-1")))
+                .isNotEqualTo(KEY.proofOf(new PeerRequest("node2", "nonce-1", "random-2")))
+                .isNotEqualTo(KEY.proofOf(new PeerRequest("node2", "nonce-1r", "andom-1")));
     }
 
     @Test
@@ -39,7 +39,7 @@ class PeerKeyTest {
                 .isNotEqualTo(KEY.proofOf(QUESTION, 200, "\"tag\"", altered))
                 .isNotEqualTo(KEY.proofOf(QUESTION, 200, "\"other\"", BODY))
                 .isNotEqualTo(KEY.proofOf(QUESTION, 304, "\"tag\"", BODY))
-                .isNotEqualTo(KEY.proofOf(new Question("node2", "nonce-1", "random-2"), 200, "\"tag\"", BODY));
+                .isNotEqualTo(KEY.proofOf(new PeerRequest("node2", "nonce-1", "random-2"), 200, "\"tag\"", BODY));
     }
 
     @Test
@@ -47,13 +47,13 @@ class PeerKeyTest {
         String header = QUESTION.header(KEY);
 
         assertThat(header).doesNotContain("horse");
-        assertThat(Question.read(header)).contains(new Question.Signed(QUESTION, KEY.proofOf(QUESTION)));
-        assertThat(Question.read("Bearer s3cret")).isEmpty();
-        assertThat(Question.read(null)).isEmpty();
-        assertThat(Question.nonceIn("Bearer, " + Question.challenge("n"))).contains("n");
-        assertThat(Question.nonceIn(Question.challenge("n"))).contains("n");
-        assertThat(Question.nonceIn("Bearer")).isEmpty();
-        assertThat(Question.nonceIn("Bearer realm=\"Outrider nonce=\"n\"\"")).isEmpty();
+        assertThat(PeerRequest.read(header)).contains(new PeerRequest.Signed(QUESTION, KEY.proofOf(QUESTION)));
+        assertThat(PeerRequest.read("Bearer s3cret")).isEmpty();
+        assertThat(PeerRequest.read(null)).isEmpty();
+        assertThat(PeerRequest.nonceIn("Bearer, " + PeerRequest.challenge("n"))).contains("n");
+        assertThat(PeerRequest.nonceIn(PeerRequest.challenge("n"))).contains("n");
+        assertThat(PeerRequest.nonceIn("Bearer")).isEmpty();
+        assertThat(PeerRequest.nonceIn("Bearer realm=\"Outrider nonce=\"n\"\"")).isEmpty();
         AnswerProof proof = new AnswerProof("n", java.util.Optional.of("p"));
         assertThat(AnswerProof.read(proof.header())).contains(proof);
         assertThat(AnswerProof.read("nextnonce=\"n\"")).isEmpty();

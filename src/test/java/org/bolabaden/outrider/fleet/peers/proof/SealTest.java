@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 
 class SealTest {
     private static final PeerKey TOKEN = PeerKey.of("the-token-of-this-fleet");
-    private static final Question QUESTION = new Question("birch", "nonce", "random");
+    private static final PeerRequest QUESTION = new PeerRequest("birch", "nonce", "random");
     private static final String SECRET = "-----BEGIN PRIVATE KEY-----";
 
     private final Seal asker = new Seal();
@@ -40,7 +40,7 @@ class SealTest {
         assertRefused(
                 () -> asker.open(answer(), Seal.keyOf(PeerKey.of("another"), "abc", asker.publicKey()), QUESTION));
         assertRefused(() -> asker.open(answer(), Seal.keyOf(TOKEN, "abd", asker.publicKey()), QUESTION));
-        assertRefused(() -> asker.open(answer(), request, new Question("birch", "nonce", "other")));
+        assertRefused(() -> asker.open(answer(), request, new PeerRequest("birch", "nonce", "other")));
     }
 
     @Test

@@ -1,0 +1,102 @@
+package org.bolabaden.outrider.apply.certificates.order;
+
+import io.vertx.core.Vertx;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.function.Supplier;
+import org.bolabaden.outrider.config.registry.CertificateSettings;
+import org.bolabaden.outrider.config.registry.Configuration;
+import org.bolabaden.outrider.config.registry.Node;
+import org.bolabaden.outrider.config.registry.NodeSettings;
+import org.bolabaden.outrider.config.registry.Registry;
+import org.bolabaden.outrider.fleet.traefik.OrderRouters;
+import org.bolabaden.outrider.fleet.traefik.RouterFile;
+import org.bolabaden.outrider.fleet.traefik.RouterWriter;
+import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
+import org.bolabaden.outrider.support.names.Endpoint;
+import org.bolabaden.outrider.support.names.HostName;
+import org.bolabaden.outrider.support.observe.Event;
+import org.bolabaden.outrider.support.observe.EventSink;
+
+/**
+ * Maintains the route from this node's proxy to the {@link ChallengeListener}. HAProxy's part of the route is in its
+ * rendered file. Only one thread may use it.
+ */
+final class ChallengeRoute implements AutoCloseable {
+    private final ChallengeListener listener;
+    private final Supplier<Optional<TraefikConfig>> traefik;
+    private final RouterWriter writer;
+    private final EventSink events;
+    private Optional<String> fault = Optional.empty();
+
+    ChallengeRoute(Vertx vertx, Supplier<Optional<TraefikConfig>> traefik, RouterWriter writer, EventSink events) {
+        this.writer = writer;
+        this.traefik = traefik;
+        this.listener = new ChallengeListener(vertx);
+        this.events = events;
+    }
+
+    /** Brings the listener and Traefik's routers in line with the open challenges. */
+    void keep(Configuration running, SortedMap<String, String> thumbprintsByName) throws InterruptedException {
+        NodeSettings settings = running.settings();
+        Optional<Endpoint> at = CertificateSettings.challengeListener(settings);
+        List<Path> rendered = RouterFile.rendered(settings.templates());
+        listener.answerFor(thumbprintsByName);
+        try {
+            if (at.isPresent()) {
+                listener.listen(at.get());
+            } else {
+                listener.close();
+            }
+            if (at.isPresent() && !thumbprintsByName.isEmpty()) {
+                writer.keep(
+                        rendered,
+                        new OrderRouters(
+                                settings.traefik(),
+                                List.copyOf(thumbprintsByName.keySet()),
+                                forTraefik(at.get(), running),
+                                traefik.get().orElse(TraefikConfig.EMPTY)));
+            } else {
+                writer.remove(rendered, RouterFile.ORDERS);
+            }
+            fault = Optional.empty();
+        } catch (IOException failed) {
+            report("this node cannot answer HTTP-01: " + failed.getMessage() + "; let Outrider listen at "
+                    + at.map(Endpoint::toString).orElse("its port") + " and write into Traefik's directory");
+        }
+    }
+
+    private void report(String what) {
+        if (!fault.equals(Optional.of(what))) {
+            events.emit(Event.warn("certificate_challenges_unanswered").reason(what));
+        }
+        fault = Optional.of(what);
+    }
+
+    /**
+     * Returns the listener's address for Traefik. A Traefik in its own network reaches a wildcard listener at the
+     * node's address, not on loopback.
+     */
+    private static Endpoint forTraefik(Endpoint listening, Configuration running) {
+        if (HostName.literal(listening.host())
+                .filter(InetAddress::isAnyLocalAddress)
+                .isEmpty()) {
+            return listening;
+        }
+        Registry registry = running.registry();
+        String host = Optional.ofNullable(
+                        registry.nodes().get(registry.nameOf(running.settings().node())))
+                .flatMap(Node::address)
+                .orElse("127.0.0.1");
+        return new Endpoint(host, listening.port());
+    }
+
+    @Override
+    public void close() {
+        listener.close();
+    }
+}

@@ -1,0 +1,57 @@
+package org.bolabaden.outrider.fleet.discovery;
+
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.bolabaden.outrider.fleet.discovery.offers.OfferedRoute;
+
+/**
+ * The routes that this node reports to its peers as healthy: their containers are healthy, and its Traefik leads to them. A peer checks a
+ * route by its host name only if the owner does not report it. Safe for use by several threads, and never blocks.
+ */
+public final class HealthyRoutes {
+    private final Runnable changed;
+    private Set<String> healthy = Set.of();
+    private Set<String> misrouted = Set.of();
+    private volatile Set<String> routes = Set.of();
+
+    /**
+     * Starts with no route reported as healthy.
+     *
+     * @param changed is run when the set of routes changes, to notify the peers
+     */
+    public HealthyRoutes(Runnable changed) {
+        this.changed = changed;
+    }
+
+    /** Returns the keys of the routes that this node reports to its peers as healthy. */
+    public Set<String> routes() {
+        return routes;
+    }
+
+    /** Sets the keys of the routes whose containers are healthy. */
+    public void healthy(Set<String> keys) {
+        synchronized (this) {
+            healthy = keys;
+            combine();
+        }
+        changed.run();
+    }
+
+    /** Sets the hosts whose requests this node's Traefik gives to another router than their container's. */
+    public void misrouted(Set<String> hosts) {
+        synchronized (this) {
+            if (hosts.equals(misrouted)) {
+                return;
+            }
+            misrouted = hosts;
+            combine();
+        }
+        changed.run();
+    }
+
+    private void combine() {
+        routes = healthy.stream()
+                .filter(key -> !misrouted.contains(OfferedRoute.hostOf(key)))
+                .collect(Collectors.toUnmodifiableSet());
+    }
+}

@@ -1,0 +1,95 @@
+package org.bolabaden.outrider.fleet.discovery.hops;
+
+import java.nio.file.Path;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+import org.bolabaden.outrider.config.registry.Configuration;
+import org.bolabaden.outrider.config.registry.NodeName;
+import org.bolabaden.outrider.fleet.discovery.links.EdgeWatcher;
+import org.bolabaden.outrider.fleet.discovery.links.KnownHops;
+import org.bolabaden.outrider.fleet.discovery.links.LinkWatch;
+import org.bolabaden.outrider.fleet.discovery.links.Links;
+import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers;
+import org.bolabaden.outrider.support.observe.EventSink;
+import org.bolabaden.outrider.support.observe.LastResult;
+import org.bolabaden.outrider.support.observe.Worker;
+
+/**
+ * What this node's own connections show of the other nodes: the results of the hop tests, the missing links, and the
+ * dead nodes. No method blocks. Any thread may read the results, and one thread calls {@link #follow}.
+ */
+public final class FleetLinks implements AutoCloseable {
+    private final EdgeWatcher edges = new EdgeWatcher();
+    private final HopTester hops;
+    private final LinkWatch watch;
+    private final DeadNodes dead;
+
+    private final LastResult<Map<NodeName, LinkWatch.Other>> peers = new LastResult<>();
+
+    /** The missing links and the dead nodes that an earlier process knew. */
+    public record Restored(Links links, Map<NodeName, Instant> dead) {}
+
+    /**
+     * Starts with what an earlier process knew, and opens no connection yet.
+     *
+     * @param offers supplies the last offers of each node, including this one
+     * @param changed is run when {@link #hops}, {@link #links} or {@link #dead} has changed, and must not block
+     */
+    public FleetLinks(
+            Supplier<Configuration> files,
+            Supplier<Map<NodeName, NodeOffers>> offers,
+            Path stateDirectory,
+            Restored restored,
+            Runnable changed,
+            EventSink events,
+            InstantSource clock) {
+        this.hops = new HopTester(files, offers, stateDirectory, edges, changed, events);
+        this.watch = new LinkWatch(restored.links(), edges, changed);
+        this.dead = new DeadNodes(restored.dead(), edges, clock, changed);
+    }
+
+    /** Returns the watcher whose results feed the links and the dead nodes. */
+    public EdgeWatcher edges() {
+        return edges;
+    }
+
+    public KnownHops hops() {
+        return hops.known();
+    }
+
+    public Links links() {
+        return watch.links();
+    }
+
+    /** Returns the dead nodes, each with the time at which it was last known to be alive. */
+    public Map<NodeName, Instant> dead() {
+        return dead.all();
+    }
+
+    /**
+     * Takes the present state of the fleet. Call it in each round.
+     *
+     * @param targets the address at which each other node shows that it is alive
+     */
+    public void follow(HopChoices fleet, NodeContact contact, Map<NodeName, LivenessTarget> targets) {
+        dead.follow(contact, targets);
+        watch.follow(peers.of(List.of(fleet), () -> {
+            hops.worker().wake();
+            return fleet.linked();
+        }));
+    }
+
+    /** Returns the thread of the hop tests, which the caller starts. */
+    public Worker worker() {
+        return hops.worker();
+    }
+
+    @Override
+    public void close() {
+
+        hops.close();
+    }
+}

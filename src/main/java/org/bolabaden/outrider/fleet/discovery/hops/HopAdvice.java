@@ -1,0 +1,176 @@
+package org.bolabaden.outrider.fleet.discovery.hops;
+
+import java.util.List;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.EdgeScheme;
+import org.bolabaden.outrider.fleet.discovery.links.NodeEntryPoint;
+import org.bolabaden.outrider.fleet.discovery.offers.EdgeFacts;
+import org.bolabaden.outrider.fleet.discovery.offers.HopNeeds;
+import org.bolabaden.outrider.fleet.discovery.offers.LocalOnlyRouter;
+import org.bolabaden.outrider.fleet.discovery.offers.OfferedRoute;
+import org.bolabaden.outrider.fleet.discovery.own.EdgeSettings;
+import org.bolabaden.outrider.fleet.discovery.own.HeaderHopJudge;
+
+/**
+ * Explains what the hop by headers changes for this node's own containers, and what keeps this node from using the
+ * PROXY hop. Pure.
+ */
+public record HopAdvice(HopChoices fleet) {
+
+    /** Returns the advice on hops for {@code lint}: one line for each finding, with the setting to add. */
+    Stream<String> lines(EdgeSettings edge) {
+        List<EdgeScheme> byHeaders = Stream.of(EdgeScheme.values())
+                .filter(scheme -> isUsed(scheme) && comesByHeaders(scheme))
+                .toList();
+        return Stream.of(
+                        byHeaders.stream().flatMap(this::proxyLine),
+                        Stream.of(EdgeScheme.values()).filter(this::isUsed).flatMap(this::trustedIps),
+                        byHeaders.stream()
+                                .limit(1)
+                                .flatMap(any -> Stream.concat(Stream.of(applications()), limits(edge))),
+                        fleet.entryPoints().flatMap(this::ownHop),
+                        excused().map(route -> route + "; set up the PROXY hop"))
+                .flatMap(Function.identity())
+                .distinct();
+    }
+
+    /** This node's routes that nodes without the PROXY hop do not serve. */
+    public Stream<LocalOnlyRouter> atHome() {
+        return ownRoutes()
+                .flatMap(route -> route.variants().entrySet().stream()
+                        .filter(variant -> !variant.getValue().needs().excused()
+                                && needsProxy(
+                                        variant.getKey(), variant.getValue().needs()))
+                        .limit(1)
+                        .map(variant -> new LocalOnlyRouter(
+                                route.router(),
+                                route.rule(),
+                                variant.getValue().needs().cause() + ". Only nodes with the PROXY hop serve it: "
+                                        + remedy(variant.getKey())
+                                        + HeaderHopJudge.orHarmless(
+                                                variant.getValue().needs()),
+                                List.of(route.host()),
+                                List.of())));
+    }
+
+    /** This node's routes that are shared only because an earlier release shared them, each as a sentence. */
+    public Stream<String> excused() {
+        return ownRoutes()
+                .flatMap(route -> route.variants().entrySet().stream()
+                        .filter(variant -> variant.getValue().needs().excused()
+                                && needsProxy(
+                                        variant.getKey(), variant.getValue().needs()))
+                        .limit(1)
+                        .map(variant -> route.host() + " stays shared as before the upgrade, though "
+                                + variant.getValue().needs().cause()));
+    }
+
+    private Stream<OfferedRoute> ownRoutes() {
+        return fleet.own().stream()
+                .flatMap(said -> said.routes().stream())
+                .filter(route -> route.gone().isEmpty());
+    }
+
+    /**
+     * Returns true if a route with these conditions needs the PROXY hop while some peer still uses the hop by headers.
+     */
+    private boolean needsProxy(EdgeScheme scheme, HopNeeds needs) {
+        return comesByHeaders(scheme)
+                && (needs.level() == HopNeeds.Level.ADDRESS
+                        || fleet.entryPoints()
+                                .filter(entryPoint -> entryPoint.scheme() == scheme)
+                                .anyMatch(entryPoint -> !fleet.settingsOf(entryPoint)
+                                        .orElse(EdgeFacts.OfEntryPoint.UNKNOWN)
+                                        .guards()
+                                        .containsAll(needs.repeated())));
+    }
+
+    /**
+     * Returns true if the entry point is in use. The one for HTTPS always counts, so that the advice comes before the
+     * first container.
+     */
+    private boolean isUsed(EdgeScheme scheme) {
+        return !fleet.ownEntryPoint(scheme).isEmpty()
+                && (scheme == EdgeScheme.HTTPS || fleet.hasRoutes(fleet.self(), scheme));
+    }
+
+    /**
+     * Returns true if the nodes' settings make at least one peer forward requests to this node without the PROXY
+     * protocol.
+     */
+    private boolean comesByHeaders(EdgeScheme scheme) {
+        return !fleet.nodes().peers().isEmpty()
+                && (!takesProxy(scheme) || !withoutHaproxy().isEmpty());
+    }
+
+    private boolean takesProxy(EdgeScheme scheme) {
+        return fleet.nodes().areAllIn(fleet.ownSettings(scheme).proxyTrusted());
+    }
+
+    private List<String> withoutHaproxy() {
+        return fleet.offers().entrySet().stream()
+                .filter(one -> !one.getKey().equals(fleet.self())
+                        && one.getValue().facts().filter(EdgeFacts::carries).isEmpty())
+                .map(one -> one.getKey().value())
+                .toList();
+    }
+
+    private String remedy(EdgeScheme scheme) {
+        return Stream.of(
+                        takesProxy(scheme)
+                                ? ""
+                                : "give this node's Traefik " + fleet.proxyLine(fleet.ownEntryPoint(scheme)),
+                        withoutHaproxy().isEmpty()
+                                ? ""
+                                : "run a HAProxy with builtin:haproxy-tcp and haproxy.socket on "
+                                        + String.join(", ", withoutHaproxy()))
+                .filter(step -> !step.isEmpty())
+                .collect(Collectors.joining(", and "));
+    }
+
+    private Stream<String> proxyLine(EdgeScheme scheme) {
+        return Stream.of("requests from other nodes arrive at " + fleet.ownEntryPoint(scheme)
+                + " with that node's address in place of the"
+                + " visitor's, so routes that may judge by address stay at home: " + remedy(scheme));
+    }
+
+    private Stream<String> trustedIps(EdgeScheme scheme) {
+        List<String> trusted = fleet.ownSettings(scheme).trusted();
+        String all = Stream.concat(trusted.stream(), fleet.nodes().ofAll().stream())
+                .distinct()
+                .collect(Collectors.joining(","));
+        if (fleet.nodes().peers().isEmpty() || fleet.nodes().areAllIn(trusted)) {
+            return Stream.empty();
+        }
+        return Stream.of((comesByHeaders(scheme) ? "" : "while another node's HAProxy is down, ")
+                + "applications see another node in place of the visitor who comes by it: give Traefik --entryPoints."
+                + fleet.ownEntryPoint(scheme) + ".forwardedHeaders.trustedIPs=" + all);
+    }
+
+    private String applications() {
+        return "an application with its own list of trusted proxies takes another node for the visitor who comes by it, and may spare"
+                + " him the login: add " + String.join(", ", fleet.nodes().ofAll()) + " to that list";
+    }
+
+    private static Stream<String> limits(EdgeSettings edge) {
+        return edge.limitsByAddress().stream()
+                .map(
+                        name -> "the rate limit " + name
+                                + " takes all visitors of another node for one: set up the PROXY hop, or give it"
+                                + " sourceCriterion.requestHeaderName with the header that has the visitor's address, such as X-Real-Ip");
+    }
+
+    private Stream<String> ownHop(NodeEntryPoint entryPoint) {
+        NodeHop hop = fleet.to(entryPoint);
+        if (fleet.masquerades(entryPoint)) {
+            return Stream.of(fleet.masquerading(entryPoint));
+        }
+        if (hop.kind() != NodeHop.Kind.PROXY && fleet.wantsProxy(entryPoint)) {
+            return Stream.of(
+                    "requests for " + entryPoint.node() + " go without the visitor's address: " + hop.reason());
+        }
+        return Stream.empty();
+    }
+}

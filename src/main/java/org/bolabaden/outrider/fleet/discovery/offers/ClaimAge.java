@@ -1,0 +1,57 @@
+package org.bolabaden.outrider.fleet.discovery.offers;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.function.BiFunction;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.Copies;
+import org.bolabaden.outrider.config.registry.NodeName;
+import org.bolabaden.outrider.fleet.discovery.passthrough.NameClaim;
+
+/**
+ * Since when a node has had a route, a passed name or a container with Outrider's own label. The older claim owns a name, so the other
+ * nodes remember this for the node.
+ *
+ * @param claim identifies the claim among those of the node
+ * @param wanted the host name, service name or port that it competes for
+ * @param turn the claims to one name with the same turn are a pool, in which age decides nothing; empty for a claim that pools with none
+ */
+public record ClaimAge(NodeName node, String claim, String wanted, String turn, Instant since) {
+
+    /** Returns the ages of the claims that the node's running containers make by Traefik's labels. */
+    public static Stream<ClaimAge> all(NodeName node, NodeOffers offers) {
+        return Stream.concat(
+                offers.routes().stream()
+                        .filter(route -> route.gone().isEmpty())
+                        .map(route -> new ClaimAge(node, route.key(), route.host(), turn(route), route.since())),
+                offers.passed().claims().stream()
+                        .map(name -> new ClaimAge(node, key(name), name.name().host(), "", name.since())));
+    }
+
+    private static String turn(OfferedRoute route) {
+        return route.copies() == Copies.ONE_AT_A_TIME ? "" : route.application() + route.protection();
+    }
+
+    private static String key(NameClaim name) {
+        return name.name().host() + ":" + name.name().port();
+    }
+
+    /**
+     * Returns the offers with other ages.
+     *
+     * @param age gives the age that counts, from a {@link #claim} and the age in the offers
+     */
+    public static NodeOffers restore(NodeOffers offers, BiFunction<String, Instant, Instant> age) {
+        List<OfferedRoute> routes = offers.routes().stream()
+                .map(route -> route.since(age.apply(route.key(), route.since())))
+                .toList();
+        List<NameClaim> names = offers.passed().claims().stream()
+                .map(name -> name.with(name.standing(), age.apply(key(name), name.since())))
+                .toList();
+        return offers.withRoutes(routes).with(offers.passed().with(names));
+    }
+
+    public RememberedAge remembered() {
+        return new RememberedAge(node, claim, since);
+    }
+}

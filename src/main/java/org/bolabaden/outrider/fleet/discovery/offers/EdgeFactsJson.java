@@ -1,0 +1,125 @@
+package org.bolabaden.outrider.fleet.discovery.offers;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.bolabaden.outrider.config.registry.AddressRange;
+import org.bolabaden.outrider.config.registry.EdgeScheme;
+import org.bolabaden.outrider.config.registry.NodeMark;
+import org.bolabaden.outrider.config.registry.NodeName;
+import org.bolabaden.outrider.fleet.discovery.links.Links;
+import org.bolabaden.outrider.fleet.traefik.model.Protocol;
+import org.bolabaden.outrider.fleet.traefik.model.Rule;
+import org.bolabaden.outrider.support.names.HostName;
+
+/** Writes and reads {@link EdgeFacts} as JSON. Invalid entries are left out when reading. */
+final class EdgeFactsJson {
+    private static final int MOST = 1_000;
+
+    private EdgeFactsJson() {}
+
+    static void write(EdgeFacts facts, ObjectNode into) {
+        into.put("provable", facts.provable()).put("quiet", facts.quiet()).put("carries", facts.carries());
+        facts.mark().ifPresent(mark -> into.put("mark", mark.secret()));
+        ArrayNode wide = into.putArray("wide_routers");
+        facts.wide()
+                .forEach(router -> wide.addObject()
+                        .put("router", router.router())
+                        .put("rule", router.rule().map(Rule::text).orElse(""))
+                        .put("priority", router.priority())
+                        .put("scheme", router.scheme().word()));
+        facts.tlsOptions().forEach(into.putArray("tls_options")::add);
+        facts.links().unreached().stream().map(NodeName::value).forEach(into.putArray("unreached")::add);
+        ObjectNode detours = into.putObject("detours");
+        facts.links().detours().forEach((node, via) -> detours.put(node.value(), via.value()));
+        facts.entryPoints().forEach((scheme, entryPoint) -> {
+            ObjectNode one = into.putObject(scheme.word()).put("tls_options", entryPoint.tlsOptions());
+            entryPoint.trusted().forEach(one.putArray("trusted")::add);
+            entryPoint.proxyTrusted().forEach(one.putArray("proxy_trusted")::add);
+            entryPoint.guards().forEach(one.putArray("guards")::add);
+            entryPoint.refusedCharacters().forEach(one.putArray("refused_characters")::add);
+        });
+    }
+
+    static Optional<EdgeFacts> read(JsonNode from) {
+        if (!from.isObject()) {
+            return Optional.empty();
+        }
+        Map<EdgeScheme, EdgeFacts.OfEntryPoint> entryPoints = new EnumMap<>(EdgeScheme.class);
+        for (EdgeScheme scheme : EdgeScheme.values()) {
+            if (from.has(scheme.word())) {
+                entryPoints.put(scheme, entryPoint(from.path(scheme.word())));
+            }
+        }
+        return Optional.of(new EdgeFacts(
+                from.path("provable").asBoolean(),
+                from.path("quiet").asBoolean(),
+                from.path("carries").asBoolean(),
+                from.path("wide_routers")
+                        .valueStream()
+                        .limit(MOST)
+                        .map(EdgeFactsJson::wide)
+                        .toList(),
+                names(from.path("tls_options")),
+                entryPoints,
+                links(from),
+                NodeMark.parse(from.path("mark").asText())));
+    }
+
+    private static Links links(JsonNode from) {
+        return new Links(
+                OffersJson.texts(from.path("unreached")).stream()
+                        .filter(HostName::isValid)
+                        .limit(MOST)
+                        .map(NodeName::new)
+                        .collect(Collectors.toSet()),
+                from.path("detours")
+                        .propertyStream()
+                        .filter(one -> HostName.isValid(one.getKey())
+                                && HostName.isValid(one.getValue().asText()))
+                        .limit(MOST)
+                        .collect(Collectors.toMap(
+                                one -> new NodeName(one.getKey()),
+                                one -> new NodeName(one.getValue().asText()))));
+    }
+
+    private static WideRouter wide(JsonNode from) {
+        return new WideRouter(
+                from.path("router").asText(),
+                Optional.of(from.path("rule").asText())
+                        .filter(rule -> OfferLimits.isName(rule)
+                                && Rule.fault(rule, Protocol.HTTP).isEmpty())
+                        .map(Rule::asWritten),
+                from.path("priority").asInt(),
+                from.path("scheme").asText().equals(EdgeScheme.HTTP.word()) ? EdgeScheme.HTTP : EdgeScheme.HTTPS);
+    }
+
+    private static EdgeFacts.OfEntryPoint entryPoint(JsonNode from) {
+        String options = from.path("tls_options").asText();
+        return new EdgeFacts.OfEntryPoint(
+                ranges(from.path("trusted")),
+                ranges(from.path("proxy_trusted")),
+                names(from.path("guards")),
+                names(from.path("refused_characters")),
+                OfferLimits.isName(options) ? options : "");
+    }
+
+    private static List<String> names(JsonNode list) {
+        return OffersJson.texts(list).stream()
+                .filter(OfferLimits::isName)
+                .limit(MOST)
+                .toList();
+    }
+
+    private static List<String> ranges(JsonNode list) {
+        return OffersJson.texts(list).stream()
+                .filter(range -> AddressRange.parse(range).isPresent())
+                .limit(MOST)
+                .toList();
+    }
+}

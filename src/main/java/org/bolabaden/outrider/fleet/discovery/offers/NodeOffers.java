@@ -1,0 +1,132 @@
+package org.bolabaden.outrider.fleet.discovery.offers;
+
+import java.net.URI;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.EdgeScheme;
+import org.bolabaden.outrider.config.registry.EntryPoints;
+import org.bolabaden.outrider.config.registry.NodeMark;
+import org.bolabaden.outrider.fleet.discovery.links.Links;
+import org.bolabaden.outrider.fleet.discovery.passthrough.PassedOffers;
+
+/**
+ * The description of a node's Traefik that the node sends to its peers. Immutable.
+ *
+ * @param edge where the other nodes reach this Traefik
+ * @param plainEdge where they reach it over plain HTTP; empty if they cannot
+ * @param entryPoints its names for the entry points of both edges
+ * @param routes the routes that it serves for other nodes, sorted by host and router
+ * @param closed hosts that demand something of visitors which no other node can pass on, such as a client certificate
+ * @param home the routers that the node does not share
+ * @param readTimeout the time in which a visitor must send the request; empty if there is no limit
+ * @param facts the settings that decide which hop may be used; empty if the node's release knows only the hop by
+ *     headers
+ * @param passed the names that other nodes pass through to it
+ */
+public record NodeOffers(
+        URI edge,
+        Optional<URI> plainEdge,
+        EntryPoints entryPoints,
+        List<OfferedRoute> routes,
+        List<String> closed,
+        List<HomeRouter> home,
+        Optional<Duration> readTimeout,
+        Optional<EdgeFacts> facts,
+        PassedOffers passed) {
+
+    public NodeOffers {
+        routes = List.copyOf(routes);
+        closed = List.copyOf(closed);
+        home = List.copyOf(home);
+    }
+
+    /** Creates the offers of a node that has no name to pass through. */
+    public NodeOffers(
+            URI edge,
+            Optional<URI> plainEdge,
+            EntryPoints entryPoints,
+            List<OfferedRoute> routes,
+            List<String> closed,
+            List<HomeRouter> home,
+            Optional<Duration> readTimeout,
+            Optional<EdgeFacts> facts) {
+        this(edge, plainEdge, entryPoints, routes, closed, home, readTimeout, facts, PassedOffers.NONE);
+    }
+
+    public NodeOffers with(PassedOffers names) {
+        return new NodeOffers(edge, plainEdge, entryPoints, routes, closed, home, readTimeout, facts, names);
+    }
+
+    NodeOffers withRoutes(List<OfferedRoute> others) {
+        return new NodeOffers(edge, plainEdge, entryPoints, others, closed, home, readTimeout, facts, passed);
+    }
+
+    /** Returns a copy of the offers with other edge URLs. */
+    public NodeOffers at(URI otherEdge, Optional<URI> otherPlainEdge) {
+        return new NodeOffers(otherEdge, otherPlainEdge, entryPoints, routes, closed, home, readTimeout, facts, passed);
+    }
+
+    /** Returns a copy that keeps the URLs and settings of the node's Traefik, and offers no routes. */
+    public NodeOffers withoutRoutes() {
+        return new NodeOffers(edge, plainEdge, entryPoints, List.of(), List.of(), List.of(), readTimeout, facts);
+    }
+
+    /** Returns these offers for a node that redirects plain HTTP itself, and so need not ask for the owner's redirection. */
+    public NodeOffers withoutRedirects() {
+        if (!entryPoints.redirects()) {
+            return this;
+        }
+        return withRoutes(routes.stream().map(OfferedRoute::withoutRedirect).toList());
+    }
+
+    /** Returns the URL of the node's entry point for that scheme; empty if it has none. */
+    public Optional<URI> edge(EdgeScheme scheme) {
+        return Stream.concat(plainEdge.stream(), Stream.of(edge))
+                .filter(url -> scheme.word().equals(url.getScheme()))
+                .findFirst();
+    }
+
+    /** Returns the mark of the node's requests; empty if its release sends none. */
+    public Optional<NodeMark> mark() {
+        return facts.flatMap(EdgeFacts::mark);
+    }
+
+    /** Returns the node's report of its links to the other nodes. */
+    public Links links() {
+        return facts.map(EdgeFacts::links).orElse(Links.WHOLE);
+    }
+
+    public NodeOffers with(Links links) {
+        return new NodeOffers(
+                edge,
+                plainEdge,
+                entryPoints,
+                routes,
+                closed,
+                home,
+                readTimeout,
+                facts.map(known -> known.with(links)),
+                passed);
+    }
+
+    /** Returns the settings of the node's entry point for that scheme; empty if it has none or does not report them. */
+    public Optional<EdgeFacts.OfEntryPoint> factsAt(EdgeScheme scheme) {
+        return facts.map(known -> known.entryPoints().get(scheme));
+    }
+
+    /**
+     * A router for a host that its node does not share.
+     *
+     * @param rule its rule, restricted to that host; empty if each node keeps the host to itself, or the rule is
+     *     unknown
+     * @param schemes the schemes of the entry points at which it listens
+     */
+    public record HomeRouter(String host, int priority, String rule, Set<EdgeScheme> schemes) {
+        public HomeRouter {
+            schemes = Set.copyOf(schemes);
+        }
+    }
+}

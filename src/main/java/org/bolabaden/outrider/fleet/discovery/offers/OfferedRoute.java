@@ -1,0 +1,221 @@
+package org.bolabaden.outrider.fleet.discovery.offers;
+
+import java.time.Instant;
+import java.util.Collections;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.bolabaden.outrider.config.registry.Copies;
+import org.bolabaden.outrider.config.registry.EdgeScheme;
+import org.bolabaden.outrider.config.registry.RouteGuard;
+import org.bolabaden.outrider.fleet.ownership.Claim;
+
+/**
+ * The requests for one host that a node's Traefik serves, and offers to serve for the other nodes.
+ *
+ * @param router the router that takes them, with its provider; the one for HTTPS if there are two
+ * @param service the Traefik service that it leads to, without its provider
+ * @param port the port at which the application listens; 0 if Traefik does not show it
+ * @param rule the rule of these requests, in the syntax of Traefik 3
+ * @param whole true if the route takes every request for that host
+ * @param path the path at which a check reaches the route; empty if the rule asks for more than host and path
+ * @param guard the kind of middleware that may answer in place of the application
+ * @param http2 true if the route needs HTTP/2 all the way
+ * @param sticky true if a visitor stays with one container
+ * @param variants the route's router for each scheme that it is served by, at least one
+ * @param since when that node's Traefik first had the route
+ * @param gone when the route disappeared; empty while it exists
+ * @param copies its labels' setting for copies on other nodes
+ */
+public record OfferedRoute(
+        String router,
+        String service,
+        int port,
+        String rule,
+        String host,
+        boolean whole,
+        Optional<String> path,
+        RouteGuard guard,
+        boolean http2,
+        boolean sticky,
+        Map<EdgeScheme, OfferedVariant> variants,
+        Instant since,
+        Optional<Instant> gone,
+        Copies copies) {
+
+    public OfferedRoute {
+        if (variants.isEmpty()) {
+            throw new IllegalArgumentException("a route is served by HTTPS, by HTTP or by both");
+        }
+        variants = Collections.unmodifiableMap(new EnumMap<>(variants));
+    }
+
+    /** Creates a route whose labels have no setting for copies. */
+    public OfferedRoute(
+            String router,
+            String service,
+            int port,
+            String rule,
+            String host,
+            boolean whole,
+            Optional<String> path,
+            RouteGuard guard,
+            boolean http2,
+            boolean sticky,
+            Map<EdgeScheme, OfferedVariant> variants,
+            Instant since,
+            Optional<Instant> gone) {
+        this(
+                router,
+                service,
+                port,
+                rule,
+                host,
+                whole,
+                path,
+                guard,
+                http2,
+                sticky,
+                variants,
+                since,
+                gone,
+                Copies.UNSAID);
+    }
+
+    /**
+     * Returns true if a login may answer in the application's place. Any guarding middleware counts as a possible
+     * login.
+     */
+    public boolean login() {
+        return guard != RouteGuard.NONE;
+    }
+
+    public Optional<OfferedVariant> variant(EdgeScheme scheme) {
+        return Optional.ofNullable(variants.get(scheme));
+    }
+
+    /** Returns HTTPS if the route has it, and else HTTP. Checks use this scheme. */
+    public EdgeScheme mainScheme() {
+        return variants.keySet().iterator().next();
+    }
+
+    /**
+     * Returns the address ranges that the route lets in, from the first scheme that has a list; empty if it lets in
+     * all.
+     */
+    public List<String> allowed() {
+        return variants.values().stream()
+                .map(variant -> variant.needs().allowed())
+                .filter(ranges -> !ranges.isEmpty())
+                .findFirst()
+                .orElse(List.of());
+    }
+
+    /**
+     * Returns the route's guards: its address list, its login or similar middleware, and whether it depends on the
+     * visitor's address.
+     */
+    public Claim.Guard protection() {
+        boolean byAddress =
+                variants.values().stream().anyMatch(variant -> variant.needs().level() != HopNeeds.Level.NOTHING);
+        return new Claim.Guard(
+                allowed(), guard, byAddress, variant(mainScheme()).orElseThrow().guards());
+    }
+
+    /** Returns the labels' names for the container, for the user. */
+    public String application() {
+        return "router " + router + ", service " + service + ", port " + port;
+    }
+
+    /** Returns the provider of the route's router, such as {@code docker}. */
+    String provider() {
+        return router.substring(router.lastIndexOf('@') + 1);
+    }
+
+    /** Returns the key that identifies the route as long as a node has it. */
+    public String key() {
+        return host + " " + router;
+    }
+
+    /** The host in a {@link #key}. */
+    public static String hostOf(String key) {
+        return key.substring(0, Math.max(0, key.indexOf(' ')));
+    }
+
+    public boolean isUnderSameRule(OfferedRoute other) {
+        return host.equals(other.host) && rule.equals(other.rule);
+    }
+
+    /** Returns true if the labels of both routes describe the same application. */
+    public boolean isOfTheSame(OfferedRoute other) {
+        return router.equals(other.router)
+                && service.equals(other.service)
+                && port == other.port
+                && protection().letsInLike(other.protection());
+    }
+
+    /**
+     * Returns this route with what must survive from the previous reading of Traefik: when it was first seen, and
+     * whether it may keep the hop by headers after an upgrade ({@link HopNeeds#excused}).
+     */
+    OfferedRoute after(OfferedRoute known) {
+        Map<EdgeScheme, OfferedVariant> next = new EnumMap<>(variants);
+        next.replaceAll((scheme, variant) -> known.variant(scheme)
+                .map(before -> variant.with(variant.needs().after(before.needs()), variant.highest()))
+                .orElse(variant));
+        return with(next, known.since, gone);
+    }
+
+    public OfferedRoute since(Instant first) {
+        return with(variants, first, gone);
+    }
+
+    public OfferedRoute gone(Instant when) {
+        return with(variants, since, Optional.of(when));
+    }
+
+    /** Returns a copy of the route that is served by that scheme too. */
+    public OfferedRoute with(EdgeScheme scheme, OfferedVariant variant) {
+        Map<EdgeScheme, OfferedVariant> next = new EnumMap<>(variants);
+        next.put(scheme, variant);
+        return with(next, since, gone);
+    }
+
+    /** Returns the route of a node that redirects plain HTTP, without the variant that only stands for this redirection. */
+    OfferedRoute withoutRedirect() {
+        boolean onlyRedirects = mainScheme() == EdgeScheme.HTTPS
+                && variant(EdgeScheme.HTTP)
+                        .filter(OfferedVariant::beforeRedirect)
+                        .isEmpty();
+        return onlyRedirects ? at(EdgeScheme.HTTPS) : this;
+    }
+
+    /** Returns the route with only that one of its schemes. */
+    public OfferedRoute at(EdgeScheme scheme) {
+        return with(Map.of(scheme, variant(scheme).orElseThrow()), since, gone);
+    }
+
+    public OfferedRoute with(Copies said) {
+        return new OfferedRoute(
+                router, service, port, rule, host, whole, path, guard, http2, sticky, variants, since, gone, said);
+    }
+
+    private OfferedRoute with(Map<EdgeScheme, OfferedVariant> otherVariants, Instant first, Optional<Instant> end) {
+        return new OfferedRoute(
+                router,
+                service,
+                port,
+                rule,
+                host,
+                whole,
+                path,
+                guard,
+                http2,
+                sticky,
+                otherVariants,
+                first,
+                end,
+                copies);
+    }
+}

@@ -1,0 +1,38 @@
+package org.bolabaden.outrider.fleet.discovery.offers;
+
+import java.util.List;
+import org.bolabaden.outrider.fleet.ownership.NamedGuard;
+
+/**
+ * The owner's router for a route over one scheme, HTTP or HTTPS.
+ *
+ * @param priority that router's priority
+ * @param highest the highest priority among it and the routers that may get its requests and need the visitor's own
+ *     address
+ * @param tlsOptions the name of its TLS options with their provider, or {@code default}; empty if it has no TLS, or the
+ *     owner does not say
+ * @param beforeRedirect true for a router of plain HTTP that goes before its entry point's redirection
+ * @param guards that router's guards other than address lists, sorted; empty too if the owner does not name them
+ */
+public record OfferedVariant(
+        int priority, int highest, String tlsOptions, HopNeeds needs, boolean beforeRedirect, List<NamedGuard> guards) {
+    public OfferedVariant {
+        guards = guards.stream().sorted().toList();
+    }
+
+    public OfferedVariant(int priority, int highest, String tlsOptions, HopNeeds needs) {
+        this(priority, highest, tlsOptions, needs, false, List.of());
+    }
+
+    OfferedVariant with(HopNeeds other, int otherHighest) {
+        return new OfferedVariant(priority, otherHighest, tlsOptions, other, beforeRedirect, guards);
+    }
+
+    public OfferedVariant guardedBy(List<NamedGuard> others) {
+        return new OfferedVariant(priority, highest, tlsOptions, needs, beforeRedirect, others);
+    }
+
+    public OfferedVariant asBeforeRedirect() {
+        return new OfferedVariant(priority, highest, tlsOptions, needs, true, guards);
+    }
+}

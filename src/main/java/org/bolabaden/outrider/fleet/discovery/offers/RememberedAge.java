@@ -1,0 +1,11 @@
+package org.bolabaden.outrider.fleet.discovery.offers;
+
+import java.time.Instant;
+import org.bolabaden.outrider.config.registry.NodeName;
+
+/**
+ * A node's statement to a peer of since when that peer has had a claim. The peer needs it after it has lost its state directory.
+ *
+ * @param claim as in {@link ClaimAge}
+ */
+public record RememberedAge(NodeName node, String claim, Instant since) {}

@@ -1,0 +1,241 @@
+package org.bolabaden.outrider.fleet.discovery.offers;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.time.DateTimeException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.bolabaden.outrider.config.registry.Copies;
+import org.bolabaden.outrider.config.registry.EdgeScheme;
+import org.bolabaden.outrider.config.registry.RouteGuard;
+import org.bolabaden.outrider.fleet.ownership.NamedGuard;
+import org.bolabaden.outrider.support.files.JsonKeys;
+import org.bolabaden.outrider.support.observe.PrintableText;
+
+/**
+ * Writes and reads an {@link OfferedRoute} as JSON. The flat fields are for the release that knows only the hop by
+ * headers. {@code legs} repeats them for each scheme, with its {@link HopNeeds}.
+ */
+public final class RouteJson {
+    private static final int LONGEST_CAUSE = 2_000;
+    private static final Set<String> OF_ROUTE = Set.of(
+            "host router service port rule whole path priority secure plain login http2 sticky since allowed gone conditional legs"
+                    .split(" "));
+    private static final Set<String> OF_VARIANT =
+            Set.of("priority highest tls_options needs door cause certain excused allowed repeated".split(" "));
+    private static final Set<String> LEVELS = Set.of("nothing", "forwarded", "address", "unknown");
+
+    private static final String BEFORE_REDIRECT = "before_redirect";
+
+    private static final String GUARDS = "guards";
+    private static final int MOST_GUARDS = 100;
+    private static final int LONGEST_NAME = 300;
+
+    private RouteJson() {}
+
+    public static void write(OfferedRoute route, ObjectNode into) {
+        into.put("host", route.host())
+                .put("router", route.router())
+                .put("service", route.service())
+                .put("port", route.port())
+                .put("rule", route.rule())
+                .put("whole", route.whole())
+                .put("path", route.path().orElse("/"))
+                .put(
+                        "priority",
+                        route.variants().values().stream()
+                                .mapToInt(OfferedVariant::priority)
+                                .min()
+                                .orElseThrow())
+                .put("secure", route.variant(EdgeScheme.HTTPS).isPresent())
+                .put("plain", route.variant(EdgeScheme.HTTP).isPresent())
+                .put("login", route.login())
+                .put("http2", route.http2())
+                .put("sticky", route.sticky())
+                .put("since", route.since().toString());
+        route.allowed().forEach(into.putArray("allowed")::add);
+        route.gone().ifPresent(gone -> into.put("gone", gone.toString()));
+        if (route.path().isEmpty()) {
+            into.put("conditional", true);
+        }
+        if (route.copies() != Copies.UNSAID) {
+            into.withObjectProperty("notes").put("copies", route.copies().word());
+        }
+        if (route.guard() == RouteGuard.LOGIN) {
+            into.withObjectProperty("notes").put("guard", route.guard().word());
+        }
+        if (route.variant(EdgeScheme.HTTP)
+                .filter(OfferedVariant::beforeRedirect)
+                .isPresent()) {
+            into.withObjectProperty("notes").put(BEFORE_REDIRECT, true);
+        }
+        route.protection()
+                .named()
+                .forEach(guard -> into.withObjectProperty("notes")
+                        .withArrayProperty(GUARDS)
+                        .addObject()
+                        .put("kind", guard.kind())
+                        .put("name", guard.name()));
+        ObjectNode variants = into.putObject("legs");
+        route.variants().forEach((scheme, variant) -> write(variant, variants.putObject(scheme.word())));
+    }
+
+    /**
+     * Writes a route's settings for one scheme as JSON. Default values are left out, because a node may have thousands
+     * of routes.
+     */
+    private static void write(OfferedVariant variant, ObjectNode into) {
+        HopNeeds needs = variant.needs();
+        into.put("priority", variant.priority());
+        if (variant.highest() != variant.priority()) {
+            into.put("highest", variant.highest());
+        }
+        if (!variant.tlsOptions().isEmpty()) {
+            into.put("tls_options", variant.tlsOptions());
+        }
+        if (!needs.equals(HopNeeds.NONE)) {
+            into.put("needs", needs.level().name().toLowerCase(Locale.ROOT))
+                    .put("door", needs.exactEntryPoint())
+                    .put("cause", needs.cause())
+                    .put("certain", needs.certain())
+                    .put("excused", needs.excused());
+            needs.allowed().forEach(into.putArray("allowed")::add);
+            needs.repeated().forEach(into.putArray("repeated")::add);
+        }
+    }
+
+    /** Reads a route; empty if the JSON describes none that is safe to put into a proxy's configuration. */
+    public static Optional<OfferedRoute> read(JsonNode from) {
+        try {
+            OfferedRoute route = new OfferedRoute(
+                    from.path("router").asText(),
+                    from.path("service").asText(),
+                    from.path("port").asInt(),
+                    from.path("rule").asText(),
+                    from.path("host").asText(),
+                    from.path("whole").asBoolean(),
+                    from.path("conditional").asBoolean()
+                            ? Optional.empty()
+                            : Optional.of(from.path("path").asText("/")),
+                    guard(from),
+                    from.path("http2").asBoolean(),
+                    from.path("sticky").asBoolean(),
+                    variants(from),
+                    Instant.parse(from.path("since").asText()),
+                    from.has("gone")
+                            ? Optional.of(Instant.parse(from.path("gone").asText()))
+                            : Optional.empty());
+            return Optional.of(route.with(copies(from.path("notes").path("copies"))))
+                    .filter(OfferLimits::canBe);
+        } catch (IllegalArgumentException | DateTimeException nonsense) {
+            return Optional.empty();
+        }
+    }
+
+    private static RouteGuard guard(JsonNode route) {
+        if (!route.path("login").asBoolean()) {
+            return RouteGuard.NONE;
+        }
+        return route.at("/notes/guard").asText().equals(RouteGuard.LOGIN.word()) ? RouteGuard.LOGIN : RouteGuard.OTHER;
+    }
+
+    /**
+     * Reads a route's {@code X-Outrider-Copies} setting. An unknown value from a later release counts as
+     * {@code one-at-a-time}, the strictest that a shared route can have.
+     */
+    private static Copies copies(JsonNode word) {
+        if (word.isMissingNode()) {
+            return Copies.UNSAID;
+        }
+        return word.asText().equals(Copies.POOL.word()) ? Copies.POOL : Copies.ONE_AT_A_TIME;
+    }
+
+    private static Map<EdgeScheme, OfferedVariant> variants(JsonNode route) {
+        Map<EdgeScheme, OfferedVariant> variants = new EnumMap<>(EdgeScheme.class);
+        int priority = route.path("priority").asInt();
+        for (EdgeScheme scheme : EdgeScheme.values()) {
+            if (route.path("legs").has(scheme.word())) {
+                variants.put(scheme, variant(route.path("legs").path(scheme.word())));
+            } else if (!route.has("legs")
+                    && route.path(scheme == EdgeScheme.HTTPS ? "secure" : "plain")
+                            .asBoolean()) {
+                variants.put(
+                        scheme,
+                        new OfferedVariant(
+                                priority, priority, "", HopNeeds.unjudged(OffersJson.texts(route.path("allowed")))));
+            }
+        }
+        if (route.path("notes").path(BEFORE_REDIRECT).asBoolean()) {
+            variants.computeIfPresent(EdgeScheme.HTTP, (_, variant) -> variant.asBeforeRedirect());
+        }
+        variants.keySet().stream()
+                .findFirst()
+                .ifPresent(
+                        main -> variants.computeIfPresent(main, (_, variant) -> variant.guardedBy(namedGuards(route))));
+        variants.replaceAll((scheme, variant) ->
+                closedIfUnknown(variant, route, route.path("legs").path(scheme.word())));
+        return variants;
+    }
+
+    private static List<NamedGuard> namedGuards(JsonNode route) {
+        return route.path("notes")
+                .path(GUARDS)
+                .valueStream()
+                .limit(MOST_GUARDS)
+                .map(one -> new NamedGuard(
+                        PrintableText.line(one.path("kind").asText(), LONGEST_NAME),
+                        PrintableText.line(one.path("name").asText(), LONGEST_NAME)))
+                .toList();
+    }
+
+    private static OfferedVariant closedIfUnknown(OfferedVariant variant, JsonNode route, JsonNode from) {
+        List<String> unknown = new ArrayList<>(JsonKeys.beyond(route, OF_ROUTE));
+        unknown.addAll(JsonKeys.beyond(from, OF_VARIANT));
+        if (!LEVELS.contains(from.path("needs").asText("nothing"))) {
+            unknown.add("the value of needs");
+        }
+        String cause =
+                "its offer has what this release does not know (" + String.join(", ", unknown) + "); upgrade this node";
+        return unknown.isEmpty()
+                ? variant
+                : variant.with(
+                        HopNeeds.of(HopNeeds.Level.UNKNOWN, cause, true)
+                                .allowing(variant.needs().allowed()),
+                        variant.highest());
+    }
+
+    private static OfferedVariant variant(JsonNode from) {
+        int priority = from.path("priority").asInt();
+        return new OfferedVariant(
+                priority,
+                from.path("highest").asInt(priority),
+                from.path("tls_options").asText(),
+                new HopNeeds(
+                        level(from.path("needs").asText("nothing")),
+                        OffersJson.texts(from.path("allowed")),
+                        OffersJson.texts(from.path("repeated")),
+                        from.path("door").asBoolean(),
+                        PrintableText.line(from.path("cause").asText(), LONGEST_CAUSE),
+                        from.path("certain").asBoolean(),
+                        from.path("excused").asBoolean()));
+    }
+
+    /**
+     * Parses how a route depends on the visitor's address. An unknown word from a later release gives {@code UNKNOWN},
+     * for which no hop is safe.
+     */
+    private static HopNeeds.Level level(String word) {
+        return switch (word) {
+            case "nothing" -> HopNeeds.Level.NOTHING;
+            case "forwarded" -> HopNeeds.Level.FORWARDED;
+            case "address" -> HopNeeds.Level.ADDRESS;
+            default -> HopNeeds.Level.UNKNOWN;
+        };
+    }
+}

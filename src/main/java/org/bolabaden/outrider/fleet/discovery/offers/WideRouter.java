@@ -1,0 +1,24 @@
+package org.bolabaden.outrider.fleet.discovery.offers;
+
+import java.util.Optional;
+import java.util.Set;
+import org.bolabaden.outrider.config.registry.EdgeScheme;
+import org.bolabaden.outrider.fleet.traefik.model.Rule;
+
+/**
+ * A router for visitors that takes hosts which it does not name, such as a catch-all.
+ *
+ * @param router its name, with its provider
+ * @param rule empty if it cannot be read; it may then take any request
+ */
+public record WideRouter(String router, Optional<Rule> rule, int priority, EdgeScheme scheme) {
+
+    /** Returns this router restricted to that host; empty if it takes none of the host's requests. */
+    public Optional<NodeOffers.HomeRouter> at(String host) {
+        if (rule.filter(known -> !known.mayTake(host)).isPresent()) {
+            return Optional.empty();
+        }
+        String taken = rule.map(known -> known.restrictedTo(host).text()).orElse("");
+        return Optional.of(new NodeOffers.HomeRouter(host, priority, taken, Set.of(scheme)));
+    }
+}

@@ -1,0 +1,83 @@
+package org.bolabaden.outrider.fleet.discovery.own;
+
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.Copies;
+import org.bolabaden.outrider.config.registry.DiscoveryRules;
+import org.bolabaden.outrider.fleet.traefik.model.ChainResolver;
+import org.bolabaden.outrider.fleet.traefik.model.Middleware;
+import org.bolabaden.outrider.fleet.traefik.model.Router;
+import org.bolabaden.outrider.fleet.traefik.model.Rule;
+import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
+
+/**
+ * What this node's labels say about copies of each host on other nodes: pool them, use one at a time, or share nothing.
+ * One router's setting holds for all routers of its hosts. Pure.
+ *
+ * @param said the strictest setting of each host that has one
+ * @param kept why a host is not shared with other nodes
+ */
+record CopiesLabels(Map<String, Copies> said, Map<String, String> kept) {
+    static CopiesLabels of(TraefikConfig config, DiscoveryRules rules) {
+        CopiesLabels labels = new CopiesLabels(new HashMap<>(), new HashMap<>());
+        boolean anySays = config.http().middlewares().values().stream()
+                .anyMatch(middleware -> settingOf(middleware).findAny().isPresent());
+        ChainResolver chains = new ChainResolver(config);
+        for (Router router : config.http().routers().values()) {
+            if (rules.ownRouters().contains(router.shortName())) {
+                labels.keep(
+                        router,
+                        "its container has outrider.enable=false, or a label that Outrider does not understand");
+            } else if (anySays && router.enabled() && router.parentRefs().isEmpty()) {
+                // If several middlewares set X-Outrider-Copies, the last wins, as with any header. So a router's own
+                // middleware overrules that of its entry point.
+                chains.passages(router, "")
+                        .forEach(passage -> passage.middlewares().stream()
+                                .flatMap(CopiesLabels::settingOf)
+                                .reduce((earlier, later) -> later)
+                                .ifPresent(setting -> labels.take(router, setting)));
+            }
+        }
+        return labels;
+    }
+
+    Copies ofHost(String host) {
+        return said.getOrDefault(host, Copies.UNSAID);
+    }
+
+    /** Returns why other nodes must not pass the host's requests to this node's containers; empty if they may. */
+    Optional<String> whyAtHome(String host) {
+        return Optional.ofNullable(kept.get(host));
+    }
+
+    private void take(Router router, String setting) {
+        Optional<Copies> copies = Copies.of(setting);
+        String label = "the router " + router.shortName() + " sets " + Copies.HEADER;
+        if (copies.isEmpty()) {
+            keep(router, label + " to an unknown word, expected pool, one-at-a-time or this-node-only");
+        } else if (copies.get() == Copies.THIS_NODE_ONLY) {
+            keep(router, label + ": " + Copies.THIS_NODE_ONLY.word());
+        } else {
+            hosts(router).forEach(host -> said.merge(host, copies.get(), Copies::stricter));
+        }
+    }
+
+    private void keep(Router router, String why) {
+        hosts(router).forEach(host -> kept.putIfAbsent(host, why));
+    }
+
+    private static Set<String> hosts(Router router) {
+        return router.rule().map(Rule::hosts).orElse(Set.of());
+    }
+
+    private static Stream<String> settingOf(Middleware middleware) {
+        return Stream.of(middleware
+                        .definition()
+                        .at("headers", "customRequestHeaders", Copies.HEADER)
+                        .text())
+                .filter(setting -> !setting.isEmpty());
+    }
+}

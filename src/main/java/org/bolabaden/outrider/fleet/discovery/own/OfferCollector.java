@@ -1,0 +1,258 @@
+package org.bolabaden.outrider.fleet.discovery.own;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.EdgeScheme;
+import org.bolabaden.outrider.config.registry.EntryPoints;
+import org.bolabaden.outrider.fleet.discovery.offers.HopNeeds;
+import org.bolabaden.outrider.fleet.discovery.offers.LocalOnlyRouter;
+import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers;
+import org.bolabaden.outrider.fleet.discovery.offers.OfferLimits;
+import org.bolabaden.outrider.fleet.discovery.offers.OfferedRoute;
+import org.bolabaden.outrider.fleet.discovery.offers.OfferedVariant;
+import org.bolabaden.outrider.fleet.discovery.offers.WideRouter;
+import org.bolabaden.outrider.fleet.ownership.NamedGuard;
+import org.bolabaden.outrider.fleet.traefik.model.Passage;
+import org.bolabaden.outrider.fleet.traefik.model.Protocol;
+import org.bolabaden.outrider.fleet.traefik.model.Router;
+import org.bolabaden.outrider.fleet.traefik.model.Rule;
+import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
+import org.bolabaden.outrider.fleet.traefik.model.TraefikService;
+
+/** Sorts the routers of one configuration into those that are offered and those that are not shared. Used once. */
+final class OfferCollector {
+    private final LocalOnlyRules local;
+    private final EntryPoints names;
+    private final List<EntryPointRouters> entryPoints;
+    private final Instant now;
+    private final Map<String, OfferedRoute> offered = new LinkedHashMap<>();
+    private final List<LocalOnlyRouter> home = new ArrayList<>();
+    private final Set<String> closed = new TreeSet<>();
+    private final Map<String, OwnContainer> containers = new HashMap<>();
+
+    OfferCollector(LocalOnlyRules local, EntryPoints names, List<EntryPointRouters> entryPoints, Instant now) {
+        this.local = local;
+        this.names = names;
+        this.entryPoints = entryPoints;
+        this.now = now;
+    }
+
+    OfferRules.Judged of(TraefikConfig config) {
+        // Only root routers are judged: a child router is shared if its root is.
+        List<Router> roots = config.http().routers().values().stream()
+                .filter(router -> router.parentRefs().isEmpty())
+                .toList();
+        roots.stream()
+                .filter(router -> router.enabled() && local.ofTls(router).isPresent())
+                .forEach(router -> closed.addAll(hosts(router)));
+        List<Router> forVisitors =
+                roots.stream().filter(router -> entryPoint(router).isPresent()).toList();
+        forVisitors.forEach(this::judge);
+        judgeOthers(roots.stream().filter(router -> entryPoint(router).isEmpty()), forVisitors);
+        List<WideRouter> wide =
+                entryPoints.stream().flatMap(EntryPointRouters::wideRouters).toList();
+        return new OfferRules.Judged(
+                offered.values().stream().map(this::withRedirect).toList(), home, closed, containers, wide);
+    }
+
+    /**
+     * Judges the routers that are not at an entry point for visitors. Two kinds are not reported: the part of a split
+     * router for another entry point, and a plain router that the entry point's redirect replaces.
+     */
+    private void judgeOthers(Stream<Router> others, List<Router> forVisitors) {
+        Set<String> split = forVisitors.stream().map(Router::shortName).collect(Collectors.toSet());
+        Set<String> served =
+                forVisitors.stream().flatMap(router -> hosts(router).stream()).collect(Collectors.toSet());
+        others.filter(router -> !split.contains(router.shortName()))
+                .filter(router -> !(isRedirected(router) && served.containsAll(hosts(router))))
+                .forEach(this::judge);
+    }
+
+    private boolean isRedirected(Router router) {
+        return entryPoints.stream().anyMatch(entryPoint -> entryPoint.isRedirected(router));
+    }
+
+    private void judge(Router router) {
+        Optional<String> whole = whyAtHome(router);
+        if (whole.isPresent()) {
+            keep(router, hosts(router), whole.get());
+            return;
+        }
+        for (String host : hosts(router)) {
+            whyAtHome(router, host)
+                    .ifPresentOrElse(
+                            why -> keep(router, Set.of(host), why),
+                            () -> offer(router, host, entryPoint(router).orElseThrow()));
+        }
+    }
+
+    private Optional<String> whyAtHome(Router router) {
+        Optional<EntryPointRouters> entryPoint = entryPoint(router);
+        return local.ofRouter(router)
+                .or(() -> entryPoint.isEmpty() ? Optional.of(elsewhere(router)) : Optional.empty())
+                .or(() -> entryPoint
+                        .flatMap(EntryPointRouters::runsOnlyOnce)
+                        .map(middleware ->
+                                "the entry point's middleware " + middleware.name() + " would change the request at"
+                                        + " both nodes; give it to the routers in place of the entry point"));
+    }
+
+    private Optional<String> whyAtHome(Router router, String host) {
+        Optional<String> byHost = local.ofHost(host);
+        if (byHost.isPresent()) {
+            return byHost;
+        }
+        if (closed.contains(host)) {
+            return Optional.of("another router for " + host + " has TLS options that keep it at home");
+        }
+        if (restricted(router, host).isEmpty() || !OfferLimits.isName(router.shortName())) {
+            return Optional.of(
+                    "other nodes cannot take over its rule, expected printable ASCII and regular expressions that Traefik knows");
+        }
+        return Optional.empty();
+    }
+
+    private String elsewhere(Router router) {
+        if (isRedirected(router)) {
+            return "its entry point redirects all requests, so it gets none";
+        }
+        boolean tls = router.tlsOptions().isPresent();
+        return "it listens at " + String.join(", ", router.entryPoints()) + (tls ? " with TLS" : " without TLS")
+                + ", where visitors of other nodes do not arrive"
+                + names.of(tls ? EdgeScheme.HTTPS : EdgeScheme.HTTP)
+                        .map(name -> ", expected " + name)
+                        .orElse("; traefik." + (tls ? "https" : "http")
+                                + "_entrypoint in watcher.yaml names the entry point for visitors");
+    }
+
+    private void keep(Router router, Set<String> hosts, String why) {
+        List<NodeOffers.HomeRouter> routers = entryPoint(router).stream()
+                .flatMap(entryPoint -> hosts.stream()
+                        .map(host -> new NodeOffers.HomeRouter(
+                                host,
+                                router.priority(),
+                                local.ofHost(host).isEmpty()
+                                        ? restricted(router, host).orElse("")
+                                        : "",
+                                Set.of(entryPoint.scheme()))))
+                .toList();
+        home.add(new LocalOnlyRouter(
+                router.shortName(),
+                router.ruleText(),
+                why,
+                router.enabled() ? List.copyOf(hosts) : List.of(),
+                routers));
+    }
+
+    private void offer(Router router, String host, EntryPointRouters entryPoint) {
+        OfferedVariant variant = entryPoint
+                .variant(router, host, other -> isOffered(other, host))
+                .guardedBy(guards(router, host, entryPoint));
+        List<Passage> passages = entryPoint.passages(router);
+        TraefikService target = passages.getFirst().services().stream()
+                .findFirst()
+                .orElse(TraefikService.unknown(Protocol.HTTP, router.shortName()));
+        Rule rule = router.rule().orElseThrow().restrictedTo(host);
+        OfferedRoute route = new OfferedRoute(
+                router.shortName(),
+                target.name().replaceFirst("@.*", ""),
+                target.port(),
+                rule.text(),
+                host,
+                rule instanceof Rule.Matcher,
+                CheckPath.of(rule, host)
+                        .filter(path ->
+                                OfferLimits.isPath(path) && !target.name().equals("noop@internal")),
+                HeaderHopJudge.guardOf(passages),
+                passages.stream()
+                        .flatMap(passage -> passage.services().stream())
+                        .anyMatch(TraefikService::h2c),
+                target.sticky(),
+                Map.of(entryPoint.scheme(), variant),
+                now,
+                Optional.empty(),
+                local.copies().ofHost(host));
+        offered.merge(host + " " + route.rule(), route, OfferCollector::both);
+        containers.put(route.key(), OwnContainer.of(passages));
+    }
+
+    /** Returns the guards by which the router's container is compared with copies on other nodes. */
+    private List<NamedGuard> guards(Router router, String host, EntryPointRouters entryPoint) {
+        RouterGuards own = new RouterGuards(entryPoint.passages(router));
+        boolean bypassed = entryPoint.scheme() == EdgeScheme.HTTPS
+                && entryPoints.stream()
+                        .filter(plain -> plain.scheme() == EdgeScheme.HTTP)
+                        .anyMatch(plain -> plain.naming(host)
+                                .filter(other -> other.service().equals(router.service()))
+                                .filter(other -> own.isBypassedBy(new RouterGuards(plain.passages(other))))
+                                .anyMatch(other -> restricted(other, host).equals(restricted(router, host))));
+        return bypassed
+                ? Stream.concat(own.named().stream(), Stream.of(NamedGuard.BYPASSED_BY_PLAIN_HTTP))
+                        .toList()
+                : own.named();
+    }
+
+    /**
+     * Adds plain HTTP to an HTTPS route if this node's entry point redirects to HTTPS, so that visitors of other nodes
+     * get the redirect too. A route whose own HTTP router outranks the redirect keeps that router's conditions for
+     * forwarding, and says that it is one.
+     */
+    private OfferedRoute withRedirect(OfferedRoute route) {
+        if (!names.redirects()) {
+            return route;
+        }
+        int priority = route.variant(route.mainScheme()).orElseThrow().priority();
+        return route.with(
+                EdgeScheme.HTTP,
+                route.variant(EdgeScheme.HTTP)
+                        .map(OfferedVariant::asBeforeRedirect)
+                        .orElse(new OfferedVariant(priority, priority, "", HopNeeds.NONE)));
+    }
+
+    /**
+     * Merges two routers with the same rule into one route, such as one for HTTPS and one for HTTP. Of two routers for
+     * one scheme Traefik takes the higher.
+     */
+    private static OfferedRoute both(OfferedRoute one, OfferedRoute other) {
+        Comparator<OfferedRoute> leading = Comparator.comparing(OfferedRoute::mainScheme)
+                .thenComparing(route ->
+                        -route.variant(route.mainScheme()).orElseThrow().priority());
+        OfferedRoute first = leading.compare(one, other) <= 0 ? one : other;
+        Optional<OfferedVariant> plain = Stream.of(one, other)
+                .flatMap(route -> route.variant(EdgeScheme.HTTP).stream())
+                .max(Comparator.comparingInt(OfferedVariant::priority));
+        // A route is compared by the guards of its main scheme alone.
+        return plain.map(variant -> first.with(
+                        EdgeScheme.HTTP,
+                        first.mainScheme() == EdgeScheme.HTTP ? variant : variant.guardedBy(List.of())))
+                .orElse(first);
+    }
+
+    private boolean isOffered(Router router, String host) {
+        return whyAtHome(router).isEmpty()
+                && hosts(router).contains(host)
+                && whyAtHome(router, host).isEmpty();
+    }
+
+    private Optional<EntryPointRouters> entryPoint(Router router) {
+        return entryPoints.stream().filter(entryPoint -> entryPoint.has(router)).findFirst();
+    }
+
+    private static Set<String> hosts(Router router) {
+        return router.rule().map(Rule::hosts).orElse(Set.of());
+    }
+
+    private static Optional<String> restricted(Router router, String host) {
+        return router.rule().map(rule -> rule.restrictedTo(host).text()).filter(text -> OfferLimits.isRule(text, host));
+    }
+}

@@ -1,0 +1,103 @@
+package org.bolabaden.outrider.fleet.discovery.own;
+
+import java.nio.file.Path;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.EdgeScheme;
+import org.bolabaden.outrider.config.registry.NodeSettings;
+import org.bolabaden.outrider.config.registry.TraefikVersion;
+import org.bolabaden.outrider.fleet.discovery.links.Links;
+import org.bolabaden.outrider.fleet.discovery.offers.EdgeFacts;
+import org.bolabaden.outrider.fleet.discovery.offers.WideRouter;
+import org.bolabaden.outrider.fleet.traefik.HopRouters;
+import org.bolabaden.outrider.fleet.traefik.model.EntryPoint;
+import org.bolabaden.outrider.fleet.traefik.model.KeyTree;
+import org.bolabaden.outrider.fleet.traefik.model.TlsOptions;
+import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
+
+/** Reads the {@link EdgeFacts} of this node from its Traefik and its settings. Pure. */
+public final class OwnEdgeFacts {
+    // The first Traefik release that logs nothing for Outrider's test connections. Earlier ones log an error when a TCP
+    // service has no server.
+    private static final TraefikVersion QUIET = new TraefikVersion(3, 6, 0);
+    private static final List<String> EVERY_ADDRESS = List.of("0.0.0.0/0", "::/0");
+    private static final List<String> ENCODED_CHARACTERS = List.of(
+            "allowEncodedSlash",
+            "allowEncodedBackSlash",
+            "allowEncodedNullCharacter",
+            "allowEncodedSemicolon",
+            "allowEncodedPercent",
+            "allowEncodedQuestionMark",
+            "allowEncodedHash");
+
+    private OwnEdgeFacts() {}
+
+    public static EdgeFacts of(
+            NodeSettings settings,
+            TraefikConfig config,
+            Optional<TraefikVersion> version,
+            NodeEdge edge,
+            OfferRules rules,
+            List<WideRouter> wide) {
+        Map<EdgeScheme, EntryPoint> entryPoints = new EnumMap<>(EdgeScheme.class);
+        Stream.of(EdgeScheme.values())
+                .forEach(scheme ->
+                        edge.entryPoint(scheme, config).ifPresent(entryPoint -> entryPoints.put(scheme, entryPoint)));
+        Map<EdgeScheme, EdgeFacts.OfEntryPoint> facts = new EnumMap<>(EdgeScheme.class);
+        entryPoints.forEach((scheme, entryPoint) -> facts.put(
+                scheme,
+                factsOf(entryPoint, new HeaderHopJudge(rules.names(), rules.nodes(), entryPoint).guards(config))));
+        boolean provable = HopRouters.canBeWritten(settings.templates());
+        return new EdgeFacts(
+                provable,
+                version.filter(release -> release.isAtLeast(QUIET)).isPresent(),
+                provable
+                        && haproxyFile(settings).isPresent()
+                        && entryPoints.values().stream().allMatch(OwnEdgeFacts::knowsItsVisitors),
+                wide,
+                config.tlsOptions().values().stream()
+                        .filter(options -> LocalOnlyRules.fault(options).isEmpty())
+                        .map(TlsOptions::name)
+                        .toList(),
+                facts,
+                Links.WHOLE);
+    }
+
+    /** Returns the HAProxy file that contains the PROXY hop; empty if Outrider drives no HAProxy with such a file. */
+    public static Optional<Path> haproxyFile(NodeSettings settings) {
+        return settings.templates().stream()
+                .filter(template -> template.input().equals("builtin:haproxy-tcp")
+                        && settings.haproxy().socket().isPresent())
+                .map(NodeSettings.Template::output)
+                .findFirst();
+    }
+
+    /**
+     * Returns true if no visitor can forge the last address in X-Forwarded-For at this entry point. HAProxy passes that
+     * address on as the visitor's.
+     */
+    private static boolean knowsItsVisitors(EntryPoint entryPoint) {
+        return !entryPoint.notAppendXForwardedFor()
+                && !entryPoint.proxyProtocol().insecure();
+    }
+
+    private static EdgeFacts.OfEntryPoint factsOf(EntryPoint entryPoint, List<String> guards) {
+        KeyTree encoded = entryPoint.encodedCharacters();
+        return new EdgeFacts.OfEntryPoint(
+                ranges(entryPoint.forwardedHeaders()),
+                ranges(entryPoint.proxyProtocol()),
+                guards,
+                ENCODED_CHARACTERS.stream()
+                        .filter(key -> encoded.exists() && !encoded.at(key).exists())
+                        .toList(),
+                entryPoint.tlsOptions().orElse(""));
+    }
+
+    /** Returns the address ranges that an entry point trusts. */
+    public static List<String> ranges(EntryPoint.Trust trust) {
+        return trust.insecure() ? EVERY_ADDRESS : trust.trustedIps();
+    }
+}

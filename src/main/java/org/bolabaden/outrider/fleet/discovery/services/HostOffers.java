@@ -1,0 +1,101 @@
+package org.bolabaden.outrider.fleet.discovery.services;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.NodeName;
+import org.bolabaden.outrider.fleet.discovery.offers.EdgeFacts;
+import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers;
+import org.bolabaden.outrider.fleet.discovery.offers.OfferedRoute;
+import org.bolabaden.outrider.fleet.discovery.offers.WideRouter;
+
+/**
+ * The routers that all nodes report for one host.
+ *
+ * @param routes the routes that each node offers, including those that went lately
+ * @param home the routers that each node does not share
+ * @param wide this node's {@link WideRouter}s, restricted to the host
+ */
+record HostOffers(
+        Map<NodeName, List<OfferedRoute>> routes,
+        Map<NodeName, List<NodeOffers.HomeRouter>> home,
+        List<NodeOffers.HomeRouter> wide) {
+
+    /** Groups the nodes' offers by host. */
+    static Map<String, HostOffers> byHost(NodeName self, Map<NodeName, NodeOffers> offers) {
+        List<WideRouter> wide = Optional.ofNullable(offers.get(self))
+                .flatMap(NodeOffers::facts)
+                .map(EdgeFacts::wide)
+                .orElse(List.of());
+        Map<String, HostOffers> all = new TreeMap<>();
+        Function<String, HostOffers> of = host -> all.computeIfAbsent(
+                host,
+                first -> new HostOffers(
+                        new TreeMap<>(),
+                        new TreeMap<>(),
+                        wide.stream()
+                                .flatMap(router -> router.at(host).stream())
+                                .toList()));
+        offers.forEach((node, nodeOffers) -> {
+            nodeOffers
+                    .routes()
+                    .forEach(route -> of.apply(route.host())
+                            .routes
+                            .computeIfAbsent(node, first -> new ArrayList<>())
+                            .add(route));
+            nodeOffers.home().stream()
+                    .filter(router ->
+                            node.equals(self) || !isCatchAllOfBoth(router, nodeOffers, of.apply(router.host())))
+                    .forEach(router -> of.apply(router.host())
+                            .home
+                            .computeIfAbsent(node, first -> new ArrayList<>())
+                            .add(router));
+        });
+        return all;
+    }
+
+    /**
+     * Returns true if the other node's router is a catch-all that this node has too. Each node then uses its own.
+     * Priorities are not compared: they differ if they come from rules with the nodes' names in them.
+     */
+    private static boolean isCatchAllOfBoth(NodeOffers.HomeRouter router, NodeOffers nodeOffers, HostOffers host) {
+        return host.wide.stream()
+                        .anyMatch(own -> own.rule().equals(router.rule())
+                                && own.schemes().equals(router.schemes()))
+                && nodeOffers.facts().stream()
+                        .flatMap(facts -> facts.wide().stream())
+                        .anyMatch(wide -> wide.at(router.host()).equals(Optional.of(router)));
+    }
+
+    /** Returns a copy without that node's routes for that rule. */
+    HostOffers without(NodeName node, String rule) {
+        Map<NodeName, List<OfferedRoute>> others = new TreeMap<>(routes);
+        others.put(
+                node,
+                routesOf(node).stream()
+                        .filter(route -> !route.rule().equals(rule))
+                        .toList());
+        others.values().removeIf(List::isEmpty);
+        return new HostOffers(others, home, wide);
+    }
+
+    List<OfferedRoute> routesOf(NodeName node) {
+        return routes.getOrDefault(node, List.of());
+    }
+
+    List<NodeOffers.HomeRouter> homeOf(NodeName node) {
+        return home.getOrDefault(node, List.of());
+    }
+
+    Stream<OfferedRoute> allRoutes() {
+        return routes.values().stream().flatMap(List::stream);
+    }
+
+    Stream<NodeOffers.HomeRouter> allHome() {
+        return home.values().stream().flatMap(List::stream);
+    }
+}

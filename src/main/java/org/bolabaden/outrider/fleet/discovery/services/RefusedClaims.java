@@ -1,0 +1,77 @@
+package org.bolabaden.outrider.fleet.discovery.services;
+
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.Forwarding;
+import org.bolabaden.outrider.config.registry.NodeName;
+import org.bolabaden.outrider.fleet.discovery.offers.LocalOnlyRouter;
+import org.bolabaden.outrider.fleet.discovery.offers.OfferedRoute;
+import org.bolabaden.outrider.fleet.ownership.Claim;
+import org.bolabaden.outrider.fleet.ownership.Refusal;
+import org.bolabaden.outrider.support.observe.ShownRule;
+
+/** Works out what this node must do about routes whose node was not accepted as an owner of their host name. Pure. */
+public record RefusedClaims(NodeName self, List<SharedRoute> routes, List<Refusal> refused) {
+    /**
+     * Returns the guarded paths of containers whose node is not in the host's {@code nodes} list in services.yaml. This
+     * node refuses their requests, which would otherwise reach the owner's unguarded router.
+     */
+    Stream<Unserved> unserved() {
+        return refused.stream()
+                .filter(refusal -> refusal.kind() == Refusal.Kind.NOT_LISTED && wouldBeOpened(refusal.claim()))
+                .flatMap(refusal -> closed(refusal.claim())
+                        .map(requests -> new Unserved(requests, refusal.claim().node(), refusal.reason())));
+    }
+
+    /**
+     * Removes the routes of other nodes for which this node has no router, so that they do not affect the priorities of
+     * its other routers.
+     */
+    void removeFrom(Map<String, HostOffers> hosts) {
+        refused.stream()
+                .filter(refusal -> !refusal.claim().node().equals(self))
+                .filter(refusal -> switch (refusal.kind()) {
+                    case REPLACED, NODE_NAME -> true;
+                    case NOT_LISTED -> !wouldBeOpened(refusal.claim());
+                    case WRITTEN, CONTESTED -> false;
+                })
+                .map(Refusal::claim)
+                .forEach(claim -> hosts.computeIfPresent(
+                        claim.host(),
+                        (_, host) -> host.without(claim.node(), claim.requests().rule())));
+    }
+
+    private boolean wouldBeOpened(Claim claim) {
+        return claim.isGuarded()
+                && !claim.requests().all()
+                && !claim.node().equals(self)
+                && routes.stream()
+                        .map(SharedRoute::route)
+                        .noneMatch(route -> route.host().equals(claim.host())
+                                && route.rule().equals(claim.requests().rule()));
+    }
+
+    private static Stream<Forwarding.Closed> closed(Claim claim) {
+        return claim.requests().priorities().entrySet().stream()
+                .map(variant -> new Forwarding.Closed(
+                        claim.host(), claim.requests().rule(), variant.getKey(), variant.getValue()));
+    }
+
+    /** Returns this node's routes that the other nodes do not serve because the name belongs to another node. */
+    public Stream<LocalOnlyRouter> atHome(List<OfferedRoute> own) {
+        return refused.stream()
+                .filter(refusal -> refusal.claim().node().equals(self) && refusal.kind() != Refusal.Kind.WRITTEN)
+                .flatMap(refusal -> own.stream()
+                        .filter(route -> route.gone().isEmpty()
+                                && route.host().equals(refusal.claim().host())
+                                && route.rule()
+                                        .equals(refusal.claim().requests().rule()))
+                        .map(route -> new LocalOnlyRouter(
+                                route.router(),
+                                ShownRule.of(route.rule()),
+                                refusal.reason(),
+                                List.of(route.host()),
+                                List.of())));
+    }
+}

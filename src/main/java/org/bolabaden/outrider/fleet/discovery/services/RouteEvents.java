@@ -1,0 +1,87 @@
+package org.bolabaden.outrider.fleet.discovery.services;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.bolabaden.outrider.config.registry.NodeName;
+import org.bolabaden.outrider.config.registry.ServiceName;
+import org.bolabaden.outrider.fleet.discovery.offers.OfferedRoute;
+import org.bolabaden.outrider.fleet.ownership.Refusal;
+import org.bolabaden.outrider.support.observe.Event;
+import org.bolabaden.outrider.support.observe.FaultTracker;
+import org.bolabaden.outrider.support.observe.ShownRule;
+
+/** Makes the events for changes of the routes that all nodes share. Pure. */
+public final class RouteEvents {
+    private RouteEvents() {}
+
+    public static List<Event> between(List<SharedRoute> before, List<SharedRoute> after) {
+        Map<ServiceName, SharedRoute> old = byName(before);
+        Map<ServiceName, SharedRoute> now = byName(after);
+        List<Event> events = new ArrayList<>();
+        now.forEach((name, route) -> {
+            Optional<SharedRoute> was = Optional.ofNullable(old.get(name));
+            boolean served = was.filter(known -> !known.isGone()).isPresent();
+            if (!route.isGone() && !served) {
+                events.add(Event.info("route_found")
+                        .service(name)
+                        .reason(nodes(route.nodes()) + " serves "
+                                + ShownRule.of(route.route().rule()) + ", so that all nodes do"));
+            } else if (route.isGone() && served) {
+                events.add(Event.warn("route_lost")
+                        .service(name)
+                        .reason("no node has it any more: visitors get 503 for ten minutes, then it is forgotten"));
+            }
+            List<NodeName> contesting = route.contesting();
+            List<NodeName> contestingBefore = was.map(SharedRoute::contesting).orElse(List.of());
+            if (!contesting.isEmpty() && !contesting.equals(contestingBefore)) {
+                events.add(Event.warn("route_contested").service(name).reason(contest(route)));
+            } else if (contesting.isEmpty() && !contestingBefore.isEmpty()) {
+                events.add(Event.info("route_settled").service(name).reason("all nodes that have it have the same"));
+            }
+        });
+        return events;
+    }
+
+    /** Returns {@code route_moved} for each host that has newly passed from a dead node to a living one. */
+    public static List<Event> moved(List<Refusal> before, List<Refusal> after) {
+        Map<String, String> replaced = replaced(after);
+        return FaultTracker.Changes.between(replaced(before).keySet(), replaced.keySet()).begun().stream()
+                .map(host -> Event.warn("route_moved").service(host).reason(replaced.getOrDefault(host, "")))
+                .toList();
+    }
+
+    private static Map<String, String> replaced(List<Refusal> refused) {
+        return refused.stream()
+                .filter(refusal -> refusal.kind() == Refusal.Kind.REPLACED)
+                .collect(Collectors.toMap(refusal -> refusal.claim().host(), Refusal::reason, (first, _) -> first));
+    }
+
+    private static String contest(SharedRoute route) {
+        Map.Entry<NodeName, OfferedRoute> other =
+                route.apart().entrySet().iterator().next();
+        boolean copies = other.getValue().application().equals(route.route().application());
+        return other.getKey() + " has another application there (" + describe(other.getValue()) + ") than "
+                + nodes(route.nodes()) + " (" + describe(route.route())
+                + "), and serves it to its own visitors alone: "
+                + (copies ? "give both the same login and address list, " : "")
+                + "give one of them another host name, or say in services.yaml whose it is: http: {"
+                + route.route().host() + ": {nodes: ["
+                + nodes(route.nodes()) + "]}}";
+    }
+
+    private static String describe(OfferedRoute route) {
+        return route.application() + route.protection().description();
+    }
+
+    private static String nodes(List<NodeName> nodes) {
+        return nodes.stream().map(NodeName::value).collect(Collectors.joining(", "));
+    }
+
+    private static Map<ServiceName, SharedRoute> byName(List<SharedRoute> routes) {
+        return routes.stream().collect(Collectors.toMap(SharedRoute::name, Function.identity()));
+    }
+}

@@ -1,0 +1,171 @@
+package org.bolabaden.outrider.fleet.discovery.services;
+
+import java.net.URI;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.EdgeScheme;
+import org.bolabaden.outrider.config.registry.Forwarding;
+import org.bolabaden.outrider.config.registry.NodeName;
+import org.bolabaden.outrider.config.registry.RouteVariant;
+import org.bolabaden.outrider.fleet.discovery.hops.HopChoices;
+import org.bolabaden.outrider.fleet.discovery.links.NodeEntryPoint;
+import org.bolabaden.outrider.fleet.discovery.offers.EdgeFacts;
+import org.bolabaden.outrider.fleet.discovery.offers.HopNeeds;
+import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers;
+import org.bolabaden.outrider.fleet.discovery.offers.OfferedVariant;
+
+/**
+ * Decides for one route at one entry point which owners this node may pass its requests on to, and by which hop. Pure.
+ *
+ * <p>A route uses the same kind of hop for all its owners. The PROXY hop is preferred. The hop by headers is used only
+ * if it reaches the same owners and at least one more.
+ */
+record RouteVariants(HopChoices hops, SharedRoute shared, EdgeScheme scheme, HostOffers host) {
+
+    /**
+     * Returns how this node serves the route at this entry point. It is empty if no owner serves that scheme, or this
+     * node has no container and may reach no owner.
+     */
+    Optional<RouteVariant> variant() {
+        List<NodeName> proxy = others().filter(node ->
+                        hops.goesByProxy(entryPoint(node)) && barred(node).isEmpty())
+                .toList();
+        List<NodeName> headers =
+                others().filter(node -> whyNotByHeaders(node).isEmpty()).toList();
+        boolean byProxy = !proxy.isEmpty() && (proxy.containsAll(headers) || !headers.containsAll(proxy));
+        List<NodeName> reached = byProxy ? proxy : headers;
+        RouterPriorities priorities = priorities();
+        OptionalInt above = priorities.above(shared.asTwin(hops.self()));
+        int below = priorities.below(shared);
+        return Stream.concat(reached.stream(), Stream.of(hops.self()))
+                .flatMap(node -> offered(node).stream())
+                .findFirst()
+                .map(first -> new RouteVariant(
+                        scheme,
+                        shared.displaces(hops.self()) ? above.orElse(below) : below,
+                        above,
+                        priorities.except(shared.asTwin(hops.self())),
+                        tlsOptions(first),
+                        first.needs().terms(),
+                        priorities.guard(shared),
+                        edges(reached),
+                        !byProxy
+                                ? RouteVariant.HopKind.HEADERS
+                                : isPool() ? RouteVariant.HopKind.PROXY_POOL : RouteVariant.HopKind.PROXY));
+    }
+
+    /**
+     * Returns why this node refuses the route's requests instead of forwarding them to an owner. Call it when
+     * {@link #variant} is empty.
+     */
+    Optional<Unserved> unserved() {
+        if (shared.isGone() || shared.apart().containsKey(hops.self())) {
+            return Optional.empty();
+        }
+        return others().flatMap(node -> whyNotByHeaders(node).map(why -> new Unserved(closed(), node, why)).stream())
+                .findFirst();
+    }
+
+    private Forwarding.Closed closed() {
+        return new Forwarding.Closed(
+                shared.route().host(),
+                shared.route().rule(),
+                scheme,
+                priorities().below(shared));
+    }
+
+    /**
+     * Returns the route's other owners that serve this scheme, the oldest first, so that a new twin changes nothing for
+     * the first.
+     */
+    private Stream<NodeName> others() {
+        return shared.owners().entrySet().stream()
+                .sorted(Comparator.comparing(owner -> owner.getValue().since()))
+                .map(Map.Entry::getKey)
+                .filter(node -> !node.equals(hops.self())
+                        && offered(node).isPresent()
+                        && hops.edge(entryPoint(node)).isPresent());
+    }
+
+    private Optional<OfferedVariant> offered(NodeName node) {
+        return Optional.ofNullable(shared.owners().get(node)).flatMap(route -> route.variant(scheme));
+    }
+
+    private Optional<String> whyNotByHeaders(NodeName node) {
+        return barred(node)
+                .or(() -> hops.whyNotByHeaders(
+                        entryPoint(node), offered(node).orElseThrow().needs()));
+    }
+
+    /** Why neither hop may be used for that owner, with the remedy. */
+    private Optional<String> barred(NodeName node) {
+        return unknown(node)
+                .or(
+                        () -> hops.detour(node)
+                                .filter(shared.apart()::containsKey)
+                                .map(
+                                        via -> "there is no direct link to " + node + ", and " + via
+                                                + " on the way there has another application under this name; remove that one, or mend the link"));
+    }
+
+    /** Returns the parts of the node's offer that this release does not know, with the remedy. */
+    private Optional<String> unknown(NodeName node) {
+        return offered(node)
+                .map(OfferedVariant::needs)
+                .filter(needs -> needs.level() == HopNeeds.Level.UNKNOWN)
+                .map(HopNeeds::cause);
+    }
+
+    private Map<NodeName, URI> edges(List<NodeName> reached) {
+        Map<NodeName, URI> edges = new LinkedHashMap<>();
+        reached.forEach(node -> edges.put(node, hops.edge(entryPoint(node)).orElseThrow()));
+        return edges;
+    }
+
+    /**
+     * Returns true if HAProxy must balance the route's requests: several other nodes have the route, or it has a sticky
+     * cookie. Nodes that had it lately count too, so that a twin's restart reloads no HAProxy.
+     */
+    private boolean isPool() {
+        long claims = host.routes().entrySet().stream()
+                .filter(one -> !one.getKey().equals(hops.self())
+                        && one.getValue().stream().anyMatch(shared.route()::isUnderSameRule))
+                .count();
+        return claims > 1 || shared.route().sticky();
+    }
+
+    /**
+     * Returns the TLS options that this node's routers must name: those of its own label for the host, or else the
+     * owner's if this node has options of that name. If two routers of a host differ, Traefik gives both its default
+     * options.
+     */
+    private Optional<String> tlsOptions(OfferedVariant owner) {
+        List<String> known =
+                hops.own().flatMap(NodeOffers::facts).map(EdgeFacts::tlsOptions).orElse(List.of());
+        String usual = Optional.of(hops.ownSettings(scheme).tlsOptions())
+                .filter(name -> !name.isEmpty())
+                .orElse("default");
+        return Stream.concat(
+                        host.routesOf(hops.self()).stream()
+                                .filter(route -> route.gone().isEmpty())
+                                .flatMap(route -> route.variant(scheme).stream()),
+                        Stream.of(owner))
+                .map(OfferedVariant::tlsOptions)
+                .filter(name -> name.equals("default") || known.contains(name))
+                .findFirst()
+                .filter(name -> !name.equals(usual));
+    }
+
+    private RouterPriorities priorities() {
+        return RouterPriorities.of(hops.self(), scheme, host);
+    }
+
+    private NodeEntryPoint entryPoint(NodeName node) {
+        return new NodeEntryPoint(node, scheme);
+    }
+}

@@ -1,0 +1,207 @@
+package org.bolabaden.outrider.fleet.discovery.services;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.EdgeScheme;
+import org.bolabaden.outrider.config.registry.NodeName;
+import org.bolabaden.outrider.config.registry.RouteVariant;
+import org.bolabaden.outrider.fleet.discovery.offers.OfferLimits;
+import org.bolabaden.outrider.fleet.discovery.offers.OfferedRoute;
+import org.bolabaden.outrider.fleet.discovery.offers.OfferedVariant;
+import org.bolabaden.outrider.fleet.discovery.services.Rival.Kind;
+
+/**
+ * Chooses the Traefik priorities of the routers that Outrider writes to forward requests to other nodes, for one host
+ * name at one entry point. Pure.
+ *
+ * <p>Routes keep the order that they would have in a single Traefik. A forwarding router gets the priority of the
+ * owner's router, or one less if that number is free, so that a twin which starts on this node serves at once. It ranks
+ * below the local container's router, but above it while that container is unhealthy, drained or gone.
+ *
+ * <p>Priorities are integers, so a forwarding router may have to share one with a route that should outrank it. Its
+ * rule then excludes that route's requests: see {@link #except}.
+ *
+ * @param labels this node's own routes for the host
+ * @param aboveRedirect true at an entry point with a redirection, which may have the next lower priority
+ */
+record RouterPriorities(
+        NodeName self, EdgeScheme scheme, List<OfferedRoute> labels, List<Rival> rivals, boolean aboveRedirect) {
+
+    /**
+     * Collects the routers of all nodes that compete for one host name, so that priorities can be chosen among them.
+     */
+    static RouterPriorities of(NodeName self, EdgeScheme scheme, HostOffers host) {
+        List<OfferedRoute> labels = host.routesOf(self).stream()
+                .filter(route -> route.variant(scheme).isPresent())
+                .toList();
+        return new RouterPriorities(
+                self,
+                scheme,
+                labels,
+                Rival.of(self, scheme, host),
+                host.allRoutes()
+                        .flatMap(route -> route.variant(scheme).stream())
+                        .anyMatch(OfferedVariant::beforeRedirect));
+    }
+
+    /**
+     * Returns the normal priority of Outrider's routers for the route. If a local container has a router for it too,
+     * the priority is lower than that router's.
+     */
+    int below(SharedRoute shared) {
+        String rule = shared.route().rule();
+        int claimed = claimed(shared);
+        int[] atHome = rivals(Kind.HOME)
+                .filter(router ->
+                        router.rule().isEmpty() || (router.rule().equals(rule) && router.priority() > claimed))
+                .mapToInt(Rival::priority)
+                .toArray();
+        if (shared.isClaimedBy(self) || atHome.length > 0 || isKeptAtHome(rule, claimed)) {
+            return PriorityScale.below(IntStream.of(atHome).reduce(claimed, Math::min));
+        }
+        return tiesWithCatchAll(claimed) && canRise(shared, claimed)
+                ? PriorityScale.above(claimed)
+                : standingIn(claimed);
+    }
+
+    /**
+     * Returns the priority for the router that Outrider writes here in place of another node's router. It is one less
+     * than the original's, or the same if another route, its guard or a redirection may need the lower number.
+     */
+    int standingIn(int priority) {
+        boolean taken = aboveRedirect
+                || priority - 1 <= PriorityScale.PATTERNS
+                || rivals.stream().anyMatch(other -> other.priority() < priority && other.priority() >= priority - 2);
+        return taken ? priority : priority - 1;
+    }
+
+    /**
+     * Returns the priority with which Outrider's router overrides the local container's label, to send its visitors to
+     * a twin. A label that the node had lately counts too, so that a container which comes back is checked before it
+     * serves.
+     *
+     * @return empty if this node has no such label, or a router with an unknown rule has that priority
+     */
+    OptionalInt above(SharedRoute shared) {
+        return served(shared).stream()
+                .filter(label -> canRise(shared, label))
+                .mapToInt(PriorityScale::above)
+                .findFirst();
+    }
+
+    /**
+     * Returns the rules whose requests Outrider's routers for this route must not match, where priorities alone cannot
+     * express the order. These are the rules of higher routes that may end up with the same priority, and those of
+     * local containers with equal priority, whose requests two nodes would otherwise forward to each other.
+     */
+    List<String> except(SharedRoute shared) {
+        int claimed = claimed(shared);
+        int usual = below(shared);
+        Stream<Rival> equal = rivals(Kind.LABEL).filter(label -> label.priority() == claimed && usual >= claimed);
+        Stream<Rival> higher = Stream.concat(
+                usual > claimed ? nextAbove(shared, claimed) : Stream.empty(),
+                above(shared).isPresent()
+                        ? served(shared).stream().flatMap(label -> nextAbove(shared, label))
+                        : Stream.empty());
+        return Stream.concat(equal, higher).map(Rival::rule).distinct().sorted().toList();
+    }
+
+    /**
+     * Returns the router, ranked above the local container's, that refuses requests from nodes which did not handle the
+     * visitor's address as the route requires; empty if the route does not depend on that address.
+     */
+    Optional<RouteVariant.Guard> guard(SharedRoute shared) {
+        return own(shared)
+                .flatMap(label -> label.variant(scheme))
+                .filter(variant -> variant.needs().terms().matter())
+                .map(variant -> {
+                    int priority = PriorityScale.above(variant.highest());
+                    List<String> except = rivals.stream()
+                            .filter(other -> other.kind() != Kind.WIDE)
+                            .filter(other -> other.priority() > variant.priority() && other.priority() <= priority)
+                            .map(Rival::rule)
+                            .filter(rule -> !rule.isEmpty()
+                                    && !rule.equals(shared.route().rule()))
+                            .filter(rule -> rivals(Kind.HOME)
+                                    .noneMatch(router -> router.rule().equals(rule)))
+                            .distinct()
+                            .toList();
+                    return new RouteVariant.Guard(priority, variant.needs().terms(), except);
+                });
+    }
+
+    /** The lowest priority that a node's label gives the route. */
+    int claimed(SharedRoute shared) {
+        return claims(shared).min().orElse(0);
+    }
+
+    private IntStream claims(SharedRoute shared) {
+        return Stream.concat(shared.owners().values().stream(), shared.apart().values().stream())
+                .flatMap(route -> route.variant(scheme).stream())
+                .mapToInt(OfferedVariant::priority);
+    }
+
+    /**
+     * Returns true if an unshared router has this rule and priority. A catch-all that names the host does not count: it
+     * is there for requests that no other router takes.
+     */
+    private boolean isKeptAtHome(String rule, int priority) {
+        return rivals.contains(new Rival(rule, priority, Kind.HOME))
+                && !rivals.contains(new Rival(rule, priority, Kind.WIDE));
+    }
+
+    /**
+     * Returns true if a catch-all router has this priority. Traefik would then choose by chance between it and the
+     * route, although the route names the host and should win.
+     */
+    private boolean tiesWithCatchAll(int priority) {
+        return priority == PriorityScale.CATCH_ALL || rivals(Kind.WIDE).anyMatch(wide -> wide.priority() == priority);
+    }
+
+    private boolean canRise(SharedRoute shared, int from) {
+        return nextAbove(shared, from)
+                .allMatch(
+                        other -> OfferLimits.isRule(other.rule(), shared.route().host()));
+    }
+
+    /** Returns the routers whose priority is one step above the given one, except those of the route's own twins. */
+    private Stream<Rival> nextAbove(SharedRoute shared, int priority) {
+        int next = PriorityScale.above(priority);
+        boolean twinThere = claims(shared).anyMatch(claim -> claim == next);
+        return rivals.stream()
+                .filter(other -> other.takesRequests() && other.priority() == next)
+                .filter(other ->
+                        !(twinThere && other.rule().equals(shared.route().rule())));
+    }
+
+    /**
+     * Returns the priority of the local container's router for the route. It is empty if there is none, or if the
+     * container is no twin of the owners' containers, so that its visitors must not go there.
+     */
+    private Optional<Integer> served(SharedRoute shared) {
+        return own(shared)
+                .filter(label -> !shared.apart().containsKey(self)
+                        && (shared.owners().containsKey(self) || label.isOfTheSame(shared.route())))
+                .flatMap(label -> label.variant(scheme))
+                .map(OfferedVariant::priority);
+    }
+
+    /**
+     * Returns this node's own version of the shared route, from its containers' labels. After a router is renamed both
+     * versions are known for a while, and the existing one is preferred to the removed one.
+     */
+    private Optional<OfferedRoute> own(SharedRoute shared) {
+        return labels.stream()
+                .filter(label -> label.isUnderSameRule(shared.route())
+                        && (shared.isClaimedBy(self) || label.isOfTheSame(shared.route())))
+                .min(Comparator.comparing(label -> label.gone().isPresent()));
+    }
+
+    private Stream<Rival> rivals(Kind kind) {
+        return rivals.stream().filter(rival -> rival.kind() == kind);
+    }
+}

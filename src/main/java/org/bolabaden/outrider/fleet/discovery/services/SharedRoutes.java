@@ -1,0 +1,136 @@
+package org.bolabaden.outrider.fleet.discovery.services;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.bolabaden.outrider.config.registry.Copies;
+import org.bolabaden.outrider.config.registry.EdgeScheme;
+import org.bolabaden.outrider.config.registry.NodeName;
+import org.bolabaden.outrider.config.registry.Registry;
+import org.bolabaden.outrider.config.registry.ServiceName;
+import org.bolabaden.outrider.fleet.discovery.offers.OfferedRoute;
+import org.bolabaden.outrider.fleet.ownership.Claim;
+import org.bolabaden.outrider.fleet.ownership.NameOwners;
+import org.bolabaden.outrider.fleet.ownership.Ownership;
+import org.bolabaden.outrider.fleet.ownership.Refusal;
+
+/**
+ * The routes that all nodes serve: one named route for each group of twins that {@link NameOwners} lets serve. Pure,
+ * and equal on all nodes that have the same offers.
+ *
+ * @param routes sorted by the names of their services
+ * @param refused the claims that get no visitors from other nodes
+ */
+public record SharedRoutes(List<SharedRoute> routes, List<Refusal> refused) {
+
+    private static final int LONGEST_NAME = 253;
+
+    /**
+     * Names the routes that have won their hosts.
+     *
+     * @param offered the route behind each claim by Traefik's labels
+     * @param owners the result of the contest between both kinds of label
+     * @param files the registry of services.yaml, with the services of Outrider's own labels
+     */
+    public static SharedRoutes of(Map<Claim, OfferedRoute> offered, Ownership owners, Registry files) {
+        Ownership ownership = owners.ofTraefik();
+        Map<String, List<Refusal>> refused = ownership.refused().stream()
+                .collect(Collectors.groupingBy(refusal -> refusal.claim().host()));
+        Map<String, Copies> copies = copies(ownership);
+        Set<ServiceName> taken = new HashSet<>(files.services().keySet());
+        List<SharedRoute> routes = new ArrayList<>();
+        for (List<Claim> twins : oldestFirst(ownership)) {
+            String host = twins.getFirst().host();
+            ServiceName name = name(offer(oldest(twins), offered), taken);
+            taken.add(name);
+            Copies said = Objects.requireNonNull(copies.get(host));
+            routes.add(new SharedRoute(
+                    name,
+                    byNode(twins, offered, said == Copies.ONE_AT_A_TIME ? new LinkedHashMap<>() : new TreeMap<>()),
+                    byNode(apart(twins, refused.getOrDefault(host, List.of())), offered, new TreeMap<>()),
+                    files.discovery().of(host).nodes(),
+                    said));
+        }
+        routes.sort(Comparator.comparing(SharedRoute::name));
+        return new SharedRoutes(List.copyOf(routes), ownership.refused());
+    }
+
+    /** Returns each host's setting for copies. The strictest setting of any owner holds for all routes of the host. */
+    private static Map<String, Copies> copies(Ownership ownership) {
+        Map<String, Copies> copies = new HashMap<>();
+        ownership.served().stream()
+                .flatMap(List::stream)
+                .forEach(claim -> copies.merge(claim.host(), claim.copies(), Copies::stricter));
+        return copies;
+    }
+
+    /** Orders the routes by age. The older route gets the shorter name, so that a new route renames no service. */
+    private static List<List<Claim>> oldestFirst(Ownership ownership) {
+        return ownership.served().stream()
+                .sorted(Comparator.comparing(SharedRoutes::oldest, Claim.OLDEST_FIRST))
+                .toList();
+    }
+
+    private static Claim oldest(List<Claim> twins) {
+        return twins.stream().min(Claim.OLDEST_FIRST).orElseThrow();
+    }
+
+    /**
+     * Returns the claims of containers that have the same rule as these twins, but were refused the host name.
+     * Containers on dead nodes that have been replaced are left out.
+     */
+    private static List<Claim> apart(List<Claim> twins, List<Refusal> refused) {
+        return refused.stream()
+                .filter(refusal -> refusal.kind() != Refusal.Kind.REPLACED)
+                .filter(refusal -> refusal.holder().map(twins::contains).orElse(true))
+                .map(Refusal::claim)
+                .filter(twins.getFirst()::hasRuleOf)
+                .toList();
+    }
+
+    private static Map<NodeName, OfferedRoute> byNode(
+            List<Claim> claims, Map<Claim, OfferedRoute> offered, Map<NodeName, OfferedRoute> into) {
+        claims.forEach(claim -> into.putIfAbsent(claim.node(), offer(claim, offered)));
+        return into;
+    }
+
+    /** Returns the route behind a claim. If the claim was split by scheme, it returns that part of the route. */
+    private static OfferedRoute offer(Claim claim, Map<Claim, OfferedRoute> offered) {
+        OfferedRoute whole = offered.get(claim);
+        if (whole != null) {
+            return whole;
+        }
+        EdgeScheme scheme = claim.requests().priorities().keySet().iterator().next();
+        return offered.entrySet().stream()
+                .filter(one -> one.getKey().host().equals(claim.host())
+                        && one.getKey().at(scheme).equals(claim))
+                .map(one -> one.getValue().at(scheme))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    /** Names a route's service: by the host alone if the route takes all of it, and else by host and router. */
+    private static ServiceName name(OfferedRoute route, Set<ServiceName> taken) {
+        String router = route.router().replaceFirst("@[^@]*$", "").replaceAll("[^A-Za-z0-9.-]", "-");
+        if (route.whole() && !taken.contains(new ServiceName(route.host()))) {
+            return new ServiceName(route.host());
+        }
+        return Optional.of(shortened(route.host() + "_" + router))
+                .filter(name -> !taken.contains(name))
+                .orElseGet(() -> shortened(
+                        route.host() + "_" + Integer.toHexString(route.rule().hashCode()) + "-" + router));
+    }
+
+    private static ServiceName shortened(String name) {
+        return new ServiceName(name.substring(0, Math.min(name.length(), LONGEST_NAME)));
+    }
+}

@@ -1,0 +1,155 @@
+package org.bolabaden.outrider.fleet.discovery.services;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.DiscoverySettings;
+import org.bolabaden.outrider.config.registry.EdgeScheme;
+import org.bolabaden.outrider.config.registry.EntryPoints;
+import org.bolabaden.outrider.config.registry.Forwarding;
+import org.bolabaden.outrider.config.registry.NodeName;
+import org.bolabaden.outrider.config.registry.NodeSettings;
+import org.bolabaden.outrider.config.registry.Registry;
+import org.bolabaden.outrider.config.registry.RouteVariant;
+import org.bolabaden.outrider.config.registry.Section;
+import org.bolabaden.outrider.config.registry.Service;
+import org.bolabaden.outrider.config.registry.ServiceName;
+import org.bolabaden.outrider.fleet.discovery.hops.HopChoices;
+import org.bolabaden.outrider.fleet.discovery.hops.NodeAuthorities;
+import org.bolabaden.outrider.fleet.discovery.links.KnownHops;
+import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers;
+import org.bolabaden.outrider.fleet.discovery.own.OwnContainer;
+import org.bolabaden.outrider.fleet.ownership.NameOwners;
+import org.bolabaden.outrider.fleet.ownership.NodeStates;
+import org.bolabaden.outrider.fleet.ownership.Refusal;
+
+/**
+ * The result of adding the discovered routes to the registry: one service for each shared route, beside those of
+ * services.yaml.
+ *
+ * @param routes the shared routes that this node serves
+ * @param unserved the routes of other nodes that it refuses
+ * @param refused the containers, on any node, that were refused the host name they ask for
+ * @param registry the files' registry plus the services of the routes; unchanged if nothing is discovered
+ */
+public record SharedServices(
+        List<SharedRoute> routes, List<Unserved> unserved, List<Refusal> refused, Registry registry) {
+
+    /**
+     * Discovery's knowledge of the fleet.
+     *
+     * @param offers the offers of each node
+     * @param containers this node's containers, by the keys of their routes
+     * @param authorities the certificates of {@code discovery.ca_file}
+     * @param nodes which nodes are dead or renamed
+     */
+    public record Input(
+            Map<NodeName, NodeOffers> offers,
+            Map<String, OwnContainer> containers,
+            KnownHops hops,
+            String authorities,
+            NodeStates nodes) {}
+
+    /**
+     * Adds a service for each shared route to the registry. Pure.
+     *
+     * @param files the registry of services.yaml, with the services of Outrider's own labels
+     */
+    public static SharedServices of(
+            NodeSettings settings, Registry files, Input known, HopChoices hops, SharedRoutes all) {
+        NameOwners owners = new NameOwners(files, known.nodes());
+        RefusedClaims refused = new RefusedClaims(hops.self(), all.routes(), all.refused());
+        Map<String, HostOffers> hosts = HostOffers.byHost(hops.self(), hops.offers());
+        refused.removeFrom(hosts);
+        TcpNames tcp = TcpNames.of(hops.self(), hops.offers(), hosts);
+        List<Unserved> yielded = new ArrayList<>();
+        Map<ServiceName, Service> discovered = new LinkedHashMap<>();
+        List<SharedRoute> routes = new ArrayList<>();
+        List<Unserved> unserved = new ArrayList<>(refused.unserved().toList());
+        for (SharedRoute shared : all.routes()) {
+            List<RouteVariant> variants = new ArrayList<>();
+            tcp.unserved(hops.self(), shared).forEach(yielded::add);
+            for (EdgeScheme scheme : EdgeScheme.values()) {
+                if (tcp.take(shared.route().host(), scheme)) {
+                    continue;
+                }
+                RouteVariants choice = new RouteVariants(
+                        hops,
+                        shared,
+                        scheme,
+                        Objects.requireNonNull(hosts.get(shared.route().host())));
+                choice.variant()
+                        .ifPresentOrElse(variants::add, () -> choice.unserved().ifPresent(unserved::add));
+            }
+            if (!variants.isEmpty()) {
+                routes.add(shared);
+                discovered.put(
+                        shared.name(),
+                        new RouteService(settings, files.discovery(), hops, known.containers()).of(shared, variants));
+            }
+        }
+        Stream<Forwarding.Closed> shadows = hosts.entrySet().stream()
+                .filter(host -> !host.getValue().home().isEmpty() && owners.isLeftToLabels(host.getKey()))
+                .flatMap(host -> new HomeShadows(hops.self(), host.getValue()).closed());
+        List<Forwarding.Closed> closed =
+                distinct(Stream.concat(unserved.stream().map(Unserved::requests), shadows)
+                        .filter(one -> !tcp.take(one.host(), one.scheme())));
+        unserved.addAll(yielded);
+        return new SharedServices(
+                routes, unserved, all.refused(), with(files, discovered, forwarding(settings, hops, closed, known)));
+    }
+
+    /**
+     * Removes duplicates among the routers that refuse requests, keeping the highest priority for each rule and scheme.
+     * Several nodes may cause the same refusal.
+     */
+    private static List<Forwarding.Closed> distinct(Stream<Forwarding.Closed> closed) {
+        Map<String, Forwarding.Closed> first = new LinkedHashMap<>();
+        closed.forEach(one -> first.merge(
+                one.scheme() + one.rule(), one, (known, other) -> other.priority() > known.priority() ? other : known));
+        return List.copyOf(first.values());
+    }
+
+    private static Forwarding forwarding(
+            NodeSettings settings, HopChoices hops, List<Forwarding.Closed> closed, Input known) {
+        List<Forwarding.Target> targets = hops.targets();
+        Optional<DiscoverySettings> listening = targets.isEmpty() ? Optional.empty() : settings.discovery();
+        return new Forwarding(
+                listening.map(wanted -> new Forwarding.Listener(
+                        wanted.hopBind(),
+                        known.hops().key(),
+                        NodeAuthorities.copy(settings),
+                        hops.nodes().ofAll(),
+                        targets)),
+                closed,
+                hops.nodes().ofPeers(),
+                known.authorities(),
+                hops.own().map(NodeOffers::entryPoints).orElse(EntryPoints.UNKNOWN),
+                hops.marks());
+    }
+
+    private static Registry with(Registry files, Map<ServiceName, Service> discovered, Forwarding forwarding) {
+        if (discovered.isEmpty()
+                && forwarding.listener().isEmpty()
+                && forwarding.closed().isEmpty()) {
+            return files;
+        }
+        Map<ServiceName, Service> all = new LinkedHashMap<>();
+        files.services().values().stream()
+                .filter(service -> service.section() == Section.HTTP)
+                .forEach(service -> all.put(service.name(), service));
+        all.putAll(discovered);
+        files.services().forEach(all::putIfAbsent);
+        // This fingerprint of the discovered services hashes their texts, not the objects, so that it is equal in every
+        // process.
+        int mark = forwarding.toString().hashCode();
+        for (Service service : discovered.values()) {
+            mark = 31 * mark + (service.name() + " " + service.route() + service.backends()).hashCode();
+        }
+        return files.with(all, Integer.toHexString(mark)).with(forwarding);
+    }
+}

@@ -1,0 +1,46 @@
+package org.bolabaden.outrider.fleet.discovery.services;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.Backend;
+import org.bolabaden.outrider.fleet.discovery.own.OwnContainer;
+
+/**
+ * A discovered container that has no check in services.yaml.
+ *
+ * @param backend the backend, whose node is the owner and whose address is the edge by which this node reaches it
+ * @param route the key by which the owner reports it as healthy
+ * @param twin whether its visitors could go to another node
+ * @param gone whether the owner's Traefik has lost the route
+ * @param container the container behind the route; empty if it is another node's, or this node's Traefik does not show
+ *     it now
+ */
+public record WatchedBackend(
+        Backend backend, String route, boolean twin, boolean gone, Optional<OwnContainer> container) {
+
+    /** Returns the watched backends of the routes that this node serves. Pure. */
+    public static List<WatchedBackend> all(SharedServices shared, Map<String, OwnContainer> containers) {
+        return shared.routes().stream()
+                .flatMap(route -> shared.registry().service(route.name()).stream()
+                        .flatMap(service -> service.backends().stream())
+                        .filter(WatchedBackend::isWatched)
+                        .flatMap(backend -> of(backend, route, containers)))
+                .toList();
+    }
+
+    private static Stream<WatchedBackend> of(Backend backend, SharedRoute route, Map<String, OwnContainer> containers) {
+        return Stream.ofNullable(route.owners().get(backend.node()))
+                .map(offered -> new WatchedBackend(
+                        backend,
+                        offered.key(),
+                        route.owners().size() > 1,
+                        offered.gone().isPresent(),
+                        backend.local() ? Optional.ofNullable(containers.get(offered.key())) : Optional.empty()));
+    }
+
+    static boolean isWatched(Backend backend) {
+        return backend.check().schedule().patience().isPresent();
+    }
+}

@@ -1,0 +1,27 @@
+package org.bolabaden.outrider.cli.importing;
+
+import org.bolabaden.outrider.fleet.Answer;
+import org.bolabaden.outrider.fleet.LoopbackNetwork;
+import org.bolabaden.outrider.fleet.Visit;
+import org.bolabaden.outrider.fleet.Visitor;
+import org.bolabaden.outrider.support.process.FreePorts;
+
+/** The ports of loopback that stand for a proxy's ports 80 and 443. */
+record EdgePorts(int plain, int secure) {
+    static EdgePorts free() {
+        return new EdgePorts(FreePorts.next(), FreePorts.next());
+    }
+
+    /** Sends the request to the port of its scheme. Its Host header has no port, unless the visit sets one. */
+    Answer ask(Visitor visitor, Visit visit) {
+        return askAt(visit.tls() ? secure : plain, visitor, visit);
+    }
+
+    /** The same at any port. */
+    static Answer askAt(int port, Visitor visitor, Visit visit) {
+        Visit named = visit.with("Host", visit.headers().getOrDefault("Host", visit.host()));
+        return visitor.askAt(
+                LoopbackNetwork.ADDRESS,
+                new Visit(named.method(), named.tls(), named.host(), port, named.path(), named.headers()));
+    }
+}

@@ -1,0 +1,116 @@
+package org.bolabaden.outrider.fleet.discovery.hops;
+
+import static org.bolabaden.outrider.fleet.discovery.offers.Offers.at;
+import static org.bolabaden.outrider.fleet.discovery.offers.Offers.entryPoint;
+import static org.bolabaden.outrider.fleet.discovery.offers.Offers.telling;
+
+import java.net.InetAddress;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import org.bolabaden.outrider.config.registry.EdgeScheme;
+import org.bolabaden.outrider.config.registry.NodeName;
+import org.bolabaden.outrider.fleet.discovery.links.HopTestResult;
+import org.bolabaden.outrider.fleet.discovery.links.KnownHops;
+import org.bolabaden.outrider.fleet.discovery.links.Links;
+import org.bolabaden.outrider.fleet.discovery.links.NodeEntryPoint;
+import org.bolabaden.outrider.fleet.discovery.offers.EdgeFacts;
+import org.bolabaden.outrider.fleet.discovery.offers.NodeAddresses;
+import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers;
+import org.bolabaden.outrider.fleet.discovery.offers.OfferedRoute;
+import org.bolabaden.outrider.support.names.Endpoint;
+
+/** Three nodes at 10.8.0.1 to 10.8.0.3 as node1 knows them. At first node1 has a HAProxy, and has heard no other node. */
+public final class HopChoicesFleet {
+    public static final String NODES = "10.8.0.0/24";
+
+    public final Map<NodeName, NodeOffers> offers =
+            new TreeMap<>(Map.of(node(1), telling(at("10.8.0.1"), true, entryPoint())));
+    final Map<String, List<InetAddress>> resolved = new HashMap<>();
+    final Map<NodeEntryPoint, HopTestResult> proofs = new HashMap<>();
+    final Set<NodeEntryPoint> through = new HashSet<>();
+    final Map<NodeEntryPoint, String> faults = new HashMap<>();
+    String key = "key";
+
+    public static NodeName node(int number) {
+        return new NodeName("node" + number);
+    }
+
+    static NodeEntryPoint https(int node) {
+        return new NodeEntryPoint(node(node), EdgeScheme.HTTPS);
+    }
+
+    static NodeEntryPoint http(int node) {
+        return new NodeEntryPoint(node(node), EdgeScheme.HTTP);
+    }
+
+    /** An entry point that believes X-Forwarded-For from these ranges. */
+    static EdgeFacts.OfEntryPoint believing(String... ranges) {
+        return new EdgeFacts.OfEntryPoint(List.of(ranges), List.of(), List.of(), List.of(), "");
+    }
+
+    /** The node has a HAProxy, that entry point for HTTPS, and these routes. */
+    public void has(int node, EdgeFacts.OfEntryPoint entryPoint, OfferedRoute... routes) {
+        offers.put(node(node), telling(at("10.8.0." + node, routes), true, entryPoint));
+    }
+
+    public void has(int node, EdgeFacts facts, OfferedRoute... routes) {
+        NodeOffers plain = at("10.8.0." + node, routes);
+        offers.put(
+                node(node),
+                new NodeOffers(
+                        plain.edge(),
+                        plain.plainEdge(),
+                        plain.entryPoints(),
+                        plain.routes(),
+                        List.of(),
+                        List.of(),
+                        Optional.empty(),
+                        Optional.of(facts)));
+    }
+
+    /** The node's address leads to its entry point for visitors, which sees node1's address and takes no PROXY header. */
+    void reaches(int node) {
+        proven(node, true, true, false);
+    }
+
+    /** The PROXY hop to the node is proven from end to end. */
+    public void reachesByProxy(int node) {
+        proven(node, true, true, true);
+        through.add(https(node));
+    }
+
+    /** The node's entry point for visitors sees a gateway's address in place of node1's. */
+    void isMasqueradedAt(int node) {
+        proven(node, true, false, false);
+    }
+
+    void proven(int node, boolean entryPoint, boolean asNode, boolean carries) {
+        proofs.put(https(node), new HopTestResult(new Endpoint("10.8.0." + node, 443), entryPoint, asNode, carries));
+    }
+
+    /** The link from node1 to node3 is missing, and the requests go by way of node2. */
+    public void reachesNode3ByWayOfNode2() {
+        reports(1, new Links(Set.of(node(3)), Map.of(node(3), node(2))));
+    }
+
+    void reports(int node, Links links) {
+        offers.computeIfPresent(node(node), (_, said) -> said.with(links));
+    }
+
+    public HopChoices choices() {
+        return new HopChoices(
+                node(1),
+                offers,
+                new NodeAddresses(Map.of(node(2), address(2), node(3), address(3)), address(1)),
+                new KnownHops(key, resolved, proofs, "", through, faults));
+    }
+
+    private static List<InetAddress> address(int node) {
+        return List.of(InetAddress.ofLiteral("10.8.0." + node));
+    }
+}

@@ -1,0 +1,199 @@
+package org.bolabaden.outrider.fleet.discovery.hops;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.bolabaden.outrider.fleet.discovery.hops.HopChoicesFleet.NODES;
+import static org.bolabaden.outrider.fleet.discovery.hops.HopChoicesFleet.http;
+import static org.bolabaden.outrider.fleet.discovery.hops.HopChoicesFleet.https;
+import static org.bolabaden.outrider.fleet.discovery.hops.HopChoicesFleet.node;
+import static org.bolabaden.outrider.fleet.discovery.offers.Offers.NOW;
+import static org.bolabaden.outrider.fleet.discovery.offers.Offers.at;
+import static org.bolabaden.outrider.fleet.discovery.offers.Offers.entryPoint;
+import static org.bolabaden.outrider.fleet.discovery.offers.Offers.route;
+
+import java.net.InetAddress;
+import java.net.URI;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.bolabaden.outrider.config.registry.EdgeScheme;
+import org.bolabaden.outrider.config.registry.EntryPoints;
+import org.bolabaden.outrider.fleet.discovery.links.EntryPointTests;
+import org.bolabaden.outrider.fleet.discovery.links.HopTestResult;
+import org.bolabaden.outrider.fleet.discovery.links.LinkWatch;
+import org.bolabaden.outrider.fleet.discovery.links.Links;
+import org.bolabaden.outrider.fleet.discovery.links.ListenerTests;
+import org.bolabaden.outrider.fleet.discovery.links.NodeEntryPoint;
+import org.bolabaden.outrider.fleet.discovery.offers.EdgeFacts;
+import org.bolabaden.outrider.fleet.discovery.offers.HopNeeds;
+import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers;
+import org.bolabaden.outrider.fleet.discovery.offers.OfferedRoute;
+import org.bolabaden.outrider.fleet.discovery.offers.OfferedVariant;
+import org.bolabaden.outrider.support.names.Endpoint;
+import org.junit.jupiter.api.Test;
+
+/** Which ways node1 has to prove and which links it watches, given the other nodes' offers. */
+class HopChoicesQuestionsTest {
+    private static final Endpoint BIND = new Endpoint("127.0.0.1", 9444);
+    private static final OfferedRoute SHOP = route("shop.example.org");
+
+    private final HopChoicesFleet fleet = new HopChoicesFleet();
+
+    private static NodeOffers withEntryPoints(String address, Optional<String> plain, boolean redirects) {
+        return new NodeOffers(
+                URI.create("https://" + address),
+                plain.map(_ -> URI.create("http://" + address)),
+                new EntryPoints(Optional.of("websecure"), plain, true, redirects),
+                List.of(),
+                List.of(),
+                List.of(),
+                Optional.empty(),
+                Optional.empty());
+    }
+
+    private Map<NodeEntryPoint, EntryPointTests.Request> questions() {
+        return fleet.choices().ownerQuestions();
+    }
+
+    private ListenerTests.Request listenerQuestion() {
+        return fleet.choices().listenerQuestion(BIND, fleet.proofs);
+    }
+
+    @Test
+    void everyEntryPointOfEveryOtherNodeIsProvenAtItsOwnPort() {
+        fleet.has(2, entryPoint());
+        fleet.offers.put(node(3), withEntryPoints("10.8.0.3", Optional.empty(), false));
+
+        assertThat(fleet.choices().entryPoints()).containsExactly(https(2), http(2), https(3));
+        assertThat(questions().values())
+                .extracting(question -> question.address().toString())
+                .containsExactly("10.8.0.2:443", "10.8.0.2:80", "10.8.0.3:443");
+    }
+
+    @Test
+    void aNodeThatRedirectsAllPlainRequestsProvesNoPlainHop() {
+        fleet.offers.put(node(1), withEntryPoints("10.8.0.1", Optional.of("web"), true));
+        fleet.has(2, entryPoint());
+
+        assertThat(questions()).containsOnlyKeys(https(2));
+    }
+
+    @Test
+    void thisNodeNamesOnlyTheEntryPointsThatItHas() {
+        assertThat(fleet.choices().ownEntryPoints()).containsExactly("websecure", "web");
+
+        fleet.offers.put(node(1), withEntryPoints("10.8.0.1", Optional.empty(), false));
+        assertThat(fleet.choices().ownEntryPoints()).containsExactly("websecure");
+    }
+
+    @Test
+    void anEdgeThatIsGivenByNameIsProvenAndWatchedOnceTheNameIsResolved() {
+        fleet.offers.put(node(2), at("node2"));
+        assertThat(questions()).isEmpty();
+        assertThat(fleet.choices().linked()).isEmpty();
+
+        fleet.resolved.put("node2", List.of(InetAddress.ofLiteral("10.8.0.2")));
+        assertThat(questions().get(https(2)).address()).isEqualTo(new Endpoint("10.8.0.2", 443));
+        assertThat(fleet.choices().linked()).containsOnlyKeys(node(2));
+    }
+
+    @Test
+    void theProxyHeaderIsTriedOnlyWhereTheOwnerIsSetUpForIt() {
+        fleet.has(2, entryPoint(NODES));
+        fleet.has(3, entryPoint());
+
+        assertThat(questions().get(https(2)).wantsProxy()).isTrue();
+        assertThat(questions().get(https(3)).wantsProxy()).isFalse();
+    }
+
+    @Test
+    void aChangeOfTheOwnersSettingsAsksForANewProof() {
+        fleet.has(2, entryPoint(NODES));
+        EntryPointTests.Request before = questions().get(https(2));
+
+        fleet.has(2, entryPoint(NODES), SHOP);
+        assertThat(questions().get(https(2))).as("a new route").isEqualTo(before);
+
+        fleet.has(2, entryPoint("10.8.0.3"), SHOP);
+        assertThat(questions().get(https(2))).isNotEqualTo(before);
+    }
+
+    @Test
+    void aMissingLinkIsNotProvenUntilItIsBackThoughTheDetourStillLasts() {
+        fleet.has(2, entryPoint());
+        fleet.has(3, entryPoint());
+        fleet.reachesNode3ByWayOfNode2();
+        assertThat(questions()).containsOnlyKeys(https(2), http(2));
+
+        fleet.reports(1, new Links(Set.of(), Map.of(node(3), node(2))));
+        assertThat(questions().get(https(3)).address()).isEqualTo(new Endpoint("10.8.0.3", 443));
+    }
+
+    @Test
+    void anUnreachedNodeWithoutADetourIsStillTried() {
+        fleet.has(3, entryPoint());
+        fleet.reports(1, new Links(Set.of(node(3)), Map.of()));
+
+        assertThat(questions()).containsKey(https(3));
+    }
+
+    @Test
+    void haproxyIsTriedWithEachLivingHostOfTheOwnerOnce() {
+        OfferedRoute api = route(SHOP.host(), SHOP.rule() + " && PathPrefix(`/api`)", "api", 80, NOW);
+        fleet.has(2, entryPoint(NODES), route("old.example.org").gone(NOW), SHOP, api);
+        fleet.reachesByProxy(2);
+
+        assertThat(listenerQuestion().hosts()).isEqualTo(Map.of(https(2), List.of("shop.example.org")));
+    }
+
+    @Test
+    void haproxysPlainHopIsTriedOnlyWithHostsThatAreServedWithoutTls() {
+        Map<EdgeScheme, EdgeFacts.OfEntryPoint> entryPoints = Map.of(EdgeScheme.HTTP, entryPoint(NODES));
+        OfferedRoute blog =
+                route("blog.example.org").with(EdgeScheme.HTTP, new OfferedVariant(9, 9, "", HopNeeds.NONE));
+        fleet.has(2, new EdgeFacts(true, true, true, List.of(), List.of(), entryPoints, Links.WHOLE), SHOP, blog);
+        fleet.proofs.put(http(2), new HopTestResult(new Endpoint("10.8.0.2", 80), true, true, true));
+
+        assertThat(listenerQuestion().hosts()).isEqualTo(Map.of(http(2), List.of("blog.example.org")));
+    }
+
+    @Test
+    void haproxyIsNotTriedForAnOwnerThatIgnoresTheHeaderOrHasDroppedItsLine() {
+        fleet.has(2, entryPoint(NODES), SHOP);
+        fleet.reaches(2);
+        fleet.has(3, entryPoint(), SHOP);
+        fleet.reachesByProxy(3);
+
+        assertThat(listenerQuestion().hosts()).isEmpty();
+    }
+
+    @Test
+    void onADetourHaproxyIsTriedByTheProofOfTheNodeOnTheWay() {
+        fleet.has(2, entryPoint(NODES));
+        fleet.has(3, entryPoint(), SHOP);
+        fleet.reachesByProxy(2);
+        fleet.reachesNode3ByWayOfNode2();
+
+        assertThat(listenerQuestion().hosts()).containsEntry(https(3), List.of("shop.example.org"));
+    }
+
+    @Test
+    void thisNodesTraefikIsSoughtAtItsEdgeAndThenOnTheLoopback() {
+        assertThat(listenerQuestion().ownEdges())
+                .containsExactly(new Endpoint("10.8.0.1", 443), new Endpoint("127.0.0.1", 443));
+    }
+
+    @Test
+    void theLinkWatchLearnsOfEachOtherNodeWhetherItCanBeADetour() {
+        Links partial = new Links(Set.of(node(3)), Map.of());
+        fleet.has(2, entryPoint(NODES));
+        fleet.reports(2, partial);
+        fleet.reachesByProxy(2);
+        fleet.offers.put(node(3), at("10.8.0.3"));
+
+        assertThat(fleet.choices().linked())
+                .isEqualTo(Map.of(
+                        node(2), new LinkWatch.Other(new Endpoint("10.8.0.2", 443), Optional.of(partial), true),
+                        node(3), new LinkWatch.Other(new Endpoint("10.8.0.3", 443), Optional.empty(), false)));
+    }
+}

@@ -1,0 +1,167 @@
+package org.bolabaden.outrider.fleet.discovery.hops;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.bolabaden.outrider.fleet.discovery.hops.HopChoicesFleet.NODES;
+import static org.bolabaden.outrider.fleet.discovery.hops.HopChoicesFleet.http;
+import static org.bolabaden.outrider.fleet.discovery.hops.HopChoicesFleet.https;
+import static org.bolabaden.outrider.fleet.discovery.hops.HopChoicesFleet.node;
+import static org.bolabaden.outrider.fleet.discovery.offers.Offers.at;
+import static org.bolabaden.outrider.fleet.discovery.offers.Offers.entryPoint;
+import static org.bolabaden.outrider.fleet.discovery.offers.Offers.route;
+import static org.bolabaden.outrider.fleet.discovery.offers.Offers.telling;
+
+import java.net.URI;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.bolabaden.outrider.config.registry.EdgeScheme;
+import org.bolabaden.outrider.fleet.discovery.links.HopTestResult;
+import org.bolabaden.outrider.fleet.discovery.links.Links;
+import org.bolabaden.outrider.fleet.discovery.offers.EdgeFacts;
+import org.bolabaden.outrider.fleet.discovery.offers.OfferedRoute;
+import org.bolabaden.outrider.support.names.Endpoint;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** What node1 reports of its hop to another node: the kind, the remedy, and whether the hop counts as broken. */
+class HopChoicesReasonsTest {
+    private static final OfferedRoute SHOP = route("shop.example.org");
+
+    private final HopChoicesFleet fleet = new HopChoicesFleet();
+
+    @BeforeEach
+    void bothNodesAreSetUpForTheProxyHop() {
+        fleet.has(2, entryPoint(NODES), SHOP);
+    }
+
+    private NodeHop hop() {
+        return fleet.choices().to(https(2));
+    }
+
+    private void goesByHeadersWithoutAlarm(String reason) {
+        assertThat(hop().kind()).isEqualTo(NodeHop.Kind.HEADERS);
+        assertThat(hop().reason()).contains(reason);
+        assertThat(hop().broken()).isFalse();
+    }
+
+    @Test
+    void aProvenProxyHopNeedsNoRemedy() {
+        fleet.reachesByProxy(2);
+
+        assertThat(hop())
+                .isEqualTo(new NodeHop(node(2), EdgeScheme.HTTPS, NodeHop.Kind.PROXY, "", false, Optional.empty()));
+    }
+
+    @Test
+    void aHopThatIsStillBeingProvenIsNotBroken() {
+        goesByHeadersWithoutAlarm("the way to node2 is not proven yet");
+
+        fleet.proven(2, true, true, true);
+        goesByHeadersWithoutAlarm("the way through HAProxy is not proven yet");
+    }
+
+    @Test
+    void aFaultOfThisNodesHaproxyBreaksTheHopAndIsItsReason() {
+        fleet.proven(2, true, true, true);
+        fleet.faults.put(https(2), "HAProxy does not answer");
+
+        assertThat(hop().kind()).isEqualTo(NodeHop.Kind.HEADERS);
+        assertThat(hop().reason()).isEqualTo("HAProxy does not answer");
+        assertThat(hop().broken()).isTrue();
+    }
+
+    @Test
+    void aMasqueradeBreaksTheHopToANodeThatHasRoutes() {
+        fleet.isMasqueradedAt(2);
+
+        assertThat(hop().reason()).contains("masquerades", "never trust the gateway");
+        assertThat(hop().broken()).isTrue();
+    }
+
+    @Test
+    void aMasqueradeBreaksNothingAtAnEntryPointWithoutRoutes() {
+        Map<EdgeScheme, EdgeFacts.OfEntryPoint> entryPoints =
+                Map.of(EdgeScheme.HTTPS, entryPoint(NODES), EdgeScheme.HTTP, entryPoint(NODES));
+        fleet.has(2, new EdgeFacts(true, true, true, List.of(), List.of(), entryPoints, Links.WHOLE), SHOP);
+        fleet.proofs.put(http(2), new HopTestResult(new Endpoint("10.8.0.2", 80), true, false, false));
+
+        NodeHop plain = fleet.choices().to(http(2));
+
+        assertThat(plain.reason()).contains("masquerades");
+        assertThat(plain.broken()).isFalse();
+    }
+
+    @Test
+    void aMasqueradeBreaksNothingIfTheOwnerIsNotSetUpForTheProxyHop() {
+        fleet.has(2, entryPoint(), SHOP);
+        fleet.isMasqueradedAt(2);
+
+        goesByHeadersWithoutAlarm("masquerades");
+    }
+
+    @Test
+    void anOwnerThatReportsNoSettingsIsCalledAnEarlierRelease() {
+        fleet.offers.put(node(2), at("10.8.0.2", SHOP));
+
+        goesByHeadersWithoutAlarm("node2 runs an earlier release");
+    }
+
+    @Test
+    void aNodeWithoutHaproxyGoesByHeadersWhateverWasProvenBefore() {
+        fleet.reachesByProxy(2);
+        fleet.offers.put(node(1), telling(at("10.8.0.1"), false, entryPoint()));
+
+        goesByHeadersWithoutAlarm("this node needs a HAProxy");
+    }
+
+    @Test
+    void aNodeWithoutAKeyForItsHaproxyGoesByHeaders() {
+        fleet.reachesByProxy(2);
+        fleet.key = "";
+
+        goesByHeadersWithoutAlarm("this node needs a HAProxy");
+    }
+
+    @Test
+    void anOwnerWithoutTheProxyLineIsGivenItBeforeAnyProof() {
+        fleet.has(2, entryPoint(), SHOP);
+
+        goesByHeadersWithoutAlarm("--entryPoints.websecure.proxyProtocol.trustedIPs=10.8.0.1,10.8.0.2,10.8.0.3");
+    }
+
+    @Test
+    void anOwnerThatIgnoresTheProxyHeaderIsGivenTheLine() {
+        fleet.reaches(2);
+
+        goesByHeadersWithoutAlarm("node2 does not take the PROXY protocol from this node");
+    }
+
+    @Test
+    void anAddressThatLeadsToAnotherEntryPointIsNamed() {
+        fleet.proven(2, false, false, false);
+
+        goesByHeadersWithoutAlarm("https://10.8.0.2:443 does not lead to the entry point websecure of node2");
+    }
+
+    @Test
+    void onADetourTheRemedyIsForTheNodeOnTheWay() {
+        fleet.has(2, entryPoint());
+        fleet.has(3, entryPoint(NODES), SHOP);
+        fleet.reachesNode3ByWayOfNode2();
+
+        NodeHop hop = fleet.choices().to(https(3));
+
+        assertThat(hop.detour()).hasValue(node(2));
+        assertThat(hop.reason()).startsWith("node2 does not take the PROXY protocol");
+    }
+
+    @Test
+    void aDetourByANodeWhoseOffersAreUnknownIsNotTaken() {
+        fleet.offers.remove(node(2));
+        fleet.has(3, entryPoint(NODES), SHOP);
+        fleet.reachesNode3ByWayOfNode2();
+
+        assertThat(fleet.choices().to(https(3)).detour()).isEmpty();
+        assertThat(fleet.choices().edge(https(3))).hasValue(URI.create("https://10.8.0.3:443"));
+    }
+}

@@ -1,0 +1,92 @@
+package org.bolabaden.outrider.fleet.discovery.hops;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.bolabaden.outrider.config.registry.EdgeScheme;
+import org.bolabaden.outrider.config.registry.NodeSettings;
+import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
+import org.bolabaden.outrider.fleet.discovery.links.HopTestResult;
+import org.bolabaden.outrider.fleet.discovery.links.HopsFile;
+import org.bolabaden.outrider.fleet.discovery.links.KnownHops;
+import org.bolabaden.outrider.fleet.discovery.links.NodeEntryPoint;
+import org.bolabaden.outrider.fleet.discovery.offers.Offers;
+import org.bolabaden.outrider.fleet.traefik.OwnFiles;
+import org.bolabaden.outrider.support.names.Endpoint;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** What discovery keeps on the disk for the hops. */
+class HopStateTest {
+    private static final String CERTIFICATE = "-----BEGIN CERTIFICATE-----\nQUJD\n-----END CERTIFICATE-----\n";
+
+    @TempDir
+    Path directory;
+
+    @Test
+    void whatWasProvenIsKnownAfterARestart() throws IOException {
+        NodeEntryPoint entryPoint = new NodeEntryPoint(Offers.OTHER, EdgeScheme.HTTPS);
+        KnownHops known = new KnownHops(
+                "0f".repeat(16),
+                Map.of("node2", List.of(InetAddress.ofLiteral("10.8.0.2"), InetAddress.ofLiteral("fd00::2"))),
+                Map.of(entryPoint, new HopTestResult(new Endpoint("10.8.0.2", 443), true, false, true)),
+                "127.0.0.1:9444",
+                Set.of(entryPoint),
+                Map.of());
+
+        HopsFile.in(directory).write(known);
+
+        assertThat(HopsFile.in(directory).read()).isEqualTo(known);
+        assertThat(known.toString()).doesNotContain(known.key());
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"", "{", "[]", "{\"key\": \"a } #\"}", "{\"ways\": [{}]}", "{\"resolved\": {\"a\": [\"b\"]}}"})
+    void aDamagedFileHasNothing(String text) throws IOException {
+        Files.writeString(HopsFile.in(directory).path(), text);
+
+        assertThat(HopsFile.in(directory).read()).isEqualTo(KnownHops.NOTHING);
+    }
+
+    @Test
+    void theProxiesGetTheCertificatesOfTheAuthorityFileAndNoKeyThatStandsInIt() throws Exception {
+        Files.writeString(
+                directory.resolve("ca.pem"),
+                "\uFEFFBag Attributes\r\n-----BEGIN PRIVATE KEY-----\nS0VZ\n-----END PRIVATE KEY-----\n"
+                        + CERTIFICATE.replace("\n", "\r\n"));
+        NodeSettings settings = withAuthorityFile();
+
+        String text = new NodeAuthorities().text(settings);
+
+        assertThat(text).isEqualTo(CERTIFICATE);
+        HopTestResult carrying = new HopTestResult(new Endpoint("10.8.0.2", 443), true, false, true);
+        KnownHops proven = new KnownHops(
+                "key",
+                Map.of(),
+                Map.of(new NodeEntryPoint(Offers.OTHER, EdgeScheme.HTTPS), carrying),
+                "",
+                Set.of(),
+                Map.of());
+        assertThat(NodeAuthorities.wantedCopy(settings, proven, text))
+                .contains(new OwnFiles.Authorities(directory.resolve("outrider-nodes.pem"), CERTIFICATE));
+    }
+
+    private NodeSettings withAuthorityFile() throws Exception {
+        Files.writeString(directory.resolve("watcher.yaml"), """
+                node: node1
+                discovery: {ca_file: ca.pem}
+                haproxy: {socket: /run/admin.sock}
+                templates: [{input: "builtin:haproxy-tcp", output: %s/tcp.cfg}]
+                """.formatted(directory));
+        return new ConfigurationDirectory(directory, Map.of()).settings();
+    }
+}

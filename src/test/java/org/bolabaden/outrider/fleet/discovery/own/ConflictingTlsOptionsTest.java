@@ -1,0 +1,45 @@
+package org.bolabaden.outrider.fleet.discovery.own;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.net.URI;
+import org.bolabaden.outrider.config.registry.DiscoveryRules;
+import org.bolabaden.outrider.config.registry.EdgeScheme;
+import org.bolabaden.outrider.config.registry.NodeSettings;
+import org.bolabaden.outrider.fleet.discovery.offers.Offers;
+import org.bolabaden.outrider.fleet.traefik.model.FileAdapter;
+import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** A route is offered with the TLS options that its Traefik really uses, which are not always the written ones. */
+class ConflictingTlsOptionsTest {
+    @ParameterizedTest
+    @CsvSource({
+        "websecure-conflicted-app, b.example.org, default",
+        "websecure-conflicted-app, c.example.org, modern@file",
+        "app,                      b.example.org, modern@file"
+    })
+    void aConflictBetweenTheUsersRoutersGivesAllTheirHostsTheDefaultOptions(
+            String listedAs, String otherHost, String options) {
+        TraefikConfig config = JudgedTraefik.usual()
+                .router(
+                        listedAs,
+                        "Host(`a.example.org`) || Host(`b.example.org`)",
+                        "service: app, entryPoints: [websecure], tls: {options: modern@file}")
+                .secure("other", "Host(`" + otherHost + "`)", "service: app")
+                .config()
+                .withTlsOptionsOf(FileAdapter.read("tls.yaml", "tls: {options: {modern: {minVersion: VersionTLS13}}}"));
+        NodeEdge edge =
+                NodeEdge.find(URI.create("https://10.8.0.1"), NodeSettings.Traefik.DEFAULT, config.entryPoints());
+
+        OfferRules.Judged judged =
+                new OfferRules(Offers.HERE, DiscoveryRules.ALL, Offers.NODES).judge(config, edge, Offers.NOW);
+
+        assertThat(judged.offered())
+                .filteredOn(route -> route.host().equals("a.example.org"))
+                .extracting(
+                        route -> route.variant(EdgeScheme.HTTPS).orElseThrow().tlsOptions())
+                .containsExactly(options);
+    }
+}

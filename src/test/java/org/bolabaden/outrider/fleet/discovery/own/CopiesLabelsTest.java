@@ -1,0 +1,87 @@
+package org.bolabaden.outrider.fleet.discovery.own;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.net.URI;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.bolabaden.outrider.config.registry.Copies;
+import org.bolabaden.outrider.config.registry.DiscoveryRules;
+import org.bolabaden.outrider.config.registry.NodeSettings;
+import org.bolabaden.outrider.fleet.discovery.offers.OfferedRoute;
+import org.bolabaden.outrider.fleet.discovery.offers.Offers;
+import org.bolabaden.outrider.fleet.discovery.offers.RouteJson;
+import org.bolabaden.outrider.fleet.discovery.own.OfferRules.Judged;
+import org.bolabaden.outrider.fleet.traefik.model.Configs;
+import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
+import org.junit.jupiter.api.Test;
+
+/** The word by which labels say what copies on other nodes are. */
+class CopiesLabelsTest {
+    private static final String ROUTERS = """
+            - {name: app@docker, rule: 'Host(`a.example.org`)', entryPoints: [websecure], tls: {}, service: app, middlewares: [all]}
+            - {name: api@docker, rule: 'Host(`a.example.org`) && Path(`/api`)', entryPoints: [websecure], tls: {}, service: app}
+            - {name: other@docker, rule: 'Host(`b.example.org`)', entryPoints: [websecure], tls: {}, service: app}
+            """;
+
+    private static Judged judge(String word, String... ownRouters) {
+        TraefikConfig traefik = Configs.api(
+                "- {name: websecure, address: ':443', http: {tls: {}}}",
+                ROUTERS,
+                "[{name: app@docker, loadBalancer: {servers: [{url: 'http://app:8080'}]}}]",
+                """
+                - {name: all@docker, chain: {middlewares: [copies]}}
+                - {name: copies@docker, headers: {customRequestHeaders: {x-outrider-copies: '%s'}}}
+                """.formatted(word));
+        DiscoveryRules rules =
+                new DiscoveryRules(List.of(), List.of(), DiscoveryRules.ALL.schedule(), Map.of(), Set.of(ownRouters));
+        return new OfferRules(Offers.HERE, rules, Offers.NODES)
+                .judge(
+                        traefik,
+                        NodeEdge.find(
+                                URI.create("https://10.8.0.1"), NodeSettings.Traefik.DEFAULT, traefik.entryPoints()),
+                        Offers.NOW);
+    }
+
+    @Test
+    void theWordOfOneRouterHoldsForItsWholeHostAndReachesTheOtherNodes() {
+        List<OfferedRoute> offered = judge("one-at-a-time").offered();
+
+        assertThat(offered)
+                .hasSize(3)
+                .allMatch(route ->
+                        (route.copies() == Copies.ONE_AT_A_TIME) == route.host().equals("a.example.org"));
+        for (OfferedRoute route : offered) {
+            ObjectNode json = JsonNodeFactory.instance.objectNode();
+            RouteJson.write(route, json);
+            assertThat(RouteJson.read(json)).hasValue(route);
+        }
+    }
+
+    @Test
+    void thisNodeOnlyKeepsTheHostAtHome() {
+        Judged judged = judge("this-node-only");
+
+        assertThat(judged.offered()).extracting(OfferedRoute::host).containsExactly("b.example.org");
+        assertThat(judged.home())
+                .hasSize(2)
+                .allMatch(home -> home.reason().contains("app@docker sets X-Outrider-Copies"));
+    }
+
+    @Test
+    void anUnknownWordKeepsTheHostAtHomeAndIsAnsweredWithTheKnownOnes() {
+        assertThat(judge("single").home())
+                .hasSize(2)
+                .allMatch(home -> home.reason().endsWith("expected pool, one-at-a-time or this-node-only"));
+    }
+
+    @Test
+    void aRouterWhoseContainerIsDisabledKeepsItsHostAtHome() {
+        assertThat(judge("pool", "other@docker").home())
+                .singleElement()
+                .matches(home -> home.reason().contains("outrider.enable=false"));
+    }
+}

@@ -1,0 +1,65 @@
+package org.bolabaden.outrider.fleet.discovery.own;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.bolabaden.outrider.cli.importing.ListedContainers;
+import org.bolabaden.outrider.config.registry.Copies;
+import org.bolabaden.outrider.config.registry.DiscoveryRules;
+import org.bolabaden.outrider.fleet.traefik.TraefikProcess;
+import org.bolabaden.outrider.fleet.traefik.model.ApiAdapter;
+import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** A real Traefik reads the labels of containers that have no rule of their own. */
+@Tag("slow")
+class DefaultRuleTest {
+    private static final String CONTAINERS = """
+            {"ledger": {"expose": [80], "labels": {
+               "traefik.http.middlewares.one.headers.customRequestHeaders.X-Outrider-Copies": "one-at-a-time",
+               "traefik.http.routers.books.middlewares": "one"}},
+             "logs": {"expose": [80], "labels": {
+               "com.docker.compose.project": "my_stack", "com.docker.compose.service": "logs", "outrider.enable": "false"}}}
+            """;
+
+    @Test
+    void theWordAndTheDisabledRouterAreFoundUnderTheHostsOfTheDefaultRule() throws IOException {
+        try (ListedContainers docker = new ListedContainers()) {
+            docker.run(new ObjectMapper().readTree(CONTAINERS));
+            String provider = "  docker: {endpoint: '%s', defaultRule: 'Host(`{{ normalize .Name }}.example.org`)'}\n";
+            try (TraefikProcess traefik = TraefikProcess.traefik()
+                    .entryPoint("web")
+                    .settings(provider.formatted(docker.endpoint()))
+                    .start()) {
+                await().atMost(Duration.ofMinutes(1))
+                        .until(() -> traefik.api("http/routers/books@docker").has("name"));
+                DiscoveryRules rules = new DiscoveryRules(
+                        List.of(), List.of(), DiscoveryRules.ALL.schedule(), Map.of(), Set.of("logs-my-stack@docker"));
+
+                CopiesLabels labels = CopiesLabels.of(read(traefik), rules);
+
+                assertThat(labels.said()).containsExactly(Map.entry("ledger.example.org", Copies.ONE_AT_A_TIME));
+                assertThat(labels.kept()).containsOnlyKeys("logs-my-stack.example.org");
+            }
+        }
+    }
+
+    private static TraefikConfig read(TraefikProcess traefik) {
+        ApiAdapter.Lists http = new ApiAdapter.Lists(
+                list(traefik, "http/routers"), list(traefik, "http/services"), list(traefik, "http/middlewares"));
+        return ApiAdapter.read(list(traefik, "entrypoints"), http, ApiAdapter.Lists.EMPTY, Optional.empty());
+    }
+
+    private static List<JsonNode> list(TraefikProcess traefik, String path) {
+        return traefik.api(path).valueStream().toList();
+    }
+}

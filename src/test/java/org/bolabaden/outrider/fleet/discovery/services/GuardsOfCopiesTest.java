@@ -1,0 +1,96 @@
+package org.bolabaden.outrider.fleet.discovery.services;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.bolabaden.outrider.fleet.discovery.own.JudgedTraefik.HOST;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.List;
+import java.util.Map;
+import org.bolabaden.outrider.fleet.discovery.offers.OfferedRoute;
+import org.bolabaden.outrider.fleet.discovery.offers.Offers;
+import org.bolabaden.outrider.fleet.discovery.offers.RouteJson;
+import org.bolabaden.outrider.fleet.discovery.own.JudgedTraefik;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Two nodes run one application, and node1 has run it longer. Each route is read back from the JSON that its node sends. */
+class GuardsOfCopiesTest {
+    private static JudgedTraefik behind(String middlewares) {
+        return JudgedTraefik.usual().secure("app", HOST, "service: app, middlewares: [" + middlewares + "]");
+    }
+
+    private static ObjectNode sent(JudgedTraefik traefik) {
+        ObjectNode json = new ObjectMapper().createObjectNode();
+        RouteJson.write(traefik.app(), json);
+        return json;
+    }
+
+    private static List<SharedRoute> shared(ObjectNode first, ObjectNode second) {
+        OfferedRoute older = RouteJson.read(first).orElseThrow().since(Offers.NOW.minusSeconds(60));
+        return Offers.shared(
+                Map.of(
+                        Offers.HERE,
+                        Offers.at("10.8.0.1", older),
+                        Offers.OTHER,
+                        Offers.at("10.8.0.2", RouteJson.read(second).orElseThrow())),
+                Offers.NOW);
+    }
+
+    private static boolean areTwins(JudgedTraefik first, JudgedTraefik second) {
+        return shared(sent(first), sent(second)).getFirst().owners().size() == 2;
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            bouncer, basic | bouncer
+            bouncer, sso   | bouncer
+            bans, basic    | basic
+            bans           | zip
+            bans           | oidc
+            basic          | sso
+            """)
+    void copiesWhoseGuardsDifferInKindOrNumberAreNoTwins(String one, String other) {
+        assertThat(areTwins(behind(one), behind(other))).isFalse();
+        assertThat(areTwins(behind(other), behind(one))).isFalse();
+    }
+
+    @Test
+    void orderAndOtherMiddlewaresDoNotMatterAndNothingIsTold() {
+        List<SharedRoute> routes = shared(sent(behind("bouncer, basic")), sent(behind("zip, basic, bouncer")));
+
+        assertThat(routes).singleElement().extracting(SharedRoute::nodes).isEqualTo(List.of(Offers.HERE, Offers.OTHER));
+        assertThat(UnlikeGuards.among(routes)).isEmpty();
+    }
+
+    @Test
+    void guardsOfOneKindWithOtherNamesAreTwinsOfWhichTheUserIsToldOnce() {
+        List<SharedRoute> routes = shared(sent(behind("sso")), sent(behind("bouncer")));
+
+        assertThat(routes.getFirst().owners()).hasSize(2);
+        assertThat(UnlikeGuards.events(List.of(), routes))
+                .singleElement()
+                .asString()
+                .contains("sso (forwardauth)", "bouncer (forwardauth)");
+        assertThat(UnlikeGuards.events(routes, routes)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"basic, '', false", "nodes, '', false", "basic, basic, true", "basic, moved, true"})
+    void aCopyThatPlainHttpReachesWithoutItsGuardIsNoTwin(String guard, String ofPlain, boolean twins) {
+        JudgedTraefik withPlain =
+                behind(guard).router("plain", HOST, "service: app, entryPoints: [web], middlewares: [" + ofPlain + "]");
+
+        assertThat(areTwins(behind(guard), withPlain)).isEqualTo(twins);
+    }
+
+    @Test
+    void aCopyOnAReleaseThatNamesNoGuardsStaysATwinDuringTheUpgrade() {
+        ObjectNode released = sent(behind("bouncer, basic"));
+        released.withObjectProperty("notes").remove("guards");
+
+        assertThat(shared(sent(behind("bouncer, basic")), released).getFirst().owners())
+                .hasSize(2);
+    }
+}

@@ -1,0 +1,60 @@
+package org.bolabaden.outrider.fleet.discovery.services;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.bolabaden.outrider.fleet.discovery.offers.Offers.NOW;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.bolabaden.outrider.config.registry.Copies;
+import org.bolabaden.outrider.fleet.discovery.offers.OfferedRoute;
+import org.bolabaden.outrider.fleet.discovery.offers.Offers;
+import org.junit.jupiter.api.Test;
+
+/** The operator is told once when a name becomes a pool. */
+class NewPoolsTest {
+    private static final OfferedRoute LEDGER = Offers.route("ledger.example.org");
+    private static final List<SharedRoute> POOL = beside(LEDGER);
+
+    private static List<SharedRoute> beside(OfferedRoute... second) {
+        return Offers.shared(
+                Map.of(Offers.HERE, Offers.at("10.8.0.1", LEDGER), Offers.OTHER, Offers.at("10.8.0.2", second)), NOW);
+    }
+
+    @Test
+    void aSecondCopyIsToldOnceAndItsRestartIsNoNews() {
+        NewPools single = new NewPools(Map.of()).after(beside(), NOW);
+
+        assertThat(single.events(POOL)).singleElement().asString().contains("node1, node2", "outrider.enable=false");
+        assertThat(single.after(POOL, NOW).after(beside(), NOW).events(POOL)).isEmpty();
+    }
+
+    @Test
+    void statusNamesThePoolForADay() {
+        NewPools told = new NewPools(Map.of()).after(POOL, NOW);
+
+        assertThat(told.note(POOL, NOW).orElseThrow().title()).isEqualTo("ledger.example.org has become a pool");
+        assertThat(told.note(POOL, NOW.plusSeconds(60)).orElseThrow().since()).isEqualTo(NOW);
+        assertThat(told.note(POOL, NOW.plus(Duration.ofDays(1)))).isEmpty();
+    }
+
+    @Test
+    void statusNamesTheLatestOfSeveralPools() {
+        OfferedRoute blog = Offers.route("blog.example.org");
+        List<SharedRoute> both = Offers.shared(
+                Map.of(
+                        Offers.HERE, Offers.at("10.8.0.1", blog, LEDGER),
+                        Offers.OTHER, Offers.at("10.8.0.2", blog, LEDGER)),
+                NOW);
+        NewPools told = new NewPools(Map.of("blog.example.org", NOW.minusSeconds(60))).after(both, NOW);
+
+        assertThat(told.note(both, NOW).orElseThrow().title())
+                .isEqualTo("ledger.example.org and 1 more have become pools");
+    }
+
+    @Test
+    void aPoolThatALabelAsksForIsNoNews() {
+        assertThat(new NewPools(Map.of()).events(beside(LEDGER.with(Copies.POOL))))
+                .isEmpty();
+    }
+}

@@ -1,0 +1,150 @@
+package org.bolabaden.outrider.fleet.discovery.services;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.bolabaden.outrider.fleet.discovery.hops.HopChoicesFleet.NODES;
+import static org.bolabaden.outrider.fleet.discovery.hops.HopChoicesFleet.node;
+import static org.bolabaden.outrider.fleet.discovery.offers.Offers.HERE;
+import static org.bolabaden.outrider.fleet.discovery.offers.Offers.NOW;
+import static org.bolabaden.outrider.fleet.discovery.offers.Offers.entryPoint;
+import static org.bolabaden.outrider.fleet.discovery.offers.Offers.needing;
+import static org.bolabaden.outrider.fleet.discovery.offers.Offers.route;
+
+import java.net.URI;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.bolabaden.outrider.config.registry.EdgeScheme;
+import org.bolabaden.outrider.config.registry.RouteVariant;
+import org.bolabaden.outrider.fleet.discovery.hops.HopChoicesFleet;
+import org.bolabaden.outrider.fleet.discovery.links.Links;
+import org.bolabaden.outrider.fleet.discovery.offers.EdgeFacts;
+import org.bolabaden.outrider.fleet.discovery.offers.HopNeeds;
+import org.bolabaden.outrider.fleet.discovery.offers.HopNeeds.Level;
+import org.bolabaden.outrider.fleet.discovery.offers.OfferedRoute;
+import org.bolabaden.outrider.fleet.discovery.offers.OfferedVariant;
+import org.bolabaden.outrider.fleet.discovery.offers.Offers;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** To which owners node1 passes the shop's requests, by which way, and with which TLS options. */
+class RouteVariantsTest {
+    private static final OfferedRoute SHOP = route("shop.example.org");
+    private static final OfferedRoute API = route(SHOP.host(), SHOP.rule() + " && PathPrefix(`/api`)", "api", 80, NOW);
+    private static final OfferedRoute OTHER_APPLICATION = route(SHOP.host(), SHOP.rule(), "other", 80, NOW);
+    private static final OfferedRoute GUARDED =
+            needing(SHOP, HopNeeds.of(Level.ADDRESS, "bans@file is a plugin", false));
+
+    private final HopChoicesFleet fleet = new HopChoicesFleet();
+
+    private RouteVariants variants() {
+        SharedRoute shop = Offers.shared(fleet.offers, NOW).stream()
+                .filter(shared -> shared.route().router().equals(SHOP.router()))
+                .findFirst()
+                .orElseThrow();
+        return new RouteVariants(
+                fleet.choices(),
+                shop,
+                EdgeScheme.HTTPS,
+                HostOffers.byHost(HERE, fleet.offers).get(SHOP.host()));
+    }
+
+    private RouteVariant variant() {
+        return variants().variant().orElseThrow();
+    }
+
+    private static OfferedRoute withOptions(OfferedRoute route, String options) {
+        int priority = Offers.priority(route);
+        return route.with(EdgeScheme.HTTPS, new OfferedVariant(priority, priority, options, HopNeeds.NONE));
+    }
+
+    /** The files of node1 define the TLS options modern and old, and its entry point has the given ones. */
+    private void hasOptionsHere(String ofEntryPoint, OfferedRoute... routes) {
+        EdgeFacts.OfEntryPoint entryPoint =
+                new EdgeFacts.OfEntryPoint(List.of(), List.of(), List.of(), List.of(), ofEntryPoint);
+        List<String> defined = List.of("modern@file", "old@file");
+        fleet.has(
+                1,
+                new EdgeFacts(true, true, true, List.of(), defined, Map.of(EdgeScheme.HTTPS, entryPoint), Links.WHOLE),
+                routes);
+    }
+
+    @Test
+    void aDetourLeadsToTheEdgeOfTheNodeOnTheWay() {
+        fleet.has(2, entryPoint());
+        fleet.has(3, entryPoint(), SHOP);
+        fleet.reachesNode3ByWayOfNode2();
+
+        assertThat(variant().edges()).isEqualTo(Map.of(node(3), URI.create("https://10.8.0.2:443")));
+    }
+
+    @Test
+    void noHopLeadsThroughANodeThatWouldAnswerWithAnotherApplication() {
+        fleet.has(2, entryPoint(NODES), OTHER_APPLICATION);
+        fleet.has(3, entryPoint(NODES), SHOP);
+        fleet.reachesByProxy(2);
+        fleet.reachesByProxy(3);
+        fleet.reachesNode3ByWayOfNode2();
+
+        assertThat(variants().variant()).isEmpty();
+        assertThat(variants().unserved().orElseThrow().reason())
+                .contains("no direct link to node3", "node2 on the way there has another application");
+    }
+
+    @Test
+    void aGuardedRouteIsRefusedOnlyWhileItExists() {
+        fleet.has(2, entryPoint(), GUARDED);
+        assertThat(variants().unserved().map(Unserved::node)).hasValue(node(2));
+
+        fleet.has(2, entryPoint(), GUARDED.gone(NOW));
+        assertThat(variants().unserved()).isEmpty();
+    }
+
+    @Test
+    void aGuardedRouteIsNotRefusedWhereThisNodesOwnApplicationHasTheName() {
+        fleet.has(1, entryPoint(), OTHER_APPLICATION);
+        fleet.has(2, entryPoint(), GUARDED);
+
+        assertThat(variants().unserved()).isEmpty();
+    }
+
+    @Test
+    void neitherThisNodesTwinNorAnotherRuleOfTheHostMakesAPool() {
+        fleet.has(1, entryPoint(), SHOP);
+        fleet.has(2, entryPoint(NODES), SHOP);
+        fleet.has(3, entryPoint(NODES), API);
+        fleet.reachesByProxy(2);
+
+        assertThat(variant().hopKind()).isEqualTo(RouteVariant.HopKind.PROXY);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            # the entry point's | the owner's  | named by the router
+            default             | modern@file  | modern@file
+            default             | missing@file |
+            default             | default      |
+            ''                  | default      |
+            modern@file         | modern@file  |
+            modern@file         | old@file     | old@file
+            modern@file         | default      | default
+            """)
+    void theOwnersTlsOptionsAreNamedIfThisNodeHasThemAndItsEntryPointHasOthers(
+            String usual, String owners, String named) {
+        hasOptionsHere(usual);
+        fleet.has(2, entryPoint(), withOptions(SHOP, owners));
+
+        assertThat(variant().tlsOptions()).isEqualTo(Optional.ofNullable(named));
+    }
+
+    @Test
+    void theTlsOptionsOfThisNodesLabelForTheHostComeFirstWhileItExists() {
+        fleet.has(2, entryPoint(), withOptions(SHOP, "modern@file"));
+
+        hasOptionsHere("default", withOptions(API, "old@file"));
+        assertThat(variant().tlsOptions()).hasValue("old@file");
+
+        hasOptionsHere("default", withOptions(API, "old@file").gone(NOW));
+        assertThat(variant().tlsOptions()).hasValue("modern@file");
+    }
+}

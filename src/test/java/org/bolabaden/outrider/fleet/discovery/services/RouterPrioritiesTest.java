@@ -1,0 +1,128 @@
+package org.bolabaden.outrider.fleet.discovery.services;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.bolabaden.outrider.fleet.discovery.offers.Offers.NOW;
+import static org.bolabaden.outrider.fleet.discovery.offers.Offers.at;
+import static org.bolabaden.outrider.fleet.discovery.offers.Offers.route;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import net.jqwik.api.ForAll;
+import net.jqwik.api.Property;
+import net.jqwik.api.constraints.IntRange;
+import net.jqwik.api.constraints.Size;
+import org.bolabaden.outrider.config.registry.AddressTerms;
+import org.bolabaden.outrider.config.registry.EdgeScheme;
+import org.bolabaden.outrider.config.registry.NodeName;
+import org.bolabaden.outrider.config.registry.RouteVariant;
+import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers;
+import org.bolabaden.outrider.fleet.discovery.offers.OfferedRoute;
+import org.bolabaden.outrider.fleet.discovery.offers.Offers;
+import org.junit.jupiter.api.Test;
+
+/** Our routers for a name among those of labels. */
+class RouterPrioritiesTest {
+    private static final String HOST = "shop.example.org";
+    private static final NodeName HERE = new NodeName("node1");
+    private static final NodeName OTHER = new NodeName("node2");
+
+    static List<SharedRoute> shared(Map<NodeName, NodeOffers> words) {
+        return Offers.shared(words, NOW);
+    }
+
+    private static RouterPriorities here(NodeOffers own) {
+        return here(Map.of(HERE, own));
+    }
+
+    private static RouterPriorities here(Map<NodeName, NodeOffers> offers) {
+        HostOffers host =
+                HostOffers.byHost(HERE, offers).getOrDefault(HOST, new HostOffers(Map.of(), Map.of(), List.of()));
+        return RouterPriorities.of(HERE, EdgeScheme.HTTPS, host);
+    }
+
+    @Test
+    void aRouterThatANodeKeepsForItselfStandsAboveThoseThatSendItsVisitorsAway() {
+        List<SharedRoute> all = shared(Map.of(OTHER, at("10.8.0.2", Offers.ranking(route(HOST), 100))));
+
+        assertThat(here(at("10.8.0.1")).below(all.getFirst())).isEqualTo(99);
+        assertThat(here(Offers.keeping(at("10.8.0.1"), HOST, "", 20)).below(all.getFirst()))
+                .isEqualTo(19);
+    }
+
+    @Test
+    void aListOfAddressesIsGuardedJustAboveItsLabel() {
+        NodeOffers here = at("10.8.0.1", Offers.allowing(route(HOST), "10.8.0.0/24"));
+        SharedRoute shop = shared(Map.of(HERE, here)).getFirst();
+
+        assertThat(here(here).guard(shop))
+                .hasValue(new RouteVariant.Guard(
+                        Offers.priority(shop.route()) + 1,
+                        new AddressTerms(List.of("10.8.0.0/24"), false, false),
+                        List.of()));
+        assertThat(here(at("10.8.0.1", route(HOST))).guard(shop)).isEmpty();
+    }
+
+    @Test
+    void whileItsContainerIsSickTheyStandJustAboveTheLabelOfThisNodeAlone() {
+        NodeOffers here = at("10.8.0.1", route(HOST));
+        List<SharedRoute> all = shared(Map.of(HERE, here, OTHER, at("10.8.0.2", route(HOST))));
+        SharedRoute shop = all.getFirst();
+        int label = Offers.priority(shop.route());
+
+        assertThat(here(here).below(shop)).isEqualTo(label - 1);
+        assertThat(here(here).above(shop)).hasValue(label + 1);
+        assertThat(here(at("10.8.0.1")).above(shop)).isEmpty();
+    }
+
+    @Test
+    void theyStayThereWhenItLeavesSoThatAContainerThatComesBackIsCheckedBeforeItServes() {
+        NodeOffers here = at("10.8.0.1", route(HOST).gone(NOW));
+        List<SharedRoute> all = shared(Map.of(HERE, here, OTHER, at("10.8.0.2", route(HOST))));
+
+        assertThat(here(here).above(all.getFirst()))
+                .hasValue(Offers.priority(all.getFirst().route()) + 1);
+    }
+
+    @Test
+    void anotherApplicationUnderTheSameRuleKeepsItsVisitors() {
+        NodeOffers here = at("10.8.0.1", route(HOST, "Host(`" + HOST + "`)", "other", 3000, NOW));
+        List<SharedRoute> all = shared(Map.of(HERE, here, OTHER, at("10.8.0.2", route(HOST))));
+
+        assertThat(here(here).above(all.getFirst())).isEmpty();
+    }
+
+    @Test
+    void aRouterAtHomeForOtherRequestsOfTheHostDoesNotOutrankAHigherLabelOfAnotherNode() {
+        String admin = "Host(`" + HOST + "`) && PathPrefix(`/admin`)";
+        NodeOffers there = at("10.8.0.2", route(HOST, admin, "admin", 80, NOW, 100));
+        NodeOffers own = Offers.keeping(at("10.8.0.1"), HOST, "Host(`" + HOST + "`)", 20);
+
+        assertThat(here(own).below(shared(Map.of(OTHER, there)).getFirst())).isEqualTo(99);
+    }
+
+    @Property
+    void routesOfAnotherNodeKeepTheirOrderAmongThoseOfThisNode(
+            @ForAll @Size(min = 2, max = 6) Set<@IntRange(min = 3, max = 12) Integer> priorities) {
+        Map<NodeName, List<OfferedRoute>> routes = Map.of(HERE, new ArrayList<>(), OTHER, new ArrayList<>());
+        int index = 0;
+        for (int priority : priorities) {
+            String rule = "Host(`" + HOST + "`) && PathPrefix(`/" + priority + "`)";
+            routes.get(index++ % 2 == 0 ? OTHER : HERE).add(route(HOST, rule, "r" + priority, 80, NOW, priority));
+        }
+        Map<NodeName, NodeOffers> offers = Map.of(
+                HERE, at("10.8.0.1", routes.get(HERE).toArray(OfferedRoute[]::new)),
+                OTHER, at("10.8.0.2", routes.get(OTHER).toArray(OfferedRoute[]::new)));
+
+        List<Integer> asOnOneHost = shared(offers).stream()
+                .sorted(Comparator.comparingInt(route -> Offers.priority(route.route())))
+                .map(route -> route.owners().containsKey(HERE)
+                        ? Offers.priority(route.route())
+                        : here(offers).below(route))
+                .toList();
+
+        assertThat(asOnOneHost).isSorted().doesNotHaveDuplicates();
+    }
+}

@@ -1,0 +1,78 @@
+package org.bolabaden.outrider.fleet.discovery.services;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.bolabaden.outrider.fleet.discovery.offers.Offers.HERE;
+import static org.bolabaden.outrider.fleet.discovery.offers.Offers.NOW;
+import static org.bolabaden.outrider.fleet.discovery.offers.Offers.OTHER;
+import static org.bolabaden.outrider.fleet.discovery.services.SharedServicesFixture.SHOP;
+import static org.bolabaden.outrider.fleet.discovery.services.SharedServicesFixture.WHOLE;
+import static org.bolabaden.outrider.fleet.discovery.services.SharedServicesFixture.fleet;
+import static org.bolabaden.outrider.fleet.discovery.services.SharedServicesFixture.label;
+import static org.bolabaden.outrider.fleet.discovery.services.SharedServicesFixture.node1;
+import static org.bolabaden.outrider.fleet.discovery.services.SharedServicesFixture.node2;
+import static org.bolabaden.outrider.fleet.discovery.services.SharedServicesFixture.node3;
+
+import java.util.List;
+import java.util.Map;
+import org.bolabaden.outrider.config.registry.Copies;
+import org.bolabaden.outrider.config.registry.NodeName;
+import org.bolabaden.outrider.fleet.discovery.offers.OfferedRoute;
+import org.bolabaden.outrider.fleet.discovery.offers.Offers;
+import org.bolabaden.outrider.fleet.discovery.services.SharedServicesFixture.Report;
+import org.bolabaden.outrider.fleet.ownership.NodeStates;
+import org.junit.jupiter.api.Test;
+
+/** The names and the order of shared routes, and which nodes count as their rivals. */
+class SharedRoutesOrderTest {
+    private static final OfferedRoute PAGES = label("pages", WHOLE, 10);
+    private static final OfferedRoute LATE = Offers.since(label("late", WHOLE, 10), NOW);
+
+    private static List<SharedRoute> shared(Report... reports) {
+        return Offers.shared(fleet(reports), NOW);
+    }
+
+    private static List<NodeName> ownersIfNode2IsOlder(Copies copies) {
+        return shared(node1(Offers.since(PAGES, NOW).with(copies)), node2(PAGES.with(copies)))
+                .getFirst()
+                .nodes();
+    }
+
+    @Test
+    void copiesTakeTurnsByAgeAndAPoolIsListedByName() {
+        assertThat(ownersIfNode2IsOlder(Copies.ONE_AT_A_TIME)).containsExactly(OTHER, HERE);
+        assertThat(ownersIfNode2IsOlder(Copies.UNSAID)).containsExactly(HERE, OTHER);
+    }
+
+    @Test
+    void routesAreSortedByNameWhateverTheirAge() {
+        assertThat(shared(node1(PAGES, Offers.since(Offers.route("blog.example.org"), NOW))))
+                .extracting(route -> route.name().value())
+                .containsExactly("blog.example.org", SHOP);
+    }
+
+    @Test
+    void aNewRouteForAllOfTheHostRenamesNoService() {
+        assertThat(shared(node1(Offers.ranking(LATE, 20)), node2(PAGES)))
+                .extracting(route -> route.name() + " on " + route.nodes().getFirst())
+                .containsExactly(SHOP + " on node2", SHOP + "_late on node1");
+    }
+
+    @Test
+    void aNodeContestsOnlyTheRouteThatItLostTheNameTo() {
+        assertThat(shared(node1(PAGES), node2(LATE), node3(Offers.since(label("notice", WHOLE, 20), NOW))))
+                .extracting(SharedRoute::contesting)
+                .containsExactly(List.of(OTHER), List.of());
+    }
+
+    @Test
+    void aDeadNodeDoesNotContestTheContainerThatReplacedIt() {
+        NodeStates dead = new NodeStates(Map.of(OTHER, NOW.minusSeconds(60)), Map.of());
+
+        assertThat(Offers.shared(fleet(node1(LATE), node2(PAGES)), dead, NOW))
+                .singleElement()
+                .satisfies(route -> {
+                    assertThat(route.nodes()).containsExactly(HERE);
+                    assertThat(route.contesting()).isEmpty();
+                });
+    }
+}

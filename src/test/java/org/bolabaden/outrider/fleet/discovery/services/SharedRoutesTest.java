@@ -1,0 +1,138 @@
+package org.bolabaden.outrider.fleet.discovery.services;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.bolabaden.outrider.fleet.discovery.offers.Offers.NOW;
+import static org.bolabaden.outrider.fleet.discovery.offers.Offers.at;
+import static org.bolabaden.outrider.fleet.discovery.offers.Offers.route;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import net.jqwik.api.ForAll;
+import net.jqwik.api.Property;
+import net.jqwik.api.constraints.IntRange;
+import net.jqwik.api.constraints.Size;
+import org.bolabaden.outrider.config.registry.NodeName;
+import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers;
+import org.bolabaden.outrider.fleet.discovery.offers.OfferedRoute;
+import org.bolabaden.outrider.fleet.discovery.offers.Offers;
+import org.junit.jupiter.api.Test;
+
+/** What all nodes serve, by what each says of itself. */
+class SharedRoutesTest {
+    private static final String SHOP = "shop.example.org";
+    private static final String RULE = "Host(`" + SHOP + "`)";
+    private static final NodeName ONE = new NodeName("node1");
+    private static final NodeName TWO = new NodeName("node2");
+
+    private static List<SharedRoute> merged(Map<NodeName, NodeOffers> words) {
+        return Offers.shared(words, NOW);
+    }
+
+    @Test
+    void theSameOnTwoNodesIsAPool() {
+        SharedRoute shop = merged(Map.of(ONE, at("10.8.0.1", route(SHOP)), TWO, at("10.8.0.2", route(SHOP))))
+                .getFirst();
+
+        assertThat(shop.name()).hasToString(SHOP);
+        assertThat(shop.nodes()).containsExactly(ONE, TWO);
+        assertThat(shop.apart()).isEmpty();
+    }
+
+    @Test
+    void somethingElseUnderTheSameRuleStaysApartAndTheFirstKeepsTheName() {
+        OfferedRoute later = route(SHOP, RULE, "other", 3000, NOW);
+        SharedRoute shop = merged(Map.of(ONE, at("10.8.0.1", later), TWO, at("10.8.0.2", route(SHOP))))
+                .getFirst();
+
+        assertThat(shop.nodes()).containsExactly(TWO);
+        assertThat(shop.apart()).containsOnlyKeys(ONE);
+    }
+
+    /** Else the third node's visitors would get round the list of one by that of the other. */
+    @Test
+    void aNodeThatLetsInOtherAddressesStaysApart() {
+        OfferedRoute listed = Offers.allowing(Offers.since(route(SHOP), NOW), "192.0.2.0/24", "10.8.0.0/24");
+        SharedRoute shop = merged(Map.of(ONE, at("10.8.0.1", listed), TWO, at("10.8.0.2", route(SHOP))))
+                .getFirst();
+
+        assertThat(shop.nodes()).containsExactly(TWO);
+        assertThat(shop.apart()).containsOnlyKeys(ONE);
+    }
+
+    @Test
+    void whatNobodyHasAnyMoreIsKnownForTenMinutesUnlessAnotherRuleHasItsHost() {
+        NodeOffers word = at("10.8.0.1", route(SHOP).gone(NOW.minusSeconds(60)));
+        assertThat(merged(Map.of(ONE, word))).singleElement().matches(SharedRoute::isGone);
+
+        OfferedRoute other = route(SHOP, RULE + " && PathPrefix(`/`)", "new", 80, NOW);
+        assertThat(merged(Map.of(ONE, word, TWO, at("10.8.0.2", other))))
+                .singleElement()
+                .matches(route -> !route.isGone());
+
+        assertThat(Offers.shared(Map.of(ONE, word), NOW.plus(Duration.ofMinutes(10))))
+                .isEmpty();
+    }
+
+    @Test
+    void aHostThatOneNodeGuardsByTlsIsNobodyElses() {
+        NodeOffers closing = new NodeOffers(
+                at("10.8.0.1").edge(),
+                at("10.8.0.1").plainEdge(),
+                at("10.8.0.1").entryPoints(),
+                List.of(),
+                List.of(SHOP),
+                List.of(),
+                Optional.empty(),
+                Optional.empty());
+
+        assertThat(merged(Map.of(ONE, closing, TWO, at("10.8.0.2", route(SHOP)))))
+                .isEmpty();
+    }
+
+    /** Some routes, of few hosts, paths, routers and times, so that they meet. */
+    private static OfferedRoute any(int number) {
+        Random random = new Random(number);
+        String host = "h" + random.nextInt(3) + ".example.org";
+        String rule =
+                "Host(`" + host + "`)" + (random.nextBoolean() ? "" : " && PathPrefix(`/p" + random.nextInt(2) + "`)");
+        OfferedRoute route =
+                route(host, rule, "r" + random.nextInt(2), 80 + random.nextInt(2), NOW.minusSeconds(random.nextInt(5)));
+        return random.nextInt(4) == 0 ? route.gone(NOW.minusSeconds(random.nextInt(900))) : route;
+    }
+
+    @Property(tries = 500)
+    void allNodesThatHeardTheSameServeTheSameAndNobodyLosesANameThatHeHas(
+            @ForAll @Size(min = 1, max = 5) List<@Size(max = 6) List<@IntRange(min = 0, max = 200) Integer>> nodes,
+            @ForAll int seed) {
+        Map<NodeName, NodeOffers> words = new LinkedHashMap<>();
+        for (int i = 0; i < nodes.size(); i++) {
+            words.put(
+                    new NodeName("node" + i),
+                    at(
+                            "10.8.0." + i,
+                            nodes.get(i).stream().map(SharedRoutesTest::any).toArray(OfferedRoute[]::new)));
+        }
+        List<NodeName> order = new ArrayList<>(words.keySet());
+        Collections.shuffle(order, new Random(seed));
+        Map<NodeName, NodeOffers> otherwise = new LinkedHashMap<>();
+        order.forEach(node -> otherwise.put(node, words.get(node)));
+
+        List<SharedRoute> shared = merged(words);
+
+        assertThat(merged(otherwise)).isEqualTo(shared);
+        assertThat(shared).extracting(SharedRoute::name).doesNotHaveDuplicates();
+        words.forEach((node, word) -> word.routes().stream()
+                .filter(route -> route.gone().isEmpty())
+                .forEach(route -> assertThat(shared)
+                        .anyMatch(one -> one.route().rule().equals(route.rule())
+                                && !one.isGone()
+                                && (one.owners().containsKey(node)
+                                        || one.apart().containsKey(node)))));
+    }
+}

@@ -1,0 +1,196 @@
+package org.bolabaden.outrider.fleet.discovery.services;
+
+import static org.bolabaden.outrider.fleet.discovery.offers.Offers.HERE;
+import static org.bolabaden.outrider.fleet.discovery.offers.Offers.NOW;
+import static org.bolabaden.outrider.fleet.discovery.offers.Offers.OTHER;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.Configuration;
+import org.bolabaden.outrider.config.registry.EdgeScheme;
+import org.bolabaden.outrider.config.registry.NodeName;
+import org.bolabaden.outrider.config.registry.NodeSettings;
+import org.bolabaden.outrider.config.registry.Registry;
+import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
+import org.bolabaden.outrider.config.registry.load.ConfigurationFiles;
+import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
+import org.bolabaden.outrider.fleet.discovery.DiscoveredState;
+import org.bolabaden.outrider.fleet.discovery.hops.HopChoices;
+import org.bolabaden.outrider.fleet.discovery.links.KnownHops;
+import org.bolabaden.outrider.fleet.discovery.links.Links;
+import org.bolabaden.outrider.fleet.discovery.offers.EdgeFacts;
+import org.bolabaden.outrider.fleet.discovery.offers.HopNeeds;
+import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers;
+import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers.HomeRouter;
+import org.bolabaden.outrider.fleet.discovery.offers.OfferedRoute;
+import org.bolabaden.outrider.fleet.discovery.offers.Offers;
+import org.bolabaden.outrider.fleet.discovery.offers.WideRouter;
+import org.bolabaden.outrider.fleet.discovery.passthrough.PassedJson;
+import org.bolabaden.outrider.fleet.ownership.NodeStates;
+import org.bolabaden.outrider.fleet.routing.HostOwners;
+import org.bolabaden.outrider.fleet.traefik.model.Rule;
+
+/** Builds what three nodes report for shop.example.org, and what node1 makes of it. */
+public final class SharedServicesFixture {
+    public static final String SHOP = "shop.example.org";
+    public static final String WHOLE = "Host(`" + SHOP + "`)";
+    public static final String ADMIN = WHOLE + " && PathPrefix(`/admin`)";
+    public static final String API = WHOLE + " && PathPrefix(`/api`)";
+    static final NodeName THIRD = new NodeName("node3");
+
+    private SharedServicesFixture() {}
+
+    /** The report of one node. */
+    public record Report(NodeName node, NodeOffers offers) {
+        public Report keeping(HomeRouter... routers) {
+            return with(List.of(routers), offers.facts());
+        }
+
+        public Report catching(WideRouter... routers) {
+            return with(List.of(routers), Links.WHOLE);
+        }
+
+        Report reaching(NodeName far, NodeName byWayOf) {
+            return with(List.of(), new Links(Set.of(far), Map.of(far, byWayOf)));
+        }
+
+        /** The node also has a TCP router for the shop's name. */
+        Report withTcpRouter() {
+            ObjectNode passed = JsonNodeFactory.instance.objectNode();
+            passed.putArray("claims")
+                    .addObject()
+                    .put("host", SHOP)
+                    .put("port", 443)
+                    .put("kind", "tcp")
+                    .put("standing", "serving")
+                    .put("router", "store@docker")
+                    .put("condition", "")
+                    .put("priority", 10)
+                    .put("entry_point", "websecure")
+                    .put("internal", false)
+                    .put("since", NOW.toEpochMilli());
+            return new Report(node, offers.with(PassedJson.read(passed)));
+        }
+
+        private Report with(List<WideRouter> wide, Links links) {
+            return with(offers.home(), Optional.of(new EdgeFacts(true, true, false, wide, List.of(), Map.of(), links)));
+        }
+
+        private Report with(List<HomeRouter> home, Optional<EdgeFacts> facts) {
+            return new Report(
+                    node,
+                    new NodeOffers(
+                            offers.edge(),
+                            offers.plainEdge(),
+                            offers.entryPoints(),
+                            offers.routes(),
+                            offers.closed(),
+                            home,
+                            offers.readTimeout(),
+                            facts,
+                            offers.passed()));
+        }
+    }
+
+    public static Report node1(OfferedRoute... routes) {
+        return new Report(HERE, Offers.at("10.8.0.1", routes));
+    }
+
+    public static Report node2(OfferedRoute... routes) {
+        return new Report(OTHER, Offers.at("10.8.0.2", routes));
+    }
+
+    public static Report node3(OfferedRoute... routes) {
+        return new Report(THIRD, Offers.at("10.8.0.3", routes));
+    }
+
+    static Map<NodeName, NodeOffers> fleet(Report... reports) {
+        return Stream.of(reports).collect(Collectors.toMap(Report::node, Report::offers));
+    }
+
+    /** A route over HTTPS that has been there for an hour. */
+    public static OfferedRoute label(String router, String rule, int priority) {
+        return Offers.route(SHOP, rule, router, 80, NOW.minusSeconds(3600), priority);
+    }
+
+    /** The same route over HTTP alone. */
+    static OfferedRoute plain(OfferedRoute route) {
+        return new OfferedRoute(
+                route.router(),
+                route.service(),
+                route.port(),
+                route.rule(),
+                route.host(),
+                route.whole(),
+                route.path(),
+                route.guard(),
+                route.http2(),
+                route.sticky(),
+                Map.of(EdgeScheme.HTTP, route.variant(EdgeScheme.HTTPS).orElseThrow()),
+                route.since(),
+                route.gone());
+    }
+
+    /** The same route behind a guard that must see the visitor's address. */
+    public static OfferedRoute guarded(OfferedRoute route, String cause) {
+        return Offers.needing(route, HopNeeds.of(HopNeeds.Level.ADDRESS, cause, true));
+    }
+
+    /** A router for HTTPS that stays at home. */
+    public static HomeRouter kept(String rule, int priority) {
+        return kept(rule, priority, EdgeScheme.HTTPS);
+    }
+
+    public static HomeRouter kept(String rule, int priority, EdgeScheme scheme) {
+        return new HomeRouter(SHOP, priority, rule, Set.of(scheme));
+    }
+
+    /** A router for HTTPS that takes every request for every host. */
+    public static WideRouter catchAll(int priority) {
+        return catchAll("HostRegexp(`.+`)", priority);
+    }
+
+    public static WideRouter catchAll(String rule, int priority) {
+        return new WideRouter("rest@file", Optional.of(Rule.asWritten(rule)), priority, EdgeScheme.HTTPS);
+    }
+
+    /** What node1 runs, with these lines added to its services.yaml. */
+    public static DiscoveredState state(Path directory, String services, Report... reports)
+            throws ConfigurationException {
+        ConfigurationDirectory files = new ConfigurationFiles(directory)
+                .with("watcher.yaml", "node: node1", "discovery: {}")
+                .with(
+                        "services.yaml",
+                        "version: 1",
+                        "nodes: {node1: {address: 10.8.0.1}, node2: {address: 10.8.0.2}, node3: {address: 10.8.0.3}}",
+                        services)
+                .read();
+        NodeSettings settings = files.settings();
+        return state(
+                new Configuration(settings, files.registry(settings), NOW),
+                new SharedServices.Input(fleet(reports), Map.of(), KnownHops.NOTHING, "", NodeStates.ALL_ALIVE));
+    }
+
+    public static DiscoveredState state(Configuration files, SharedServices.Input known) {
+        HopChoices choices = HopChoices.of(files.settings(), files.registry(), known.offers(), known.hops());
+        return DiscoveredState.of(
+                files, known, choices, shared(files.settings(), files.registry(), known, NOW), Optional.empty(), NOW);
+    }
+
+    /** Takes the steps of the routing decision that concern Traefik's labels. */
+    public static SharedServices shared(
+            NodeSettings settings, Registry files, SharedServices.Input known, Instant now) {
+        HopChoices choices = HopChoices.of(settings, files, known.offers(), known.hops());
+        HostOwners owners = HostOwners.of(files, choices.offers(), Map.of(), known.nodes(), now);
+        return SharedServices.of(
+                settings, files, known, choices, SharedRoutes.of(owners.routes(), owners.ownership(), files));
+    }
+}
