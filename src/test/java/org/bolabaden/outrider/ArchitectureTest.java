@@ -2,13 +2,15 @@ package org.bolabaden.outrider;
 
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackage;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackages;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.Dependency;
+import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.domain.JavaMethod;
 import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.domain.JavaPackage;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
@@ -24,6 +26,13 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.fleet.routing.FleetFacts;
+import org.bolabaden.outrider.fleet.routing.FleetRouting;
+import org.bolabaden.outrider.fleet.routing.RoutingMemory;
+import org.bolabaden.outrider.fleet.routing.RoutingStage;
+import org.bolabaden.outrider.plan.PlanInput;
+import org.bolabaden.outrider.plan.Planner;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
@@ -45,6 +54,26 @@ class ArchitectureTest {
      */
     private static final List<String> GROUPS =
             List.of("support", "config", "health", "fleet", "plan", "apply", "report", "sidecar", "cli");
+
+    private static final Pattern WRITING = anyOf(
+            ROOT + "support.files.(AtomicFile|DraftDirectory|DurableDirectory)",
+            "java.nio.file.Files.(write|delete|move|copy|create|set|newOutput|newBufferedWriter|newByteChannel)",
+            "java.nio.channels.FileChannel.open",
+            "java.io.(File[.](create|delete|mkdir|rename|set)|FileOutputStream|FileWriter|RandomAccessFile|PrintWriter)");
+
+    private static final Pattern EFFECTS = anyOf(
+            "java.nio.file.Files",
+            "java.nio.file.Path.toRealPath",
+            "java.nio.channels",
+            "java.io.(File|RandomAccessFile|Print)",
+            "java.net.(http|URL[.]|.*Socket[.]|NetworkInterface)",
+            "java.net.InetAddress.(getByName|getAllByName|getLocalHost|get(Canonical)?HostName|isReachable)",
+            "java.time.(Clock|InstantSource|[A-Za-z]+[.]now)",
+            "java.lang.System.(nanoTime|currentTimeMillis|getenv|getProperty)",
+            "java.lang.(Thread|Process|Runtime[.])",
+            "java.(util|security|lang)[A-Za-z.]*[Rr]andom",
+            "io.vertx",
+            ROOT + "support.observe.EventSink");
 
     @Test
     void aGroupImportsOnlyTheGroupsBeforeIt() {
@@ -105,23 +134,46 @@ class ArchitectureTest {
                 .check(CLASSES);
     }
 
+    /**
+     * A path is known only at run time, so the rule covers all writing by the fleet, the plan, the appliers and their wiring. They
+     * save their state through {@code JsonFile}, but for the three classes named here, whose files in the state directory are no JSON.
+     */
     @Test
-    void routerFileIsTheOnlyWriterOfOutridersOwnRouters() {
-        ArchRuleDefinition.noClasses()
-                .that()
-                .resideInAnyPackage(ROOT + "fleet.traefik..", ROOT + "apply.traefik..")
-                .and()
-                .haveNameNotMatching(".*[.](RouterFile|TraefikMemory)")
-                .should()
-                .callMethodWhere(
-                        DescribedPredicate.describe(
-                                "a file is written or deleted",
-                                call -> call.getTargetOwner().getSimpleName().equals("AtomicFile")
-                                        || (call.getTargetOwner().isEquivalentTo(Files.class)
-                                                && call.getName()
-                                                        .matches(
-                                                                "(write|delete|move|copy|create|newOutput|newBufferedWriter).*"))))
-                .check(CLASSES);
+    void onlyRenderAndProxyFilesWriteIntoTheProxiesDirectories() {
+        Stream<String> writers = CLASSES.stream()
+                .filter(type -> Set.of("fleet", "plan", "apply", "sidecar").contains(group(type)))
+                .filter(resideOutsideOfPackages(ROOT + "apply.render..", ROOT + "apply.proxyfiles.."))
+                .filter(type -> type.getAccessesFromSelf().stream().anyMatch(isTo(WRITING)))
+                .map(JavaClass::getSimpleName);
+
+        assertThat(writers).containsOnly("HeldCertificates", "OrderFiles", "EarlierRelease");
+    }
+
+    @Test
+    void theDecisionsReachNoFileSocketClockOrThread() {
+        JavaMethod routing = CLASSES.get(FleetRouting.class).getMethod("decide", FleetFacts.class, RoutingMemory.class);
+        JavaMethod plan = CLASSES.get(Planner.class).getMethod("plan", long.class, PlanInput.class);
+
+        assertThat(CallGraph.chains(routing, isTo(EFFECTS))).isEmpty();
+        assertThat(CallGraph.chains(plan, isTo(EFFECTS))).isEmpty();
+    }
+
+    /** The stage around the decision does save files, several calls deep. */
+    @Test
+    void theSearchForEffectsFindsThoseOfTheRoutingStage() {
+        Stream<String> chains = CLASSES.get(RoutingStage.class).getConstructors().stream()
+                .flatMap(start -> CallGraph.chains(start, isTo(EFFECTS)).stream());
+
+        assertThat(chains)
+                .anyMatch(chain -> chain.matches(".*RoutingFiles.* > AtomicFile.* > java.nio.file.Files.move.*"));
+    }
+
+    private static Predicate<JavaAccess<?>> isTo(Pattern members) {
+        return access -> members.matcher(access.getTarget().getFullName()).lookingAt();
+    }
+
+    private static Pattern anyOf(String... beginnings) {
+        return Pattern.compile(String.join("|", beginnings));
     }
 
     @Test

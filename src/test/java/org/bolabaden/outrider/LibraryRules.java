@@ -85,10 +85,14 @@ abstract class LibraryRules {
 
     @Test
     void theAppliersGetPlansOnlyByTheirSubscriptions() {
-        assertThat(subscribersOf("plans")).containsExactly("sidecar.FilesSubscriber", "sidecar.HaproxySubscriber");
+        assertThat(subscribersOf("plans"))
+                .containsExactly(
+                        "sidecar.FilesSubscriber", "sidecar.HaproxySubscriber", "sidecar.ProxyFilesSubscriber");
         assertThat(callersOf(ROOT + "apply.haproxy.RuntimeApplier", "submit"))
                 .containsExactly("sidecar.HaproxySubscriber");
         assertThat(callersOf(ROOT + "apply.render.OutputStage", "submit")).containsExactly("sidecar.FilesSubscriber");
+        assertThat(callersOf(ROOT + "apply.proxyfiles.ProxyFiles", "follow"))
+                .containsExactly("sidecar.ProxyFilesSubscriber");
     }
 
     @Test

@@ -43,9 +43,9 @@ public final class HaproxyMetrics implements ApplierListener {
         reloaded = counter(registry, "outrider.haproxy.reloads", reloads, "result", "success");
         notReloaded = counter(registry, "outrider.haproxy.reloads", reloads, "result", "failure");
         drift = counter(registry, "outrider.haproxy.drift", "Settings found changed by others and corrected.");
-        String signs = "Signs in HAProxy's counters that had a backend checked at once.";
+        String help = "Signs in HAProxy's counters that had a backend checked at once.";
         for (PassiveCheckSignal signal : PassiveCheckSignal.values()) {
-            suspicions.put(signal, counter(registry, "outrider.haproxy.suspicions", signs, "signal", signal.word()));
+            suspicions.put(signal, counter(registry, "outrider.haproxy.suspicions", help, "signal", signal.word()));
         }
         applied = Timer.builder("outrider.apply")
                 .description("From the verdict to the proof that HAProxy follows it.")

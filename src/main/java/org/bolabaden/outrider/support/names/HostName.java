@@ -99,12 +99,7 @@ public final class HostName {
         if (host.indexOf(':') < 0 || !IPV6_CHARACTERS.matcher(host).matches()) {
             return false;
         }
-        try {
-            // With a colon inside, the JDK parses a literal or throws: no look-up is made.
-            return java.net.InetAddress.getByName("[" + host + "]") != null;
-        } catch (java.net.UnknownHostException notAnAddress) {
-            return false;
-        }
+        return literal("[" + host + "]").isPresent();
     }
 
     /**

@@ -130,7 +130,7 @@ public record HopChoices(NodeName self, Map<NodeName, NodeOffers> offers, NodeAd
      */
     private NodeEntryPoint entered(NodeEntryPoint entryPoint) {
         return detour(entryPoint.node())
-                .map(way -> new NodeEntryPoint(way, entryPoint.scheme()))
+                .map(via -> new NodeEntryPoint(via, entryPoint.scheme()))
                 .orElse(entryPoint);
     }
 
@@ -390,13 +390,13 @@ public record HopChoices(NodeName self, Map<NodeName, NodeOffers> offers, NodeAd
 
     /**
      * Returns what to test through this node's own Traefik and HAProxy: the other nodes' entry points that accept the
-     * PROXY header according to {@code proofs}, each with its host names.
+     * PROXY header according to {@code results}, each with its host names.
      */
-    ListenerTests.Request listenerQuestion(Endpoint bind, Map<NodeEntryPoint, HopTestResult> proofs) {
+    ListenerTests.Request listenerQuestion(Endpoint bind, Map<NodeEntryPoint, HopTestResult> results) {
         Map<NodeEntryPoint, List<String>> hosts = new TreeMap<>();
         entryPoints()
                 .filter(entryPoint -> wantsProxy(entryPoint)
-                        && Optional.ofNullable(proofs.get(entered(entryPoint)))
+                        && Optional.ofNullable(results.get(entered(entryPoint)))
                                 .filter(HopTestResult::carries)
                                 .isPresent())
                 .forEach(entryPoint -> hosts.put(

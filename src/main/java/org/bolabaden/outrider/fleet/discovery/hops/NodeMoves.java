@@ -105,7 +105,7 @@ public record NodeMoves(
             if (fresh.filter(old::leadsToTheSamePlaceAs).isPresent()) {
                 nextReaches.put(node, fresh.get().orProvenAs(old));
             } else if (words.containsKey(node)
-                    && !old.proofs().isEmpty()
+                    && !old.results().isEmpty()
                     && fresh.filter(reach -> reach.canReplace(old)).isEmpty()
                     && !isOver(held, node, LONGEST_HOLD)) {
                 nextHeld.put(node, held.getOrDefault(node, now));
@@ -150,7 +150,7 @@ public record NodeMoves(
 
         private void keep(NodeReach old, NodeOffers nodeOffers) {
             nextReaches.put(
-                    old.node(), new NodeReach(old.node(), nodeOffers, old.addresses(), old.proofs(), old.through()));
+                    old.node(), new NodeReach(old.node(), nodeOffers, old.addresses(), old.results(), old.through()));
             words.put(old.node(), nodeOffers);
             nextHops = old.in(nextHops);
         }

@@ -29,7 +29,7 @@ public record NodeReach(
         NodeName node,
         NodeOffers said,
         List<InetAddress> addresses,
-        Map<NodeEntryPoint, HopTestResult> proofs,
+        Map<NodeEntryPoint, HopTestResult> results,
         Set<NodeEntryPoint> through) {
     /**
      * Records how a node is reached now: the addresses of its Traefik, and the results of the connection tests to these
@@ -38,13 +38,13 @@ public record NodeReach(
     static NodeReach of(NodeName node, NodeOffers said, KnownHops hops) {
         List<InetAddress> addresses = NodeAddresses.addresses(Stream.of(host(said)), hops.resolved());
         Set<String> texts = addresses.stream().map(HostResolver::text).collect(Collectors.toSet());
-        Map<NodeEntryPoint, HopTestResult> proofs = new TreeMap<>(hops.results());
-        proofs.entrySet()
-                .removeIf(proof -> !proof.getKey().node().equals(node)
-                        || !texts.contains(proof.getValue().address().host()));
+        Map<NodeEntryPoint, HopTestResult> results = new TreeMap<>(hops.results());
+        results.entrySet()
+                .removeIf(result -> !result.getKey().node().equals(node)
+                        || !texts.contains(result.getValue().address().host()));
         Set<NodeEntryPoint> through = new HashSet<>(hops.through());
-        through.retainAll(proofs.keySet());
-        return new NodeReach(node, said, addresses, proofs, through);
+        through.retainAll(results.keySet());
+        return new NodeReach(node, said, addresses, results, through);
     }
 
     private static String host(NodeOffers said) {
@@ -60,7 +60,7 @@ public record NodeReach(
      * results a moment before the node's new name or address is seen here.
      */
     NodeReach orProvenAs(NodeReach earlier) {
-        return proofs.isEmpty() ? new NodeReach(node, said, addresses, earlier.proofs, earlier.through) : this;
+        return results.isEmpty() ? new NodeReach(node, said, addresses, earlier.results, earlier.through) : this;
     }
 
     /**
@@ -69,15 +69,15 @@ public record NodeReach(
      */
     boolean canReplace(NodeReach old) {
         return !addresses.isEmpty()
-                && old.proofs.keySet().stream()
+                && old.results.keySet().stream()
                         .filter(entryPoint -> said.edge(entryPoint.scheme()).isPresent())
                         .allMatch(entryPoint -> isReady(
                                 new NodeEntryPoint(node, entryPoint.scheme()), old.through.contains(entryPoint)));
     }
 
     private boolean isReady(NodeEntryPoint entryPoint, boolean byHaproxy) {
-        return Optional.ofNullable(proofs.get(entryPoint))
-                .filter(proof -> !byHaproxy || !proof.carries() || through.contains(entryPoint))
+        return Optional.ofNullable(results.get(entryPoint))
+                .filter(result -> !byHaproxy || !result.carries() || through.contains(entryPoint))
                 .isPresent();
     }
 
@@ -94,12 +94,12 @@ public record NodeReach(
         Map<String, List<InetAddress>> resolved = new TreeMap<>(hops.resolved());
         resolved.put(node.value(), addresses);
         resolved.put(host(said), addresses);
-        Map<NodeEntryPoint, HopTestResult> allProofs = new TreeMap<>(hops.results());
-        allProofs.keySet().removeIf(entryPoint -> entryPoint.node().equals(node));
-        allProofs.putAll(proofs);
+        Map<NodeEntryPoint, HopTestResult> allResults = new TreeMap<>(hops.results());
+        allResults.keySet().removeIf(entryPoint -> entryPoint.node().equals(node));
+        allResults.putAll(results);
         Set<NodeEntryPoint> allThrough = new HashSet<>(hops.through());
         allThrough.removeIf(entryPoint -> entryPoint.node().equals(node));
         allThrough.addAll(through);
-        return new KnownHops(hops.key(), resolved, allProofs, hops.listener(), allThrough, hops.faults());
+        return new KnownHops(hops.key(), resolved, allResults, hops.listener(), allThrough, hops.faults());
     }
 }

@@ -24,7 +24,7 @@ final class PassChecks {
     // each.
     private static final Duration LONGEST_TURN = Duration.ofMinutes(10);
 
-    private final PassedPortTests proofs;
+    private final PassedPortTests tester;
     private final ContainerChecks containers = new ContainerChecks();
     private final Runnable changed;
     private final Worker worker;
@@ -36,7 +36,7 @@ final class PassChecks {
     private record Work(Map<PassedPortTests.Port, PassedPortTests.Request> questions, Set<Endpoint> containers) {}
 
     PassChecks(Set<PassedPortTests.Port> proven, EdgeWatcher edges, Runnable changed, EventSink events) {
-        this.proofs = new PassedPortTests(proven, edges, () -> worker().wake());
+        this.tester = new PassedPortTests(proven, edges, () -> worker().wake());
         this.portTests = new PassedPortTests.Results(proven, Set.of());
         this.changed = changed;
         this.worker = new Worker(
@@ -74,13 +74,13 @@ final class PassChecks {
     }
 
     private Duration check(Work now) {
-        PassedPortTests.Results nextPortTests = proofs.run(now.questions());
+        PassedPortTests.Results nextPortTests = tester.run(now.questions());
         Set<Endpoint> nextDown = containers.down(now.containers());
         if (!nextPortTests.equals(portTests) || !nextDown.equals(down)) {
             portTests = nextPortTests;
             down = nextDown;
             changed.run();
         }
-        return Collections.min(List.of(now.containers().isEmpty() ? IDLE : PACE, proofs.pause()));
+        return Collections.min(List.of(now.containers().isEmpty() ? IDLE : PACE, tester.pause()));
     }
 }
