@@ -26,9 +26,7 @@ final class OneAtATime {
      * {@code one-at-a-time}.
      */
     static List<ServerPlan> of(Service service, List<ServerPlan> servers) {
-        if (service.route()
-                .filter(route -> route.copies() == Copies.ONE_AT_A_TIME && servers.size() > 1)
-                .isEmpty()) {
+        if (service.copies() != Copies.ONE_AT_A_TIME || servers.size() < 2) {
             return servers;
         }
         Optional<ServerPlan> turn = servers.stream()

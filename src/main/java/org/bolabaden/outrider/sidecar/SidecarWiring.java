@@ -293,7 +293,7 @@ class SidecarWiring {
      */
     synchronized void reload(boolean force) {
         if (stages.registry().reload(force).isPresent()) {
-            stages.discovery().filesChanged();
+            stages.discovery().decideNow();
             follow();
             notifications.configure(stages.running());
         }

@@ -258,6 +258,73 @@ class PassThroughIT {
     }
 
     @Test
+    void statusExplainAndDrainsKnowAPassedName() {
+        PassedSites.publish(alder, "files");
+        PassedSites.awaitServed(fleet, cedar, "files", alder);
+        assertThat(cedar.outrider().run("drain", "files.example.org/alder:443").text())
+                .contains("no other backend is healthy");
+        PassedSites.publish(birch, "files");
+        Sites.awaitHeard(fleet, birch, cedar);
+        Sites.awaitHeard(fleet, birch, alder);
+        assertThat(cedar.outrider().run("explain", "files.example.org").text())
+                .containsPattern("→ alder:443 .*passed through")
+                .containsPattern("birch:443 .*stands by");
+        assertThat(cedar.outrider().run("status").text()).contains("files.example.org:443");
+
+        assertThat(cedar.outrider()
+                        .run("drain", "files.example.org/alder:443", "--wait")
+                        .exit())
+                .isZero();
+
+        assertThat(List.of(birch, cedar))
+                .allSatisfy(node -> assertThat(ask(Source.STRANGER, node, Visit.of(Sites.url("files")))
+                                .seen("node"))
+                        .isEqualTo("birch"));
+        PassedSites.awaitServed(fleet, alder, "files", birch);
+        assertThat(birch.outrider()
+                        .run("undrain", "files.example.org/alder:443")
+                        .exit())
+                .isZero();
+        PassedSites.awaitServed(fleet, cedar, "files", alder);
+    }
+
+    @Test
+    void explainNamesTraefiksReasonForARouterThatItRefuses() {
+        birch.label(
+                "typo",
+                "tcp: {routers: {typo: {rule: 'HostSNI(`typo.example.org`)', entryPoints: [https], tls: {}, service: store2}}}");
+
+        Reports.eventually(() -> assertThat(
+                        birch.outrider().run("explain", "typo.example.org").text())
+                .contains("the TCP router typo@file on birch", "entryPoint \"https\" doesn't exist"));
+        birch.unlabel("typo");
+    }
+
+    @Test
+    void withOneAtATimeTheStandbysNodePassesItsOwnVisitorsOnToo() {
+        WebServer first = alder.serveContainers(9102);
+        PassedSites.publish(alder, "books", "", "tls: {}", "127.0.0.1:9102");
+        PassedSites.awaitServed(fleet, cedar, "books", alder);
+        birch.label("turns", """
+                http:
+                  middlewares: {turns: {headers: {customRequestHeaders: {X-Outrider-Copies: one-at-a-time}}}}
+                  routers: {turns: {rule: 'Host(`books.example.org`)', entryPoints: [web], service: noop@internal, middlewares: [turns]}}
+                """);
+        PassedSites.publish(birch, "books", "", "tls: {}", PassedSites.address(birch, "books", false));
+        Reports.eventually(() ->
+                assertThat(PassedSites.entry(birch, "books").path("nodes")).hasSize(2));
+        Sites.awaitHeard(fleet, birch, alder);
+        fleet.nodes().forEach(node -> PassedSites.awaitServed(fleet, node, "books", alder));
+        assertThat(PassedSites.entry(birch, "books").path("served_by").asText()).isEqualTo("alder");
+
+        first.close();
+        fleet.nodes().forEach(node -> PassedSites.awaitServed(fleet, node, "books", birch));
+
+        alder.serveContainers(9102);
+        fleet.nodes().forEach(node -> PassedSites.awaitServed(fleet, node, "books", alder));
+    }
+
+    @Test
     void theNodeThatServicesYamlNamesGetsTheConnectionsOfAllNodes() {
         PassedSites.publish(alder, "ledger");
         PassedSites.awaitServed(fleet, cedar, "ledger", alder);

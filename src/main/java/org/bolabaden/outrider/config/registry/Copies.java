@@ -36,6 +36,14 @@ public enum Copies {
         return compareTo(other) > 0 ? this : other;
     }
 
+    /** Reads the word in a peer's report, or an empty text. An unknown word of a later release is taken for the strictest that is shared. */
+    public static Copies reported(String word) {
+        if (word.isEmpty()) {
+            return UNSAID;
+        }
+        return word.equals(POOL.word()) ? POOL : ONE_AT_A_TIME;
+    }
+
     /** Parses the value of a label. Returns empty if the value is unknown. */
     public static Optional<Copies> of(String word) {
         return Stream.of(POOL, ONE_AT_A_TIME, THIS_NODE_ONLY)

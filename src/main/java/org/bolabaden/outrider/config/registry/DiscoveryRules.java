@@ -3,7 +3,6 @@ package org.bolabaden.outrider.config.registry;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Set;
 
 /**
  * The settings in services.yaml for services that are discovered in container labels.
@@ -13,15 +12,15 @@ import java.util.Set;
  * @param harmless middlewares that, as the user declares, admit the same clients whatever address they see
  * @param schedule the schedule of the discovered services' checks
  * @param hosts the settings of individual hosts, by lower-case name
- * @param ownRouters this node's routers that Outrider's own container labels keep local; they do not come from the
- *     files
+ * @param labelled what Outrider's own labels on this node say about copies, by host name or by a router's name; it does not
+ *     come from the files
  */
 public record DiscoveryRules(
         List<String> names,
         List<String> harmless,
         Check.Schedule schedule,
         Map<String, ServedHost> hosts,
-        Set<String> ownRouters) {
+        Map<String, Copies> labelled) {
     /** The default rules: all names are shared, and checked on the default schedule. */
     public static final DiscoveryRules ALL =
             new DiscoveryRules(List.of(), NodeSettings.HealthChecks.DEFAULT.schedule());
@@ -30,13 +29,13 @@ public record DiscoveryRules(
         names = List.copyOf(names);
         harmless = List.copyOf(harmless);
         hosts = Map.copyOf(hosts);
-        ownRouters = Set.copyOf(ownRouters);
+        labelled = Map.copyOf(labelled);
     }
 
-    /** Creates the rules as services.yaml gives them, without any routers that labels keep local. */
+    /** Creates the rules as services.yaml gives them, without what labels say. */
     public DiscoveryRules(
             List<String> names, List<String> harmless, Check.Schedule schedule, Map<String, ServedHost> hosts) {
-        this(names, harmless, schedule, hosts, Set.of());
+        this(names, harmless, schedule, hosts, Map.of());
     }
 
     /** Creates rules without settings for individual hosts or middlewares. */

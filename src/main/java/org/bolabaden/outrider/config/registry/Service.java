@@ -24,6 +24,7 @@ import java.util.stream.Stream;
  *     configured
  * @param route the route of a service that was discovered in container labels; empty if its backends are configured
  * @param site what the proxy does for the service besides forwarding
+ * @param copies how the backends share the clients, as far as containers' labels say
  */
 public record Service(
         ServiceName name,
@@ -40,7 +41,9 @@ public record Service(
         List<BackendId> ownBinds,
         Optional<List<String>> middlewares,
         Optional<DiscoveredRoute> route,
-        Site site) {
+        Site site,
+        Copies copies) {
+
     public Service {
         ownBinds = List.copyOf(ownBinds);
         aliases = List.copyOf(aliases);
@@ -48,6 +51,64 @@ public record Service(
         maintenance = List.copyOf(maintenance);
         backends = List.copyOf(backends);
         middlewares = middlewares.map(List::copyOf);
+    }
+
+    /** Creates a service whose copies share the clients as its route says, if it has one. */
+    public Service(
+            ServiceName name,
+            Section section,
+            List<String> aliases,
+            OptionalInt port,
+            Balance balance,
+            Optional<CachePolicy> cache,
+            Optional<PrimarySource> primary,
+            List<ServiceName> dependsOn,
+            List<MaintenanceWindow> maintenance,
+            List<Backend> backends,
+            Optional<ServiceName> readsOf,
+            List<BackendId> ownBinds,
+            Optional<List<String>> middlewares,
+            Optional<DiscoveredRoute> route,
+            Site site) {
+        this(
+                name,
+                section,
+                aliases,
+                port,
+                balance,
+                cache,
+                primary,
+                dependsOn,
+                maintenance,
+                backends,
+                readsOf,
+                ownBinds,
+                middlewares,
+                route,
+                site,
+                route.map(DiscoveredRoute::copies).orElse(Copies.UNSAID));
+    }
+
+    /** Creates a service for containers on several nodes, with nothing but their addresses. */
+    public static Service ofContainers(
+            ServiceName name, Section section, OptionalInt port, List<Backend> backends, Copies copies) {
+        return new Service(
+                name,
+                section,
+                List.of(),
+                port,
+                Balance.ROUNDROBIN,
+                Optional.empty(),
+                Optional.empty(),
+                List.of(),
+                List.of(),
+                backends,
+                Optional.empty(),
+                List.of(),
+                Optional.empty(),
+                Optional.empty(),
+                Site.PLAIN,
+                copies);
     }
 
     /** Creates a service whose traffic is forwarded unchanged. */
@@ -122,7 +183,8 @@ public record Service(
                 conflicts,
                 middlewares,
                 route,
-                site);
+                site,
+                copies);
     }
 
     /** Returns the settings of the Redis Sentinels that name the service's primary, if it has any. */

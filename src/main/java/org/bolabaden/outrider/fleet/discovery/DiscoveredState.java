@@ -13,6 +13,7 @@ import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.BackendId;
 import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.NodeName;
+import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.ServiceName;
 import org.bolabaden.outrider.fleet.discovery.hops.EdgeAdvice;
 import org.bolabaden.outrider.fleet.discovery.hops.HopAdvice;
@@ -64,13 +65,7 @@ public record DiscoveredState(
             SharedServices shared,
             Optional<DiscoveredState> before,
             Instant now) {
-        Configuration running = shared.registry().equals(files.registry())
-                ? files
-                : before.filter(last -> last.files().equals(files))
-                        .map(DiscoveredState::running)
-                        .filter(last -> last.registry().equals(shared.registry()))
-                        .orElseGet(() -> new Configuration(
-                                files.settings(), shared.registry(), before.isEmpty() ? files.at() : now));
+        Configuration running = running(files, shared.registry(), before, now);
         return new DiscoveredState(
                 files,
                 known,
@@ -80,6 +75,17 @@ public record DiscoveredState(
                 WatchedBackend.all(shared, known.containers()),
                 EdgeCheckPace.of(shared.routes(), files.registry().discovery(), choices.self())
                         .least());
+    }
+
+    /** A configuration is dated when it changes, so that a later one is recognised by its time. */
+    private static Configuration running(
+            Configuration files, Registry all, Optional<DiscoveredState> before, Instant now) {
+        if (before.isEmpty()) {
+            return all.equals(files.registry()) ? files : new Configuration(files.settings(), all, files.at());
+        }
+        Configuration last = before.get().running();
+        boolean same = before.get().files().equals(files) && last.registry().equals(all);
+        return same ? last : new Configuration(files.settings(), all, now);
     }
 
     /** Returns the state of a node without discovery. */

@@ -23,6 +23,7 @@ import org.bolabaden.outrider.fleet.discovery.offers.OfferedRoute;
 import org.bolabaden.outrider.fleet.discovery.own.LocalOnlyRules;
 import org.bolabaden.outrider.fleet.discovery.own.NodeEdge;
 import org.bolabaden.outrider.fleet.discovery.own.OwnSharing;
+import org.bolabaden.outrider.fleet.discovery.passthrough.Outages;
 import org.bolabaden.outrider.fleet.discovery.passthrough.OwnNames;
 import org.bolabaden.outrider.fleet.discovery.passthrough.PassFleet;
 import org.bolabaden.outrider.fleet.discovery.passthrough.PassedRouting;
@@ -30,7 +31,6 @@ import org.bolabaden.outrider.fleet.discovery.services.TcpNames;
 import org.bolabaden.outrider.fleet.ownership.NameOwners;
 import org.bolabaden.outrider.fleet.ownership.NodeStates;
 import org.bolabaden.outrider.fleet.traefik.HopRouters;
-import org.bolabaden.outrider.health.drain.DrainTarget;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.names.HostResolver;
 
@@ -60,7 +60,7 @@ public final class PassedNames {
     }
 
     /** Describes the other nodes, as far as passing connections through needs it. */
-    public static PassFleet fleet(Registry files, HopChoices fleet, Set<DrainTarget> drained) {
+    public static PassFleet fleet(Registry files, HopChoices fleet, Outages outages) {
         Set<String> claimed = fleet.offers().values().stream()
                 .flatMap(PassedNames::claimedHosts)
                 .collect(Collectors.toSet());
@@ -81,7 +81,7 @@ public final class PassedNames {
                 peers,
                 refused,
                 fleet.nodes().ofAll(),
-                drained);
+                outages);
     }
 
     private static Stream<String> claimedHosts(NodeOffers nodeOffers) {

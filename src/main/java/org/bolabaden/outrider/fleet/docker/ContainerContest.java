@@ -37,6 +37,7 @@ public final class ContainerContest {
     private final Map<Integer, String> ports = new HashMap<>();
     private final SortedMap<String, ContainerPool> named = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
     private final List<NotReached> refused = new ArrayList<>();
+    private final Map<String, String> withoutPort = new HashMap<>();
 
     private ContainerContest(Registry registry, Ownership hostOwners) {
         this.registry = registry;
@@ -93,6 +94,11 @@ public final class ContainerContest {
         return List.copyOf(refused);
     }
 
+    /** Returns why containers with {@code outrider.tcp} become no service, by their node and {@link PublishedService#key}. */
+    public Map<String, String> withoutPort() {
+        return Map.copyOf(withoutPort);
+    }
+
     private void enter(ContainerPool pool) {
         PublishedService offer = pool.offer();
         if (offer.section() == Section.HTTP) {
@@ -133,6 +139,9 @@ public final class ContainerContest {
     }
 
     private void refuse(ContainerPool pool, String reason) {
+        pool.members()
+                .forEach(member ->
+                        withoutPort.put(member.node() + " " + member.offer().key(), reason));
         refused.add(new NotReached(pool.description(), "port " + pool.offer().port(), reason));
     }
 }

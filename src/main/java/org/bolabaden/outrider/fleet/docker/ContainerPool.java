@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import org.bolabaden.outrider.config.registry.Copies;
 import org.bolabaden.outrider.config.registry.NodeName;
 import org.bolabaden.outrider.fleet.ownership.NodeStates;
 
@@ -73,6 +74,20 @@ record ContainerPool(List<Member> members, Instant since) {
                         .map(member -> member.offer().since())
                         .min(Instant::compareTo)
                         .orElseThrow());
+    }
+
+    /** Returns the strictest setting for copies that any of the containers has. */
+    Copies copies() {
+        return members.stream().map(member -> member.offer().copies()).reduce(Copies.UNSAID, Copies::stricter);
+    }
+
+    /** Returns the members in the order in which they serve: the oldest first, if they serve one at a time. */
+    List<Member> inOrderOfTurns() {
+        return copies() == Copies.ONE_AT_A_TIME
+                ? members.stream()
+                        .sorted(Comparator.comparing(member -> member.offer().since()))
+                        .toList()
+                : members;
     }
 
     /** Returns the service that all containers of the pool offer. */

@@ -8,8 +8,8 @@ import java.util.OptionalInt;
 import java.util.Set;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.BackendId;
-import org.bolabaden.outrider.config.registry.Balance;
 import org.bolabaden.outrider.config.registry.Check;
+import org.bolabaden.outrider.config.registry.Copies;
 import org.bolabaden.outrider.config.registry.HttpVersion;
 import org.bolabaden.outrider.config.registry.Node;
 import org.bolabaden.outrider.config.registry.NodeName;
@@ -38,6 +38,9 @@ public record ContainerServices(Registry registry, NodeName self, Set<Integer> p
             Service service = service(name, pool);
             all.put(name, service);
             mark.append(name).append(service.port()).append(service.backends()).append(service.ownBinds());
+            if (service.copies() != Copies.UNSAID) {
+                mark.append(service.copies());
+            }
         });
         return mark.isEmpty()
                 ? registry
@@ -46,24 +49,19 @@ public record ContainerServices(Registry registry, NodeName self, Set<Integer> p
 
     private Service service(ServiceName name, ContainerPool pool) {
         PublishedService first = pool.offer();
-        List<Backend> backends =
-                pool.members().stream().map(member -> backend(name, member)).toList();
+        List<Backend> backends = pool.inOrderOfTurns().stream()
+                .map(member -> backend(name, member))
+                .toList();
         boolean bound = first.port() == 0 || ports.contains(first.port());
-        return new Service(
+        Service service = Service.ofContainers(
                 name,
                 first.section(),
-                List.of(),
                 first.port() == 0 ? OptionalInt.empty() : OptionalInt.of(first.port()),
-                Balance.ROUNDROBIN,
-                Optional.empty(),
-                Optional.empty(),
-                List.of(),
-                List.of(),
                 backends,
-                Optional.empty(),
-                bound ? List.of() : backends.stream().map(Backend::id).toList(),
-                Optional.empty(),
-                Optional.empty());
+                pool.copies());
+        return bound
+                ? service
+                : service.withPortConflicts(backends.stream().map(Backend::id).toList());
     }
 
     private Backend backend(ServiceName service, ContainerPool.Member member) {

@@ -30,6 +30,10 @@ public record KnownContainers(Map<NodeName, List<PublishedService>> services, Se
     /** The state in which no container is known. */
     public static final KnownContainers NONE = new KnownContainers(Map.of(), Set.of());
 
+    /** Why a port is not bound. */
+    public static final String PORT_TAKEN =
+            "another program listens there on this node, expected a port that is free on each";
+
     private static final String NAME = "containers.json";
     private static final JsonFile<Stored> FILE = JsonFile.of(Stored.class, "containers");
 
@@ -76,10 +80,7 @@ public record KnownContainers(Map<NodeName, List<PublishedService>> services, Se
         return services.values().stream()
                 .flatMap(List::stream)
                 .filter(service -> service.port() > 0 && !ports.contains(service.port()))
-                .map(service -> new NodeContainers.NotReached(
-                        service.name(),
-                        "port " + service.port(),
-                        "another program listens there on this node, expected a port that is free on each"));
+                .map(service -> new NodeContainers.NotReached(service.name(), "port " + service.port(), PORT_TAKEN));
     }
 
     public static KnownContainers read(Path stateDirectory) throws IOException {

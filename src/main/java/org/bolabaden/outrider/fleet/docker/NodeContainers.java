@@ -4,16 +4,17 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
+import org.bolabaden.outrider.config.registry.Copies;
 
 /**
  * The services that this node's containers publish by Outrider's own labels.
  *
  * @param offers the containers that the other nodes reach at published ports
  * @param home the containers that they cannot reach, with the reasons
- * @param withheld the host names, and routers with their provider, that this node does not share
+ * @param routers what the labels say about copies of Traefik's routers, by host name or by a router's name with its provider
  */
-public record NodeContainers(List<PublishedService> offers, List<NotReached> home, Set<String> withheld) {
+public record NodeContainers(List<PublishedService> offers, List<NotReached> home, Map<String, Copies> routers) {
     /** How long a service is remembered after its last container has gone. */
     private static final Duration KEPT = Duration.ofMinutes(10);
 
@@ -23,7 +24,7 @@ public record NodeContainers(List<PublishedService> offers, List<NotReached> hom
     public NodeContainers {
         offers = List.copyOf(offers);
         home = List.copyOf(home);
-        withheld = Set.copyOf(withheld);
+        routers = Map.copyOf(routers);
     }
 
     /**
@@ -44,6 +45,6 @@ public record NodeContainers(List<PublishedService> offers, List<NotReached> hom
                 .filter(old ->
                         old.gone().filter(gone -> gone.plus(KEPT).isBefore(now)).isEmpty())
                 .forEach(all::add);
-        return new NodeContainers(all, home, withheld);
+        return new NodeContainers(all, home, routers);
     }
 }

@@ -2,6 +2,8 @@ package org.bolabaden.outrider.fleet.docker;
 
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
@@ -10,11 +12,14 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.Copies;
 import org.bolabaden.outrider.config.registry.Section;
 import org.bolabaden.outrider.fleet.docker.Container.Port;
 import org.bolabaden.outrider.fleet.traefik.model.LabelAdapter;
 import org.bolabaden.outrider.fleet.traefik.model.Router;
 import org.bolabaden.outrider.fleet.traefik.model.Rule;
+import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 
 /**
  * Reads Outrider's own container labels. A wrong label affects only its container. Pure.
@@ -23,6 +28,7 @@ import org.bolabaden.outrider.fleet.traefik.model.Rule;
  *   <li>{@code outrider.tcp=6379}: clients reach its port 6379 at that port of every node; {@code 16379:6379} at
  *       another one
  *   <li>{@code outrider.http=shop.example.org}, or with its port behind a colon
+ *   <li>{@code outrider.copies=one-at-a-time}: a word of {@link Copies}, for all that the container serves
  *   <li>{@code outrider.enable=false}: no other node serves anything of it
  * </ul>
  *
@@ -31,6 +37,7 @@ import org.bolabaden.outrider.fleet.traefik.model.Rule;
 final class OutriderLabels {
     private static final String TCP = "outrider.tcp";
     private static final String HTTP = "outrider.http";
+    private static final String COPIES = "outrider.copies";
     private static final String ENABLE = "outrider.enable";
     private static final String PROJECT = "com.docker.compose.project";
     private static final Pattern PORTS = Pattern.compile("(?:([0-9]{1,5}):)?([0-9]{1,5})");
@@ -38,21 +45,29 @@ final class OutriderLabels {
 
     private final List<PublishedService> offers = new ArrayList<>();
     private final List<NodeContainers.NotReached> home = new ArrayList<>();
-    private final Set<String> withheld = new HashSet<>();
+    private final Map<String, Copies> routers = new HashMap<>();
 
     private OutriderLabels() {}
 
     static NodeContainers read(List<Container> containers) {
         OutriderLabels labels = new OutriderLabels();
         for (Container container : containers) {
-            if (container.label(ENABLE).orElse("true").equalsIgnoreCase("false") || !labels.understands(container)) {
-                labels.withhold(container);
-            } else {
+            boolean shared =
+                    !container.label(ENABLE).orElse("true").equalsIgnoreCase("false") && labels.understands(container);
+            Copies said = shared ? copies(container) : Copies.THIS_NODE_ONLY;
+            if (said != Copies.UNSAID) {
+                routersOf(container).forEach(name -> labels.routers.merge(name, said, Copies::stricter));
+            }
+            if (said != Copies.THIS_NODE_ONLY) {
                 container.label(TCP).ifPresent(value -> labels.tcp(container, value));
                 container.label(HTTP).ifPresent(value -> labels.http(container, value));
             }
         }
-        return new NodeContainers(labels.offers, labels.home, labels.withheld);
+        return new NodeContainers(labels.offers, labels.home, labels.routers);
+    }
+
+    private static Copies copies(Container container) {
+        return container.label(COPIES).flatMap(Copies::of).orElse(Copies.UNSAID);
     }
 
     /** Lists each label that is not understood, and returns true if there is none. */
@@ -63,11 +78,13 @@ final class OutriderLabels {
                 .sorted()
                 .toList();
         // The label is reported without its value, which may be a password.
-        unknown.forEach(label -> home.add(new NodeContainers.NotReached(
-                container.name(),
-                label,
-                "Outrider does not understand this label, so no other node serves the container; expected outrider.tcp,"
-                        + " outrider.http, or outrider.enable with true or false")));
+        unknown.forEach(
+                label -> home.add(
+                        new NodeContainers.NotReached(
+                                container.name(),
+                                label,
+                                "Outrider does not understand this label, so no other node serves the container; expected outrider.tcp,"
+                                        + " outrider.http, outrider.enable with true or false, or outrider.copies with pool, one-at-a-time or this-node-only")));
         return unknown.isEmpty();
     }
 
@@ -75,22 +92,23 @@ final class OutriderLabels {
         return !label.startsWith("outrider.")
                 || label.equals(TCP)
                 || label.equals(HTTP)
+                || (label.equals(COPIES) && Copies.of(value).isPresent())
                 || (label.equals(ENABLE) && value.equalsIgnoreCase("true"));
     }
 
-    private void withhold(Container container) {
-        Map<String, Router> routers =
-                LabelAdapter.read(container.labels()).http().routers();
-        routers.values()
+    /** Returns the hosts of the container's routers in Traefik, or a router's name where only Traefik knows its hosts. */
+    private static Set<String> routersOf(Container container) {
+        TraefikConfig labelled = LabelAdapter.read(container.labels());
+        Collection<Router> http = labelled.http().routers().values();
+        Set<String> names = new HashSet<>();
+        Stream.concat(http.stream(), labelled.tcp().routers().values().stream())
                 .forEach(router ->
-                        withheld.addAll(Rule.readOrGuess(router.ruleText()).hosts()));
-        // Only Traefik knows the hosts of a router that gets its default rule.
-        routers.values().stream()
-                .filter(router -> router.ruleText().isEmpty())
-                .forEach(router -> withheld.add(router.shortName()));
-        if (routers.isEmpty()) {
-            withheld.add(defaultRouter(container));
+                        names.addAll(Rule.readOrGuess(router.ruleText()).hosts()));
+        http.stream().filter(router -> router.ruleText().isEmpty()).forEach(router -> names.add(router.shortName()));
+        if (http.isEmpty()) {
+            names.add(defaultRouter(container));
         }
+        return names;
     }
 
     /** The name that Traefik gives the router of a container without labels for one. */
@@ -174,7 +192,7 @@ final class OutriderLabels {
     /** Offers the service, unless a registry would refuse its name or port. That fault affects only this container. */
     private void offer(Container container, String label, String value, PublishedService service) {
         if (PublishedService.canBe(service)) {
-            offers.add(service);
+            offers.add(service.with(copies(container)));
         } else {
             refuse(
                     container,

@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import org.bolabaden.outrider.config.registry.Copies;
 import org.bolabaden.outrider.config.registry.Section;
 import org.bolabaden.outrider.support.names.HostName;
 
@@ -17,6 +18,7 @@ import org.bolabaden.outrider.support.names.HostName;
  * @param project its Compose project, or "" outside of one. An empty Optional matches any project: it is used in
  *     {@code http}, where the host name says which containers belong together, and for a release that reports none
  * @param since when its node first saw it; the epoch from a release that does not report it
+ * @param copies what its labels say about copies on other nodes
  * @param unknownKeys the keys from another node's release that this release does not know; if there are any, the
  *     container is not served
  */
@@ -28,6 +30,7 @@ public record PublishedService(
         Optional<Instant> gone,
         Optional<String> project,
         Instant since,
+        Copies copies,
         List<String> unknownKeys) {
     private static final int HIGHEST_PORT = 65_535;
     private static final int LONGEST_PROJECT = 200;
@@ -37,7 +40,7 @@ public record PublishedService(
                 .map(text -> text.substring(0, Math.min(text.length(), LONGEST_PROJECT)));
     }
 
-    /** Creates a service that has no unknown keys. */
+    /** Creates a service that has no unknown keys, and says nothing about its copies. */
     public PublishedService(
             Section section,
             String name,
@@ -46,7 +49,7 @@ public record PublishedService(
             Optional<Instant> gone,
             Optional<String> project,
             Instant since) {
-        this(section, name, port, published, gone, project, since, List.of());
+        this(section, name, port, published, gone, project, since, Copies.UNSAID, List.of());
     }
 
     /** Creates a container's service that matches any Compose project, and counts as first seen at the epoch. */
@@ -106,11 +109,15 @@ public record PublishedService(
     }
 
     public PublishedService since(Instant when) {
-        return new PublishedService(section, name, port, published, gone, project, when, unknownKeys);
+        return new PublishedService(section, name, port, published, gone, project, when, copies, unknownKeys);
+    }
+
+    PublishedService with(Copies said) {
+        return new PublishedService(section, name, port, published, gone, project, since, said, unknownKeys);
     }
 
     PublishedService gone(Instant when) {
         return new PublishedService(
-                section, name, port, published, gone.or(() -> Optional.of(when)), project, since, unknownKeys);
+                section, name, port, published, gone.or(() -> Optional.of(when)), project, since, copies, unknownKeys);
     }
 }

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.bolabaden.outrider.config.registry.Copies;
 import org.bolabaden.outrider.config.registry.Section;
 import org.bolabaden.outrider.support.files.JsonKeys;
 
@@ -17,7 +18,8 @@ import org.bolabaden.outrider.support.files.JsonKeys;
  */
 public final class PublishedServicesJson {
     private static final int MOST = 10_000;
-    private static final Set<String> KEYS = Set.of("section", "name", "port", "published", "since", "project", "gone");
+    private static final Set<String> KEYS =
+            Set.of("section", "name", "port", "published", "since", "project", "gone", "copies");
 
     private PublishedServicesJson() {}
 
@@ -32,6 +34,11 @@ public final class PublishedServicesJson {
                     .put("since", service.since().toString());
             service.project().ifPresent(project -> one.put("project", project));
             service.gone().ifPresent(gone -> one.put("gone", gone.toString()));
+            // A release that does not know this key leaves the container out, and so pools no copies that must take
+            // turns.
+            if (service.copies() != Copies.UNSAID) {
+                one.put("copies", service.copies().word());
+            }
         });
     }
 
@@ -58,6 +65,7 @@ public final class PublishedServicesJson {
                                     : Optional.empty(),
                             Optional.ofNullable(one.path("project").textValue()),
                             one.has("since") ? Instant.parse(one.path("since").asText()) : Instant.EPOCH,
+                            Copies.reported(one.path("copies").asText()),
                             JsonKeys.beyond(one, KEYS)))
                     .filter(PublishedService::canBe);
         } catch (DateTimeException nonsense) {

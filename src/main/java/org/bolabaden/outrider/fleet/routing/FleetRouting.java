@@ -10,6 +10,7 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.DiscoverySettings;
 import org.bolabaden.outrider.config.registry.NodeName;
@@ -29,6 +30,7 @@ import org.bolabaden.outrider.fleet.discovery.links.KnownHops;
 import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers;
 import org.bolabaden.outrider.fleet.discovery.offers.PeerEdges;
 import org.bolabaden.outrider.fleet.discovery.passthrough.ClaimAges;
+import org.bolabaden.outrider.fleet.discovery.passthrough.Outages;
 import org.bolabaden.outrider.fleet.discovery.passthrough.OwnNames;
 import org.bolabaden.outrider.fleet.discovery.passthrough.PassedOffers;
 import org.bolabaden.outrider.fleet.discovery.passthrough.PassedRouting;
@@ -36,11 +38,12 @@ import org.bolabaden.outrider.fleet.discovery.services.NewPools;
 import org.bolabaden.outrider.fleet.discovery.services.SharedRoutes;
 import org.bolabaden.outrider.fleet.discovery.services.SharedServices;
 import org.bolabaden.outrider.fleet.docker.KnownContainers;
+import org.bolabaden.outrider.fleet.docker.LabelledRouters;
 import org.bolabaden.outrider.fleet.docker.NodeContainers;
 import org.bolabaden.outrider.fleet.docker.PublishedService;
-import org.bolabaden.outrider.fleet.docker.Withheld;
 import org.bolabaden.outrider.fleet.ownership.NodeStates;
 import org.bolabaden.outrider.fleet.traefik.OwnFiles;
+import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 import org.bolabaden.outrider.health.drain.Drain;
 import org.bolabaden.outrider.health.drain.DrainTarget;
 
@@ -50,13 +53,13 @@ import org.bolabaden.outrider.health.drain.DrainTarget;
  * <p>The steps run in one direction, and none reads the result of a later one:
  *
  * <ol>
- *   <li>This node's routers become its offers, without what its labels withhold.
+ *   <li>This node's routers become its offers, as far as its labels share them.
  *   <li>The peers' offers are added, with the ages that a node has lost.
  *   <li>The hop to each node is chosen.
  *   <li>Claims to host names compete, by Traefik's labels and by {@code outrider.http}.
  *   <li>The winners become services: first those of Outrider's labels, then those of Traefik's.
  *   <li>The names that cannot end their TLS here are passed through.
- *   <li>The small files for the proxies follow from all that.
+ *   <li>The table of names, and the small files for the proxies, follow from all that.
  * </ol>
  */
 public final class FleetRouting {
@@ -65,11 +68,13 @@ public final class FleetRouting {
     private final RoutingMemory memory;
     private final Instant now;
     private final StepResults steps;
-    private final Withheld withheld;
+    private final LabelledRouters labels;
     private final Configuration files;
     private final Members members;
 
     private record Offers(FleetOffers all, FleetAges ages) {}
+
+    private record Passed(List<PassedService> services) {}
 
     private record Awaited(boolean any) {}
 
@@ -78,11 +83,10 @@ public final class FleetRouting {
         this.memory = memory;
         this.now = facts.now();
         this.steps = new StepResults(memory.results);
-        this.withheld = memory.withheld.after(
-                facts.own().docker().map(NodeContainers::withheld).orElse(Set.of()), now);
-        List<String> names = withheld.names();
-        this.files =
-                steps.of(Configuration.class, List.of(facts.files(), names), () -> Withheld.from(facts.files(), names));
+        this.labels = memory.labels.after(
+                facts.own().docker().map(NodeContainers::routers).orElse(Map.of()), now);
+        this.files = steps.of(
+                Configuration.class, List.of(facts.files(), labels.settings()), () -> labels.addTo(facts.files()));
         this.members = steps.of(Members.class, List.of(facts.files()), () -> Members.of(facts.files()));
     }
 
@@ -90,7 +94,8 @@ public final class FleetRouting {
     public static Routing decide(FleetFacts facts, RoutingMemory memory) {
         NodeSettings settings = facts.files().settings();
         if (settings.discovery().isEmpty()) {
-            PlannedRouting planned = new PlannedRouting(OwnRouterFiles.none(settings), List.of(), false);
+            NameTable names = NameTable.of(NameTable.written(facts.files().registry()));
+            PlannedRouting planned = new PlannedRouting(names, List.of(), OwnRouterFiles.none(settings), false);
             return new Routing(facts.files(), planned, OwnReport.NONE, Optional.empty(), memory);
         }
         return new FleetRouting(facts, memory).decide();
@@ -111,7 +116,7 @@ public final class FleetRouting {
         HostOwners owners = owners(choices, offers.all(), nodes);
         LabelledServices labelled = labelled(offers.all(), owners, nodes);
         DiscoveredState state = state(labelled, moves, choices, owners, own, nodes);
-        PassedRouting passed = passed(ownNames, passedAges, labelled, choices);
+        PassedRouting passed = passed(ownNames, offers.all(), labelled, choices);
         SharedChallenges challenges = challenges(choices);
 
         OwnReport report = report(own, passed, offers);
@@ -120,10 +125,18 @@ public final class FleetRouting {
                 List.of(state),
                 () -> memory.pools.after(state.shared().routes(), now));
         SavedRouting saved = saved(offers.all(), report, labelled, pools);
-        PlannedRouting planned =
-                new PlannedRouting(ownFiles(choices, moves, challenges, passed), passed.names(), awaitsNodes(moves));
+        PlannedRouting planned = new PlannedRouting(
+                names(choices, owners, labelled, passed),
+                steps.of(
+                                Passed.class,
+                                List.of(passed, state),
+                                () -> new Passed(PassedService.all(
+                                        passed.copies(), state.running().registry(), members.self())))
+                        .services(),
+                ownFiles(choices, moves, challenges, passed),
+                awaitsNodes(moves));
         RoutingMemory next = new RoutingMemory(
-                withheld,
+                labels,
                 own,
                 passedAges,
                 offers.all(),
@@ -234,18 +247,23 @@ public final class FleetRouting {
     }
 
     private PassedRouting passed(
-            Optional<OwnNames> ownNames, ClaimAges ages, LabelledServices labelled, HopChoices choices) {
+            Optional<OwnNames> ownNames, FleetOffers offers, LabelledServices labelled, HopChoices choices) {
         Set<DrainTarget> drained =
                 facts.drains().all().stream().map(Drain::target).collect(Collectors.toSet());
+        Outages outages = new Outages(
+                drained, facts.links().dead().keySet(), facts.passing().portTests().silent());
+        Optional<PassedOffers> dated =
+                Optional.ofNullable(offers.routes().get(members.self())).map(NodeOffers::passed);
         Configuration all = labelled.files();
-        return steps.of(PassedRouting.class, List.of(ownNames, ages, all, choices, facts.passing(), drained), () -> {
+        return steps.of(PassedRouting.class, List.of(ownNames, dated, all, choices, facts.passing(), outages), () -> {
+            ClaimAges ages = ClaimAges.restored(dated.orElse(PassedOffers.NONE).claims());
             // A host that a container has won by outrider.http is not passed through, like one of services.yaml.
             boolean taken = ages.claims().stream()
                     .anyMatch(claim -> labelled.hasService(claim.name().host()));
             Optional<OwnNames> names =
                     taken ? facts.own().traefik().map(reading -> PassedNames.own(reading, all, resolved())) : ownNames;
             return PassedRouting.decide(
-                    names, ages, PassedNames.fleet(all.registry(), choices, drained), facts.passing(), now);
+                    names, ages, PassedNames.fleet(all.registry(), choices, outages), facts.passing(), now);
         });
     }
 
@@ -276,6 +294,16 @@ public final class FleetRouting {
             report.offers().ifPresent(own -> routes.put(members.self(), own));
             return new SavedRouting(routes, labelled.known(), owners);
         });
+    }
+
+    private NameTable names(HopChoices choices, HostOwners owners, LabelledServices labelled, PassedRouting passed) {
+        Optional<TraefikConfig> traefik = facts.own().traefik().map(TraefikReading::config);
+        return steps.of(
+                NameTable.class,
+                List.of(files, traefik, choices, owners, labelled, passed.names()),
+                () -> NameTable.of(Stream.concat(
+                        NameTable.written(files.registry()),
+                        new FleetRequests(choices, owners, labelled, passed.names()).all(traefik))));
     }
 
     private OwnFiles ownFiles(HopChoices choices, NodeMoves moves, SharedChallenges challenges, PassedRouting passed) {

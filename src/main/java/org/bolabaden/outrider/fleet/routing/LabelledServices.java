@@ -1,6 +1,8 @@
 package org.bolabaden.outrider.fleet.routing;
 
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.NodeName;
@@ -10,6 +12,7 @@ import org.bolabaden.outrider.fleet.docker.ContainerServices;
 import org.bolabaden.outrider.fleet.docker.HostContests;
 import org.bolabaden.outrider.fleet.docker.KnownContainers;
 import org.bolabaden.outrider.fleet.docker.NodeContainers.NotReached;
+import org.bolabaden.outrider.fleet.docker.PublishedService;
 import org.bolabaden.outrider.fleet.ownership.NodeStates;
 import org.bolabaden.outrider.fleet.ownership.Ownership;
 
@@ -20,9 +23,14 @@ import org.bolabaden.outrider.fleet.ownership.Ownership;
  * @param known the containers, and the ports that HAProxy binds for them here
  * @param notReached the labels that give no working service on this node, with the reasons
  * @param contests the hosts for which Traefik's labels ask too
+ * @param withoutPort see {@link ContainerContest#withoutPort}
  */
 record LabelledServices(
-        Configuration files, KnownContainers known, List<NotReached> notReached, HostContests contests) {
+        Configuration files,
+        KnownContainers known,
+        List<NotReached> notReached,
+        HostContests contests,
+        Map<String, String> withoutPort) {
 
     static LabelledServices of(
             Configuration files, NodeName self, KnownContainers known, Ownership ownership, NodeStates nodes) {
@@ -32,7 +40,15 @@ record LabelledServices(
                 all.equals(files.registry()) ? files : new Configuration(files.settings(), all, files.at()),
                 known,
                 Stream.concat(contest.refused().stream(), known.atTakenPorts()).toList(),
-                HostContests.of(contest.contested()));
+                HostContests.of(contest.contested()),
+                contest.withoutPort());
+    }
+
+    Optional<String> whyNotAtItsPort(NodeName node, PublishedService container) {
+        if (!known.ports().contains(container.port())) {
+            return Optional.of(KnownContainers.PORT_TAKEN);
+        }
+        return Optional.ofNullable(withoutPort.get(node + " " + container.key()));
     }
 
     boolean hasService(String host) {

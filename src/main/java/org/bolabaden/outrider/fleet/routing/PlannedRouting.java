@@ -1,19 +1,44 @@
 package org.bolabaden.outrider.fleet.routing;
 
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
-import org.bolabaden.outrider.fleet.discovery.passthrough.PassedName;
+import java.util.Map;
+import org.bolabaden.outrider.config.registry.BackendId;
+import org.bolabaden.outrider.config.registry.Registry;
+import org.bolabaden.outrider.config.registry.Service;
+import org.bolabaden.outrider.config.registry.ServiceName;
+import org.bolabaden.outrider.fleet.discovery.passthrough.PassedCopies;
 import org.bolabaden.outrider.fleet.traefik.OwnFiles;
 
 /**
  * The part of a routing decision that travels in the plan, beside the services.
  *
+ * @param names every name and port that anything asks for
+ * @param passed the passed names that this node is to serve
  * @param files the small files that are to lie beside the rendered ones
- * @param passed what this node does with the connections for each passed name
  * @param awaitsNodes true if neither this process nor an earlier one has heard a peer, or if a peer's name is not resolved yet. A file
  *     that is rendered now would lack that peer's routes
  */
-public record PlannedRouting(OwnFiles files, List<PassedName> passed, boolean awaitsNodes) {
+public record PlannedRouting(NameTable names, List<PassedService> passed, OwnFiles files, boolean awaitsNodes) {
 
-    /** The routing of a plan that is made from files alone. */
-    public static final PlannedRouting NONE = new PlannedRouting(OwnFiles.NONE, List.of(), false);
+    /** The routing of a plan that is made without a routing decision. */
+    public static final PlannedRouting NONE = new PlannedRouting(NameTable.EMPTY, List.of(), OwnFiles.NONE, false);
+
+    /** Returns the registry with the passed names added, among which a drain finds its targets. */
+    public Registry addPassedTo(Registry running) {
+        if (passed.isEmpty()) {
+            return running;
+        }
+        Map<ServiceName, Service> all = new LinkedHashMap<>(running.services());
+        passed.forEach(one -> all.putIfAbsent(one.service().name(), one.service()));
+        return running.with(all, "passed");
+    }
+
+    /** Returns the copies of all passed names, by their names as backends. */
+    public Map<BackendId, PassedCopies.Copy> passedCopies() {
+        Map<BackendId, PassedCopies.Copy> all = new HashMap<>();
+        passed.forEach(one -> one.byBackend().forEach((backend, copy) -> all.put(backend.id(), copy)));
+        return all;
+    }
 }

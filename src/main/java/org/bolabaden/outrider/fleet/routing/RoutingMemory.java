@@ -14,13 +14,13 @@ import org.bolabaden.outrider.fleet.discovery.hops.NodeMoves;
 import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers;
 import org.bolabaden.outrider.fleet.discovery.passthrough.ClaimAges;
 import org.bolabaden.outrider.fleet.discovery.services.NewPools;
+import org.bolabaden.outrider.fleet.docker.LabelledRouters;
 import org.bolabaden.outrider.fleet.docker.PublishedService;
-import org.bolabaden.outrider.fleet.docker.Withheld;
 
 /** What one decision leaves to the next. Immutable. */
 public final class RoutingMemory {
 
-    final Withheld withheld;
+    final LabelledRouters labels;
     final OwnOffers own;
     final ClaimAges passedAges;
     final FleetOffers offers;
@@ -32,7 +32,7 @@ public final class RoutingMemory {
     final StepResults.Kept results;
 
     RoutingMemory(
-            Withheld withheld,
+            LabelledRouters labels,
             OwnOffers own,
             ClaimAges passedAges,
             FleetOffers offers,
@@ -42,7 +42,7 @@ public final class RoutingMemory {
             NewPools pools,
             Optional<DiscoveredState> state,
             StepResults.Kept results) {
-        this.withheld = withheld;
+        this.labels = labels;
         this.own = own;
         this.passedAges = passedAges;
         this.offers = offers;
@@ -65,7 +65,7 @@ public final class RoutingMemory {
         Optional<NodeOffers> own = Optional.ofNullable(routes.get(members.self()));
         Map<NodeName, List<PublishedService>> containers = saved.containers().services();
         return new RoutingMemory(
-                Withheld.NONE,
+                LabelledRouters.NONE,
                 OwnOffers.restored(own, mark),
                 ClaimAges.restored(own.map(offers -> offers.passed().claims()).orElse(List.of())),
                 new FleetOffers(routes, containers, members.nodes(), Map.of()),
@@ -80,6 +80,6 @@ public final class RoutingMemory {
     /** Returns this memory without the results that only save time, for a test that they do no more than that. */
     public RoutingMemory withoutResults() {
         return new RoutingMemory(
-                withheld, own, passedAges, offers, ages, moves, ports, pools, state, StepResults.Kept.NONE);
+                labels, own, passedAges, offers, ages, moves, ports, pools, state, StepResults.Kept.NONE);
     }
 }

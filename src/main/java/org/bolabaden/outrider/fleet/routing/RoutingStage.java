@@ -131,13 +131,13 @@ public final class RoutingStage implements Stage, CauseSource {
         return routing.running();
     }
 
-    /** Decides at once, on the caller's thread, after the user's files have changed. */
-    public void filesChanged() {
+    /** Decides at once, on the caller's thread, after the user's files or the drains have changed. */
+    public void decideNow() {
         decide();
         worker.wake();
     }
 
-    /** Tells this stage that a peer sent a report, or that the drains have changed. Never blocks. */
+    /** Tells this stage that a peer sent a report. Never blocks. */
     public void heard() {
         worker.wake();
     }
@@ -253,7 +253,7 @@ public final class RoutingStage implements Stage, CauseSource {
 
     /** Returns the state of each name that any node passes through. */
     public List<PassedName> passed() {
-        return routing.planned().passed();
+        return routing.discovered().map(now -> now.passed().names()).orElse(List.of());
     }
 
     /** Returns the labels of Outrider's own that give no working service on this node, with the reasons. */
@@ -290,7 +290,11 @@ public final class RoutingStage implements Stage, CauseSource {
 
     @Override
     public List<Cause> causes(Instant now) {
-        return routing.discovered().map(details -> details.causes(now)).orElse(List.of());
+        Routing last = routing;
+        return Stream.concat(
+                        last.discovered().stream().flatMap(details -> details.causes(now).stream()),
+                        last.planned().passed().stream().flatMap(name -> name.outOfTurn(now).stream()))
+                .toList();
     }
 
     @Override

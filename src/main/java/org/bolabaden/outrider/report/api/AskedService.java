@@ -2,13 +2,20 @@ package org.bolabaden.outrider.report.api;
 
 import jakarta.ws.rs.NotFoundException;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.bolabaden.outrider.fleet.discovery.RequestTaker;
+import org.bolabaden.outrider.fleet.routing.PassedService;
 import org.bolabaden.outrider.health.drain.TargetParser;
+import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.plan.ServicePlan;
 import org.bolabaden.outrider.report.stages.Stages;
+import org.bolabaden.outrider.support.observe.PrintableText;
 
 /** Finds the service that a caller means by a name, or by a host and a path. */
 final class AskedService {
+    private static final int MOST_REFUSALS = 3;
+    private static final int LONGEST_REFUSAL = 500;
+
     private AskedService() {}
 
     /**
@@ -25,7 +32,30 @@ final class AskedService {
                     case RequestTaker.OfService service -> Optional.ofNullable(plans.get(service.name()));
                     case RequestTaker.OtherRouter router -> throw notServed(asked, router, stages);
                 }))
-                .orElseThrow(() -> new NotFoundException(TargetParser.noService(asked, stages.services())));
+                .orElseThrow(() -> new NotFoundException(
+                        TargetParser.noService(asked, stages.services()) + refusals(asked, stages)));
+    }
+
+    /** Returns the passed name that the caller means, unless a service has that name. */
+    static Optional<PassedService> passed(String asked, Stages stages) {
+        Plan plan = stages.plan();
+        if (plan.services().values().stream().anyMatch(one -> one.service().isCalled(asked))) {
+            return Optional.empty();
+        }
+        return plan.routing().passed().stream()
+                .filter(name -> name.isCalled(asked))
+                .findFirst();
+    }
+
+    /** Returns the end of a message that tells what asks for the host in vain; empty text if nothing does. */
+    private static String refusals(String asked, Stages stages) {
+        return stages.plan().routing().names().forHost(asked.replaceFirst("[:/].*", "")).stream()
+                .flatMap(
+                        row -> row.refusal().map(why -> "; " + row.description() + " asks for it, but " + why).stream())
+                .distinct()
+                .limit(MOST_REFUSALS)
+                .map(text -> PrintableText.line(text, LONGEST_REFUSAL))
+                .collect(Collectors.joining());
     }
 
     /**

@@ -107,7 +107,7 @@ public final class DrainsJson {
     static Drain drain(
             org.bolabaden.outrider.health.drain.Drain drain, Stages stages, Map<BackendId, SessionCount.Busy> busy) {
         Map<BackendId, SessionCount.Busy> servers = new TreeMap<>();
-        List<BackendId> drained = drain.target().among(stages.services());
+        List<BackendId> drained = drain.target().among(stages.drainable());
         drained.stream().filter(busy::containsKey).forEach(backend -> servers.put(backend, busy.get(backend)));
         // A node without backends has no sessions, although HAProxy says nothing of it.
         Optional<Map<BackendId, SessionCount.Busy>> open =

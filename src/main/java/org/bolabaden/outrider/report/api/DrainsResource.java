@@ -130,7 +130,7 @@ public class DrainsResource {
 
     private DrainTarget find(String text, @Nullable String kind, Drains drains) {
         TargetParser lookup =
-                new TargetParser(stages.services(), Optional.ofNullable(kind).map(DrainsResource::kind));
+                new TargetParser(stages.drainable(), Optional.ofNullable(kind).map(DrainsResource::kind));
         return switch (lookup.find(text, drains)) {
             case TargetParser.Found found -> found.target();
             case TargetParser.Unknown unknown -> throw new NotFoundException(unknown.message());

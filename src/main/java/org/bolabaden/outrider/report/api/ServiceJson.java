@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.BackendId;
 import org.bolabaden.outrider.health.probe.ProbeResult;
 import org.bolabaden.outrider.health.sentinel.PrimaryStatus;
@@ -65,7 +66,7 @@ public final class ServiceJson {
      * @param since since when it has that status
      * @param reason the verdict's rule and evidence, for people
      * @param rule which rule made the verdict: {@code first_check}, {@code fall}, {@code rise}, {@code flap},
-     *     {@code isolation}, {@code adopted}
+     *     {@code isolation}, {@code adopted}, or {@code owner} for a passed name
      * @param evidence the facts that the rule used, as they were then
      * @param flapPenalty what is left of its penalty for flapping
      * @param weight what the plan gives it
@@ -151,14 +152,19 @@ public final class ServiceJson {
     static List<Service> services(Stages stages) {
         Map<BackendId, BackendHealth> health = stages.health().snapshot();
         Proxies proxies = stages.proxies();
-        return stages.plan().services().values().stream()
-                .map(plan -> service(plan, health, proxies, stages))
+        var all = stages.plan();
+        return Stream.concat(
+                        all.services().values().stream().map(plan -> service(plan, health, proxies, stages)),
+                        all.routing().passed().stream().map(PassedServiceJson::of))
                 .toList();
     }
 
     /** Returns the service with this name, or the one that serves this host and path. */
     static Service service(String name, Stages stages) {
-        return service(AskedService.find(name, stages), stages.health().snapshot(), stages.proxies(), stages);
+        return AskedService.passed(name, stages)
+                .map(PassedServiceJson::of)
+                .orElseGet(() ->
+                        service(AskedService.find(name, stages), stages.health().snapshot(), stages.proxies(), stages));
     }
 
     private static Service service(

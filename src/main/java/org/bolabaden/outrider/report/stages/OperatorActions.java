@@ -14,12 +14,14 @@ import org.bolabaden.outrider.apply.render.OutputStatus;
 import org.bolabaden.outrider.config.registry.BackendId;
 import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.ServiceName;
+import org.bolabaden.outrider.fleet.discovery.passthrough.PassedCopies;
 import org.bolabaden.outrider.health.drain.Drain;
 import org.bolabaden.outrider.health.drain.DrainImpact;
 import org.bolabaden.outrider.health.drain.DrainRefusedException;
 import org.bolabaden.outrider.health.drain.DrainRequest;
 import org.bolabaden.outrider.health.drain.DrainTarget;
 import org.bolabaden.outrider.health.verdicts.BackendHealth;
+import org.bolabaden.outrider.health.verdicts.Verdict;
 import org.jboss.logging.Logger;
 
 /**
@@ -101,11 +103,15 @@ public record OperatorActions(Stages stages, Consumer<Boolean> taking) {
 
     private DrainImpact.World world() {
         Map<BackendId, BackendHealth> health = stages.health().snapshot();
+        Map<BackendId, PassedCopies.Copy> passed =
+                stages.discovery().routing().planned().passedCopies();
         return new DrainImpact.World(
-                stages.services(),
+                stages.drainable(),
                 id -> {
                     BackendHealth known = health.get(id);
-                    return known != null && known.verdict().up();
+                    PassedCopies.Copy copy = passed.get(id);
+                    return (known != null && known.verdict().up())
+                            || (copy != null && copy.status() == Verdict.Status.UP);
                 },
                 stages.primaries().serving());
     }
@@ -162,6 +168,7 @@ public record OperatorActions(Stages stages, Consumer<Boolean> taking) {
 
     /** Waits for a new plan, so that the operator's next query shows the change. */
     private void awaitNewPlan() {
+        stages.discovery().decideNow();
         stages.peers().publishSoon();
         long outdated = stages.planned().begun();
         stages.planner().replan();

@@ -17,6 +17,7 @@ import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.ServiceName;
 import org.bolabaden.outrider.fleet.peers.NodeReport;
 import org.bolabaden.outrider.fleet.peers.Peer;
+import org.bolabaden.outrider.fleet.routing.PassedService;
 import org.bolabaden.outrider.health.probe.FailureReason;
 import org.bolabaden.outrider.health.probe.ProbeResult;
 import org.bolabaden.outrider.health.sentinel.DataLoss;
@@ -59,8 +60,10 @@ final class PresentFacts {
         return Overview.of(new Facts(
                 now,
                 nodes(),
-                plan.services().values().stream()
-                        .map(service -> service(service, proxies.served(service)))
+                Stream.concat(
+                                plan.services().values().stream()
+                                        .map(service -> service(service, proxies.served(service))),
+                                plan.routing().passed().stream().map(this::passed))
                         .toList(),
                 planned.drains().all(),
                 stages.health().isolation(),
@@ -187,6 +190,24 @@ final class PresentFacts {
                 service.dependsOn().stream().map(ServiceName::value).toList(),
                 one.panic(),
                 deadProxy);
+    }
+
+    private Facts.OfService passed(PassedService passed) {
+        List<Facts.OfBackend> backends = passed.byBackend().entrySet().stream()
+                .map(one -> new Facts.OfBackend(
+                        one.getKey().id().endpoint().toString(),
+                        one.getKey().node().value(),
+                        one.getValue().status(),
+                        one.getValue().serves(),
+                        false,
+                        one.getValue().drained()
+                                || planned.reason(one.getKey().node()).isPresent(),
+                        now,
+                        one.getValue().why()))
+                .toList();
+        Optional<String> deadProxy = Optional.of(Facts.TRAEFIK).filter(deadProxies::containsKey);
+        return new Facts.OfService(
+                passed.service().name().value(), false, backends, List.of(), Optional.empty(), deadProxy);
     }
 
     private Facts.OfBackend backend(ServerPlan server, Proxies.Served served) {

@@ -110,6 +110,12 @@ public record Stages(
         return running().registry();
     }
 
+    /** Returns the services and the passed names, among which a drain finds its targets. */
+    public Registry drainable() {
+        Routing routing = discovery.routing();
+        return routing.planned().addPassedTo(routing.running().registry());
+    }
+
     public Plan plan() {
         return planned.plan();
     }
@@ -191,7 +197,7 @@ public record Stages(
                 health.isolation().map(Isolation::reason),
                 health.snapshot(),
                 drains.own().toldAt(Instant.now()),
-                RemainingSessionsCounter.of(drains.inForce(), running.registry(), this::busy),
+                RemainingSessionsCounter.of(drains.inForce(), drainable(), this::busy),
                 peers.fleet());
         return report.offering(own.offers(), own.containers(), deadProxies())
                 .remembering(own.ages())

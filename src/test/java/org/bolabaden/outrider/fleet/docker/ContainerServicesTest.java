@@ -2,13 +2,18 @@ package org.bolabaden.outrider.fleet.docker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.bolabaden.outrider.config.registry.Backend;
+import org.bolabaden.outrider.config.registry.Copies;
 import org.bolabaden.outrider.config.registry.NodeName;
 import org.bolabaden.outrider.config.registry.Section;
 import org.bolabaden.outrider.config.registry.Service;
@@ -17,6 +22,8 @@ import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
 import org.bolabaden.outrider.fleet.docker.Container.Port;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** From labels of Outrider's own to services. */
 class ContainerServicesTest {
@@ -61,6 +68,55 @@ class ContainerServicesTest {
                 .containsExactly("10.8.0.1:16379", "10.8.0.2:16379");
         assertThat(service.hasLocal()).isTrue();
         assertThat(service.ownBinds()).isEmpty();
+    }
+
+    @Test
+    void ifOneCopySaysOneAtATimeTheOldestComesFirstAlsoInAPeersReport() throws Exception {
+        Port port = port(6379, 16379, "");
+        PublishedService younger =
+                labelled("outrider.tcp", "6379", port).offers().getFirst().since(Instant.EPOCH.plusSeconds(60));
+        ArrayNode report = JsonNodeFactory.instance.arrayNode();
+        PublishedServicesJson.write(
+                OutriderLabels.read(List.of(new Container(
+                                "cache",
+                                "web-cache-1",
+                                "redis",
+                                Map.of("outrider.tcp", "6379", "outrider.copies", "One-at-a-time"),
+                                List.of(port),
+                                false,
+                                Optional.empty())))
+                        .offers(),
+                report);
+
+        Service service = merged(Map.of(ONE, List.of(younger), TWO, PublishedServicesJson.read(report)))
+                .service(new ServiceName("cache"))
+                .orElseThrow();
+
+        assertThat(service.copies()).isEqualTo(Copies.ONE_AT_A_TIME);
+        assertThat(service.backends()).extracting(Backend::node).containsExactly(TWO, ONE);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "this-node-only, THIS_NODE_ONLY, 0, 0",
+        "one-by-one, THIS_NODE_ONLY, 0, 1",
+        "one-at-a-time, ONE_AT_A_TIME, 1, 0",
+        "pool, POOL, 1, 0"
+    })
+    void theWordForCopiesHoldsForAllThatAContainerServesAndAnUnknownOneKeepsItAtHome(
+            String word, Copies meant, int offers, int refused) {
+        Map<String, String> labels = Map.of(
+                "outrider.copies", word,
+                "outrider.tcp", "6379",
+                "traefik.http.routers.ui.rule", "Host(`ui.example.org`)",
+                "traefik.tcp.routers.db.rule", "HostSNI(`db.example.org`)");
+
+        NodeContainers own = OutriderLabels.read(List.of(new Container(
+                "cache", "cache", "redis", labels, List.of(port(6379, 16379, "")), false, Optional.empty())));
+
+        assertThat(own.routers()).isEqualTo(Map.of("ui.example.org", meant, "db.example.org", meant));
+        assertThat(own.offers()).hasSize(offers);
+        assertThat(own.home()).hasSize(refused);
     }
 
     /** HAProxy would refuse all of a file that has a port which another program holds. */
@@ -129,7 +185,7 @@ class ContainerServicesTest {
                 Optional.empty())));
 
         assertThat(own.offers()).isEmpty();
-        assertThat(own.withheld()).containsExactly("dozzle.example.org");
+        assertThat(Contests.withheld(own)).containsExactly("dozzle.example.org");
     }
 
     @Test
@@ -142,9 +198,8 @@ class ContainerServicesTest {
     private static Set<String> withheld(Map<String, String> others) {
         Map<String, String> labels = new HashMap<>(others);
         labels.put("outrider.enable", "false");
-        return OutriderLabels.read(
-                        List.of(new Container("logs", "logs", "logs", labels, List.of(), false, Optional.empty())))
-                .withheld();
+        return Contests.withheld(OutriderLabels.read(
+                List.of(new Container("logs", "logs", "logs", labels, List.of(), false, Optional.empty()))));
     }
 
     @Test
@@ -155,6 +210,6 @@ class ContainerServicesTest {
         NodeContainers own = OutriderLabels.read(
                 List.of(new Container("logs", "logs", "logs", labels, List.of(), false, Optional.empty())));
 
-        assertThat(own.withheld()).containsExactlyInAnyOrder("a.example.org", "b.example.org");
+        assertThat(Contests.withheld(own)).containsExactlyInAnyOrder("a.example.org", "b.example.org");
     }
 }

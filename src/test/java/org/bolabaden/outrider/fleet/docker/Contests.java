@@ -3,6 +3,9 @@ package org.bolabaden.outrider.fleet.docker;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.bolabaden.outrider.config.registry.Copies;
 import org.bolabaden.outrider.config.registry.NodeName;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.fleet.ownership.NodeStates;
@@ -19,6 +22,13 @@ final class Contests {
                 offers,
                 HostOwners.of(files, Map.of(), offers, nodes, Instant.EPOCH).ownership(),
                 nodes);
+    }
+
+    /** Returns the host names, and routers with their provider, that the labels keep to their node. */
+    static Set<String> withheld(NodeContainers own) {
+        return own.routers().keySet().stream()
+                .filter(name -> own.routers().get(name) == Copies.THIS_NODE_ONLY)
+                .collect(Collectors.toSet());
     }
 
     static Registry served(ContainerServices services, Map<NodeName, List<PublishedService>> offers) {

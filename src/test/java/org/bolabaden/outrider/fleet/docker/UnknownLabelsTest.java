@@ -46,7 +46,7 @@ class UnknownLabelsTest {
         NodeContainers read = shop(label, value);
 
         assertThat(read.offers()).isEmpty();
-        assertThat(read.withheld()).containsExactly("admin.example.org");
+        assertThat(Contests.withheld(read)).containsExactly("admin.example.org");
         assertThat(read.home())
                 .singleElement()
                 .satisfies(one -> assertThat(one.label()).isEqualTo(label));

@@ -19,15 +19,18 @@ import org.bolabaden.outrider.config.registry.NodeMark;
 import org.bolabaden.outrider.config.registry.NodeName;
 import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
+import org.bolabaden.outrider.fleet.discovery.TraefikReading;
 import org.bolabaden.outrider.fleet.discovery.links.KnownHops;
 import org.bolabaden.outrider.fleet.discovery.links.Links;
 import org.bolabaden.outrider.fleet.discovery.offers.Offers;
 import org.bolabaden.outrider.fleet.discovery.passthrough.PassFacts;
 import org.bolabaden.outrider.fleet.docker.NodeContainers;
 import org.bolabaden.outrider.fleet.docker.PublishedService;
+import org.bolabaden.outrider.fleet.traefik.TraefikPoller;
+import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 import org.bolabaden.outrider.health.drain.Drains;
 
-/** One of node1 and node2, which decides from what the test tells it. It has Docker and no Traefik. */
+/** One of node1 and node2, which decides from what the test tells it. */
 final class DecidingNode {
 
     private final NodeName name;
@@ -35,15 +38,22 @@ final class DecidingNode {
     private final Map<NodeName, OwnReport> heard = new HashMap<>();
     private Map<NodeName, Instant> dead = Map.of();
     private Optional<NodeContainers> docker = Optional.empty();
+    private Optional<TraefikReading> traefik = Optional.empty();
     private RoutingMemory memory;
 
     /** Starts the node without state. */
     DecidingNode(NodeName name, Path directory, Instant now) throws IOException, ConfigurationException {
+        this(name, directory, now, "");
+    }
+
+    /** Starts the node without state, and with these lines added to its services.yaml. */
+    DecidingNode(NodeName name, Path directory, Instant now, String services)
+            throws IOException, ConfigurationException {
         Files.writeString(
                 directory.resolve("watcher.yaml"), "node: " + name + "\ndiscovery: {docker: /run/docker.sock}\n");
         Files.writeString(
                 directory.resolve("services.yaml"),
-                "version: 1\nnodes: {node1: {address: 10.8.0.1}, node2: {address: 10.8.0.2}}\n");
+                "version: 1\nnodes: {node1: {address: 10.8.0.1}, node2: {address: 10.8.0.2}}\n" + services);
         ConfigurationDirectory read = new ConfigurationDirectory(directory, Map.of());
         this.name = name;
         this.files = new Configuration(read.settings(), read.registry(read.settings()), now);
@@ -56,8 +66,14 @@ final class DecidingNode {
         return this;
     }
 
+    DecidingNode reads(TraefikConfig config) {
+        traefik = Optional.of(TraefikReading.of(
+                1, config, Optional.empty(), TraefikPoller.edge(files), files.settings(), () -> false));
+        return this;
+    }
+
     DecidingNode runs(PublishedService... containers) {
-        docker = Optional.of(new NodeContainers(List.of(containers), List.of(), Set.of()));
+        docker = Optional.of(new NodeContainers(List.of(containers), List.of(), Map.of()));
         return this;
     }
 
@@ -79,7 +95,7 @@ final class DecidingNode {
     Routing decides(Instant now) {
         FleetFacts facts = new FleetFacts(
                 files,
-                new FleetFacts.OwnNode(Optional.empty(), docker, Set.of(5432), "", true, OptionalInt.empty()),
+                new FleetFacts.OwnNode(traefik, docker, Set.of(5432), "", true, OptionalInt.empty()),
                 new PeerFacts(part(OwnReport::offers), part(OwnReport::containers), part(OwnReport::ages)),
                 new FleetFacts.LinkFacts(KnownHops.NOTHING, Links.WHOLE, dead),
                 PassFacts.NONE,

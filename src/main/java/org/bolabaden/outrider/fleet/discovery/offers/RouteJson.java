@@ -131,7 +131,8 @@ public final class RouteJson {
                     from.has("gone")
                             ? Optional.of(Instant.parse(from.path("gone").asText()))
                             : Optional.empty());
-            return Optional.of(route.with(copies(from.path("notes").path("copies"))))
+            return Optional.of(route.with(
+                            Copies.reported(from.path("notes").path("copies").asText())))
                     .filter(OfferLimits::canBe);
         } catch (IllegalArgumentException | DateTimeException nonsense) {
             return Optional.empty();
@@ -143,17 +144,6 @@ public final class RouteJson {
             return RouteGuard.NONE;
         }
         return route.at("/notes/guard").asText().equals(RouteGuard.LOGIN.word()) ? RouteGuard.LOGIN : RouteGuard.OTHER;
-    }
-
-    /**
-     * Reads a route's {@code X-Outrider-Copies} setting. An unknown value from a later release counts as
-     * {@code one-at-a-time}, the strictest that a shared route can have.
-     */
-    private static Copies copies(JsonNode word) {
-        if (word.isMissingNode()) {
-            return Copies.UNSAID;
-        }
-        return word.asText().equals(Copies.POOL.word()) ? Copies.POOL : Copies.ONE_AT_A_TIME;
     }
 
     private static Map<EdgeScheme, OfferedVariant> variants(JsonNode route) {

@@ -27,10 +27,12 @@ record CopiesLabels(Map<String, Copies> said, Map<String, String> kept) {
                 .anyMatch(middleware -> settingOf(middleware).findAny().isPresent());
         ChainResolver chains = new ChainResolver(config);
         for (Router router : config.http().routers().values()) {
-            if (rules.ownRouters().contains(router.shortName())) {
+            Copies labelled = rules.labelled().getOrDefault(router.shortName(), Copies.UNSAID);
+            labels.say(hosts(router), labelled);
+            if (labelled == Copies.THIS_NODE_ONLY) {
                 labels.keep(
                         router,
-                        "its container has outrider.enable=false, or a label that Outrider does not understand");
+                        "its container has outrider.enable=false or outrider.copies=this-node-only, or a label that Outrider does not understand");
             } else if (anySays && router.enabled() && router.parentRefs().isEmpty()) {
                 // If several middlewares set X-Outrider-Copies, the last wins, as with any header. So a router's own
                 // middleware overrules that of its entry point.
@@ -41,6 +43,7 @@ record CopiesLabels(Map<String, Copies> said, Map<String, String> kept) {
                                 .ifPresent(setting -> labels.take(router, setting)));
             }
         }
+        rules.labelled().forEach((host, labelled) -> labels.say(Set.of(host), labelled));
         return labels;
     }
 
@@ -61,7 +64,13 @@ record CopiesLabels(Map<String, Copies> said, Map<String, String> kept) {
         } else if (copies.get() == Copies.THIS_NODE_ONLY) {
             keep(router, label + ": " + Copies.THIS_NODE_ONLY.word());
         } else {
-            hosts(router).forEach(host -> said.merge(host, copies.get(), Copies::stricter));
+            say(hosts(router), copies.get());
+        }
+    }
+
+    private void say(Set<String> hosts, Copies setting) {
+        if (setting != Copies.UNSAID && setting != Copies.THIS_NODE_ONLY) {
+            hosts.forEach(host -> said.merge(host, setting, Copies::stricter));
         }
     }
 

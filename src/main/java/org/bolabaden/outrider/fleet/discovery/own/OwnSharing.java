@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.Copies;
 import org.bolabaden.outrider.fleet.discovery.offers.NodeAddresses;
 import org.bolabaden.outrider.fleet.discovery.passthrough.SharingPolicy;
 import org.bolabaden.outrider.fleet.ownership.NameOwners;
@@ -19,6 +20,11 @@ public record OwnSharing(LocalOnlyRules local, NameOwners owners, NodeAddresses 
     @Override
     public Optional<String> whyOwn(String host) {
         return local.ofHost(host).or(() -> owners.whyNot(host, local.self()));
+    }
+
+    @Override
+    public Copies copies(String host) {
+        return local.copies().ofHost(host);
     }
 
     @Override

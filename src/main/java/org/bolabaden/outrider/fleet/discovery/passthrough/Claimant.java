@@ -26,6 +26,10 @@ record Claimant(NodeName node, PassFleet.Peer peer, NameClaim claim) {
                         port == SniName.VISITORS ? edge : new Endpoint(edge.host(), port), port));
     }
 
+    boolean precedes(NodeName other, NameClaim its) {
+        return FIRST.compare(this, new Claimant(other, peer, its)) < 0;
+    }
+
     boolean is(NameClaim.Standing standing) {
         return claim.standing() == standing;
     }

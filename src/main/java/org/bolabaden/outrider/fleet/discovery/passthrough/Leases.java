@@ -169,6 +169,12 @@ public record Leases(long serial, List<Lease> asked, List<Lease> ending, List<Le
                 .collect(Collectors.groupingBy(Lease::name, Collectors.mapping(Lease::node, Collectors.toSet())));
     }
 
+    /** Returns true if Traefik may still have a router to that owner, which this node no longer wants. */
+    boolean isEnding(SniName name, NodeName owner) {
+        return ending.stream()
+                .anyMatch(lease -> lease.name().equals(name) && lease.node().equals(owner));
+    }
+
     /**
      * Returns the peers that may pass connections for this server name here after getting them from a third node. While
      * there are any, this node must not pass them on, since a connection crosses three nodes at most.

@@ -3,11 +3,13 @@ package org.bolabaden.outrider.fleet.discovery.passthrough;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.Copies;
 
 /**
  * Decides what this node does with the connections for one name. Pure.
  *
- * <p>A node that has the name serves it. Any other node sends all connections to one owner, and to the next one when
+ * <p>A node that has the name serves it, unless the labels say {@code one-at-a-time}.
+ * Any other node sends all connections to one owner, and to the next one when
  * that fails. They are never spread, since twins behind a TCP router are often databases.
  *
  * @param others the other nodes that claim the name, in the order of preference
@@ -34,10 +36,37 @@ record NameChoice(SniName name, Optional<NameClaim> own, List<Claimant> others, 
      * certificates is always served by its local container.
      */
     boolean isServedHere() {
-        return own.filter(claim -> !(claim.standing() == NameClaim.Standing.DOWN || fleet.isRefused(fleet.self(), name))
-                        || claim.kind() == NameClaim.Kind.CLIENT_CERTIFICATE
-                        || others.stream().noneMatch(other -> other.is(NameClaim.Standing.SERVING)))
-                .isPresent();
+        return !isStandingBy()
+                && own.filter(claim ->
+                                !(claim.standing() == NameClaim.Standing.DOWN || fleet.isRefused(fleet.self(), name))
+                                        || claim.kind() == NameClaim.Kind.CLIENT_CERTIFICATE
+                                        || others.stream().noneMatch(other -> other.is(NameClaim.Standing.SERVING)))
+                        .isPresent();
+    }
+
+    /** Returns the strictest setting for copies that any claimant has. */
+    Copies copies() {
+        return Stream.concat(own.stream(), others.stream().map(Claimant::claim))
+                .map(NameClaim::copies)
+                .reduce(Copies.UNSAID, Copies::stricter);
+    }
+
+    /** Returns the copies that serve before this node's, if the labels say {@code one-at-a-time}. */
+    List<Claimant> earlierInTurn() {
+        if (own.filter(NameClaim::isShared).isEmpty() || copies() != Copies.ONE_AT_A_TIME) {
+            return List.of();
+        }
+        return shared().filter(other ->
+                        other.is(NameClaim.Standing.SERVING) && !fleet.outages().isUnreachable(other))
+                .filter(other -> other.precedes(fleet.self(), own.orElseThrow()))
+                .toList();
+    }
+
+    /** Traefik prefers a local HTTP router to any TCP router, so a copy with client certificates cannot stand by. */
+    private boolean isStandingBy() {
+        return own.filter(claim -> claim.kind() == NameClaim.Kind.TCP && claim.standing() == NameClaim.Standing.SERVING)
+                        .isPresent()
+                && !earlierInTurn().isEmpty();
     }
 
     /**
@@ -84,6 +113,9 @@ record NameChoice(SniName name, Optional<NameClaim> own, List<Claimant> others, 
     List<Claimant> wanted() {
         if (isServedHere() || whyNotPassed().isPresent()) {
             return List.of();
+        }
+        if (isStandingBy()) {
+            return earlierInTurn();
         }
         List<Claimant> serving =
                 shared().filter(other -> other.is(NameClaim.Standing.SERVING)).toList();

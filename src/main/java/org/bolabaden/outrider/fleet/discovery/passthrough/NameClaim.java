@@ -2,6 +2,7 @@ package org.bolabaden.outrider.fleet.discovery.passthrough;
 
 import java.time.Instant;
 import java.util.List;
+import org.bolabaden.outrider.config.registry.Copies;
 import org.bolabaden.outrider.fleet.traefik.model.Rule;
 
 /**
@@ -12,6 +13,7 @@ import org.bolabaden.outrider.fleet.traefik.model.Rule;
  * @param entryPoint the node's name for the entry point
  * @param internal whether that entry point is bound to a private address, and is not the one for visitors
  * @param guards the address lists and other guards of these routers as a sorted list of texts; equal for twins
+ * @param copies what its labels say about copies on other nodes
  */
 public record NameClaim(
         SniName name,
@@ -23,7 +25,8 @@ public record NameClaim(
         String entryPoint,
         boolean internal,
         Instant since,
-        List<String> guards) {
+        List<String> guards,
+        Copies copies) {
     public NameClaim {
         guards = List.copyOf(guards);
     }
@@ -78,6 +81,7 @@ public record NameClaim(
     }
 
     public NameClaim with(Standing other, Instant first) {
-        return new NameClaim(name, kind, other, router, condition, priority, entryPoint, internal, first, guards);
+        return new NameClaim(
+                name, kind, other, router, condition, priority, entryPoint, internal, first, guards, copies);
     }
 }

@@ -3,10 +3,12 @@ package org.bolabaden.outrider.fleet.discovery.passthrough;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.NodeName;
 import org.bolabaden.outrider.fleet.discovery.links.PassedPortTests;
 import org.bolabaden.outrider.fleet.traefik.PassedRouters;
+import org.bolabaden.outrider.health.verdicts.Verdict;
 
 /**
  * Makes the pass-through routers for one TLS server name. They lead only to an owner that has passed the connection
@@ -15,6 +17,7 @@ import org.bolabaden.outrider.fleet.traefik.PassedRouters;
  * @param granted the owners whose lease this node has
  */
 record NameRouting(NameChoice choice, Leases leases, Set<NodeName> granted, PassedPortTests.Results portTests) {
+    private static final String CONTAINER_DOWN = "its container does not take connections";
 
     /**
      * Returns the owner that gets the connections: the first one that answers. If none does, the first is kept, since
@@ -131,11 +134,78 @@ record NameRouting(NameChoice choice, Leases leases, Set<NodeName> granted, Pass
                         owner.claim().rule(),
                         nodes,
                         target().map(Claimant::node),
-                        target().isPresent() ? "" : choice.whyNotPassed().orElseGet(this::lacking)));
+                        target().isPresent()
+                                ? ""
+                                : choice.whyNotPassed()
+                                        .orElseGet(() -> lacking(choice.wanted().getFirst()))));
     }
 
-    private String lacking() {
-        Claimant owner = choice.wanted().getFirst();
+    /** Returns the state of each copy; empty if the name stays at home, or this node is not set up to pass it on. */
+    Optional<PassedCopies> copies() {
+        Optional<NameClaim> own = choice.own().filter(NameClaim::isShared);
+        if (own.isEmpty() && (choice.own().isPresent() || choice.whyNotPassed().isPresent())) {
+            return Optional.empty();
+        }
+        Optional<NodeName> chosen = target().map(Claimant::node);
+        List<PassedCopies.Copy> all = Stream.concat(
+                        own.map(claim -> ownCopy(claim, chosen.isEmpty())).stream(),
+                        choice.others().stream()
+                                .filter(other -> other.claim().isShared())
+                                .map(other -> copy(other, chosen)))
+                .toList();
+        Optional<String> outOfTurn = chosen.isPresent()
+                ? Optional.empty()
+                : choice.earlierInTurn().stream().findFirst().map(this::whyOutOfTurn);
+        return all.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new PassedCopies(choice.name(), choice.copies(), all, outOfTurn));
+    }
+
+    private PassedCopies.Copy ownCopy(NameClaim claim, boolean chosen) {
+        NodeName self = choice.fleet().self();
+        boolean drained = choice.fleet().outages().isDrained(self, choice.name());
+        boolean down = claim.standing() == NameClaim.Standing.DOWN && !drained;
+        return new PassedCopies.Copy(
+                self,
+                down ? Verdict.Status.DOWN : Verdict.Status.UP,
+                drained,
+                chosen,
+                chosen && claim.kind() == NameClaim.Kind.TCP,
+                down ? CONTAINER_DOWN : "Traefik has the router " + claim.router());
+    }
+
+    private PassedCopies.Copy copy(Claimant owner, Optional<NodeName> chosen) {
+        Outages outages = choice.fleet().outages();
+        boolean drained = outages.isDrained(owner.node(), choice.name());
+        boolean gets = chosen.equals(Optional.of(owner.node()));
+        boolean inUse = gets || leases.isEnding(choice.name(), owner.node());
+        BiFunction<Verdict.Status, String, PassedCopies.Copy> copy =
+                (health, why) -> new PassedCopies.Copy(owner.node(), health, drained, gets, inUse, why);
+        if (outages.isUnreachable(owner)) {
+            return copy.apply(Verdict.Status.DOWN, "the Traefik of " + owner.node() + " does not answer");
+        }
+        if (owner.is(NameClaim.Standing.DOWN) && !drained) {
+            return copy.apply(Verdict.Status.DOWN, CONTAINER_DOWN);
+        }
+        if (chosen.isEmpty() && choice.own().isEmpty() && choice.wanted().contains(owner)) {
+            return copy.apply(Verdict.Status.UNVERIFIED, lacking(owner));
+        }
+        return copy.apply(
+                Verdict.Status.UP,
+                owner.node() + " reports its router " + owner.claim().router());
+    }
+
+    private String whyOutOfTurn(Claimant first) {
+        if (choice.own()
+                .filter(claim -> claim.kind() == NameClaim.Kind.CLIENT_CERTIFICATE)
+                .isPresent()) {
+            return "Traefik gives a host with client certificates to its own node's container, although the copy on "
+                    + first.node() + " is older";
+        }
+        return choice.whyNotPassed().orElseGet(() -> lacking(first));
+    }
+
+    private String lacking(Claimant owner) {
         if (!isIn(portTests.trusting(), owner)) {
             return unproven(owner);
         }

@@ -94,7 +94,8 @@ public final class OwnNames {
                                 .flatMap(faults::guards)
                                 .distinct()
                                 .sorted()
-                                .toList()));
+                                .toList(),
+                        policy.copies(host)));
         containers.put(
                 name, routers.stream().flatMap(faults::containers).distinct().toList());
         routers.stream()

@@ -7,7 +7,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.config.registry.NodeName;
-import org.bolabaden.outrider.health.drain.DrainTarget;
 import org.bolabaden.outrider.support.names.Endpoint;
 
 /**
@@ -18,7 +17,6 @@ import org.bolabaden.outrider.support.names.Endpoint;
  * @param refused for each node, including this one, the hosts that it claims but that services.yaml or a node's name
  *     gives to others
  * @param addresses the addresses of all nodes
- * @param drained the targets of the drains in force
  */
 public record PassFleet(
         NodeName self,
@@ -26,7 +24,7 @@ public record PassFleet(
         Map<NodeName, Peer> peers,
         Map<NodeName, Set<String>> refused,
         List<String> addresses,
-        Set<DrainTarget> drained) {
+        Outages outages) {
 
     /**
      * Another node, with the TLS server names that it offers for passing through.
@@ -41,12 +39,6 @@ public record PassFleet(
 
     boolean isRefused(NodeName node, SniName name) {
         return refused.getOrDefault(node, Set.of()).contains(name.host());
-    }
-
-    boolean isDrained(NodeName node, SniName name) {
-        return !drained.isEmpty()
-                && (drained.contains(new DrainTarget.OfNode(node))
-                        || drained.contains(new DrainTarget.OfBackend(name.at(node))));
     }
 
     Map<NodeName, Leases> leases() {
@@ -65,7 +57,7 @@ public record PassFleet(
                         .map(claim -> new Claimant(
                                 peer.getKey(),
                                 peer.getValue(),
-                                isDrained(peer.getKey(), claim.name()) ? claim.down() : claim)))
+                                outages.isDrained(peer.getKey(), claim.name()) ? claim.down() : claim)))
                 .sorted(Claimant.FIRST)
                 .collect(Collectors.groupingBy(claimant -> claimant.claim().name()));
     }

@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.Copies;
 import org.bolabaden.outrider.config.registry.NodeName;
 import org.bolabaden.outrider.fleet.discovery.links.PassedPortTests;
 import org.bolabaden.outrider.fleet.traefik.PassedRouters;
@@ -24,7 +25,7 @@ final class PassPlan {
     private final List<NameChoice> choices;
 
     /** The pass-through routers for Traefik, and the state of each TLS server name as shown to the operator. */
-    record Outcome(PassedRouters routers, List<PassedName> names) {}
+    record Outcome(PassedRouters routers, List<PassedName> names, List<PassedCopies> copies) {}
 
     PassPlan(OwnNames local, List<NameClaim> claims, PassFleet fleet) {
         this.local = local;
@@ -72,7 +73,7 @@ final class PassPlan {
                                         new PassedPortTests.Request(
                                                 other.peer().settings(),
                                                 other.peer().quiet(),
-                                                choice.wanted().size() > 1),
+                                                choice.wanted().size() > 1 || choice.copies() == Copies.ONE_AT_A_TIME),
                                         (one, more) -> one.watched() ? one : more))));
         return questions;
     }
@@ -90,12 +91,14 @@ final class PassPlan {
         Map<SniName, PassedRouters.Tcp> tcp = new TreeMap<>();
         List<PassedRouters.Misdirected> misdirected = new ArrayList<>();
         List<PassedName> names = new ArrayList<>();
+        List<PassedCopies> copies = new ArrayList<>();
         for (NameChoice choice : choices) {
             NameRouting routing =
                     new NameRouting(choice, leases, usable.getOrDefault(choice.name(), Set.of()), portTests);
             routing.router().ifPresent(router -> tcp.put(choice.name(), router));
             routing.misdirected().ifPresent(misdirected::add);
             routing.shown().ifPresent(names::add);
+            routing.copies().ifPresent(copies::add);
         }
         leases.granted()
                 .forEach(grant -> closing(grant.name()).ifPresent(router -> tcp.putIfAbsent(grant.name(), router)));
@@ -103,7 +106,8 @@ final class PassPlan {
         sharedHere().forEach(choice -> choice.entryPoint().ifPresent(at -> proofs.put(at.port(), at.name())));
         return new Outcome(
                 new PassedRouters(List.copyOf(tcp.values()), misdirected, proofs, leases.retired(), local.oldRules()),
-                names);
+                names,
+                copies);
     }
 
     /**

@@ -9,6 +9,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.Copies;
 import org.bolabaden.outrider.config.registry.NodeName;
 import org.bolabaden.outrider.support.names.HostName;
 
@@ -53,6 +54,9 @@ public final class PassedJson {
                 .forEach(guard -> into.withObjectProperty("notes")
                         .withArrayProperty("guards")
                         .add(guard));
+        if (claim.copies() != Copies.UNSAID) {
+            into.withObjectProperty("notes").put("copies", claim.copies().word());
+        }
     }
 
     static void write(Leases leases, ObjectNode into) {
@@ -119,7 +123,8 @@ public final class PassedJson {
                 from.at("/notes/guards")
                         .valueStream()
                         .map(PassedJson::printable)
-                        .toList());
+                        .toList(),
+                Copies.reported(from.at("/notes/copies").asText()));
     }
 
     private static Stream<JsonNode> named(JsonNode list) {

@@ -50,9 +50,10 @@ public final class PassedRouting {
     public static PassedRouting decide(
             Optional<OwnNames> local, ClaimAges ages, PassFleet fleet, PassFacts facts, Instant now) {
         List<NameClaim> claims = local.map(own -> ages.dated(own.claims()).stream()
-                        .map(claim -> isDown(claim, own, facts) || fleet.isDrained(fleet.self(), claim.name())
-                                ? claim.down()
-                                : claim)
+                        .map(claim ->
+                                isDown(claim, own, facts) || fleet.outages().isDrained(fleet.self(), claim.name())
+                                        ? claim.down()
+                                        : claim)
                         .toList())
                 .orElse(ages.claims());
         return new PassedRouting(local, claims, fleet, facts, now);
@@ -78,6 +79,11 @@ public final class PassedRouting {
     /** Returns for each passed name where this node sends its connections, or why it cannot. */
     public List<PassedName> names() {
         return outcome.map(PassPlan.Outcome::names).orElse(List.of());
+    }
+
+    /** Returns the copies of each passed name that this node is to serve. */
+    public List<PassedCopies> copies() {
+        return outcome.map(PassPlan.Outcome::copies).orElse(List.of());
     }
 
     /** Returns what this node tells its peers: its names, and the leases that it asks for and grants. */

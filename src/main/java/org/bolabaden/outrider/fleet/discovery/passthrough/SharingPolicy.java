@@ -1,6 +1,7 @@
 package org.bolabaden.outrider.fleet.discovery.passthrough;
 
 import java.util.Optional;
+import org.bolabaden.outrider.config.registry.Copies;
 import org.bolabaden.outrider.fleet.traefik.model.EntryPoint;
 import org.bolabaden.outrider.fleet.traefik.model.Router;
 
@@ -17,4 +18,7 @@ public interface SharingPolicy {
 
     /** Whether Outrider writes files into this node's Traefik. */
     boolean writesRouters();
+
+    /** Returns what this node's labels say about copies of the host on other nodes. */
+    Copies copies(String host);
 }

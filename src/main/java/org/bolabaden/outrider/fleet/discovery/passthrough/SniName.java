@@ -1,9 +1,7 @@
 package org.bolabaden.outrider.fleet.discovery.passthrough;
 
-import org.bolabaden.outrider.config.registry.BackendId;
-import org.bolabaden.outrider.config.registry.NodeName;
+import java.util.List;
 import org.bolabaden.outrider.config.registry.ServiceName;
-import org.bolabaden.outrider.support.names.Endpoint;
 
 /**
  * A TLS server name at one entry point.
@@ -14,6 +12,8 @@ import org.bolabaden.outrider.support.names.Endpoint;
  */
 public record SniName(String host, int port) implements Comparable<SniName> {
     public static final int VISITORS = 443;
+
+    private static final int LONGEST_BEFORE_PORT = 247;
 
     @Override
     public int compareTo(SniName other) {
@@ -26,8 +26,10 @@ public record SniName(String host, int port) implements Comparable<SniName> {
         return host + ":" + port;
     }
 
-    /** Returns the name of that node's copy as a backend, by which it is drained. */
-    public BackendId at(NodeName node) {
-        return new BackendId(new ServiceName(host), new Endpoint(node.value(), port));
+    /** Returns the names that its service may have in {@code status} and for drains. The first one that no other service has counts. */
+    public List<ServiceName> serviceNames() {
+        ServiceName withPort =
+                new ServiceName(host.substring(0, Math.min(host.length(), LONGEST_BEFORE_PORT)) + "_" + port);
+        return port == VISITORS ? List.of(new ServiceName(host), withPort) : List.of(withPort);
     }
 }

@@ -102,6 +102,13 @@ public record Router(Protocol protocol, String name, String shortName, KeyTree d
         return !definition.at("status").text().equals("disabled");
     }
 
+    /** Returns why Traefik does not serve the router, in Traefik's words; empty if it does. */
+    public Optional<String> refusal() {
+        return enabled()
+                ? Optional.empty()
+                : Optional.of(String.join("; ", definition.at("error").texts()));
+    }
+
     /** Returns true if Outrider wrote this router. */
     public boolean isOwn() {
         return isOwn(name, definition);

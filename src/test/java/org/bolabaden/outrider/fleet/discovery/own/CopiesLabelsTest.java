@@ -7,7 +7,8 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.net.URI;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Copies;
 import org.bolabaden.outrider.config.registry.DiscoveryRules;
 import org.bolabaden.outrider.config.registry.NodeSettings;
@@ -36,8 +37,12 @@ class CopiesLabelsTest {
                 - {name: all@docker, chain: {middlewares: [copies]}}
                 - {name: copies@docker, headers: {customRequestHeaders: {x-outrider-copies: '%s'}}}
                 """.formatted(word));
-        DiscoveryRules rules =
-                new DiscoveryRules(List.of(), List.of(), DiscoveryRules.ALL.schedule(), Map.of(), Set.of(ownRouters));
+        DiscoveryRules rules = new DiscoveryRules(
+                List.of(),
+                List.of(),
+                DiscoveryRules.ALL.schedule(),
+                Map.of(),
+                Stream.of(ownRouters).collect(Collectors.toMap(router -> router, _ -> Copies.THIS_NODE_ONLY)));
         return new OfferRules(Offers.HERE, rules, Offers.NODES)
                 .judge(
                         traefik,

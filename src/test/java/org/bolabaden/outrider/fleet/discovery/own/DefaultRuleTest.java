@@ -43,7 +43,7 @@ class DefaultRuleTest {
                 await().atMost(Duration.ofMinutes(1))
                         .until(() -> traefik.api("http/routers/books@docker").has("name"));
                 DiscoveryRules rules = new DiscoveryRules(
-                        List.of(), List.of(), DiscoveryRules.ALL.schedule(), Map.of(), Set.of("logs-my-stack@docker"));
+                        List.of(), List.of(), DiscoveryRules.ALL.schedule(), Map.of(), Map.of("logs-my-stack@docker", Copies.THIS_NODE_ONLY));
 
                 CopiesLabels labels = CopiesLabels.of(read(traefik), rules);
 

@@ -13,6 +13,7 @@ import static org.bolabaden.outrider.fleet.discovery.passthrough.VisitedNode.tcp
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import org.bolabaden.outrider.config.registry.Copies;
 import org.bolabaden.outrider.fleet.discovery.passthrough.NameClaim.Kind;
 import org.bolabaden.outrider.fleet.discovery.passthrough.NameClaim.Standing;
 import org.bolabaden.outrider.fleet.traefik.PassedRouters;
@@ -148,7 +149,8 @@ class NameRoutingTest {
                 "https",
                 false,
                 Instant.EPOCH,
-                List.of());
+                List.of(),
+                Copies.UNSAID);
 
         assertThat(hearing(traefik(), claim).router().rule())
                 .isEqualTo("HostSNI(`store.example.org`) && (ALPN(`imap`))");

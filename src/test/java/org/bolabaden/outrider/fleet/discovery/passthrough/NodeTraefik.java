@@ -8,6 +8,7 @@ import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.bolabaden.outrider.config.registry.Copies;
 import org.bolabaden.outrider.fleet.traefik.model.ApiAdapter;
 import org.bolabaden.outrider.fleet.traefik.model.EntryPoint;
 import org.bolabaden.outrider.fleet.traefik.model.Router;
@@ -41,6 +42,11 @@ final class NodeTraefik {
 
     /** Hosts below {@code local.example.org} are each node's own, and an entry point must trust 10.8.0.0/24. */
     private record Policy(boolean writesRouters) implements SharingPolicy {
+        @Override
+        public Copies copies(String host) {
+            return Copies.UNSAID;
+        }
+
         @Override
         public Optional<String> whyOwn(String host) {
             return Optional.of("each node has its own").filter(_ -> host.endsWith(".local.example.org"));

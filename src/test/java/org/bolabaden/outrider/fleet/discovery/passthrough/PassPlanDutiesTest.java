@@ -123,7 +123,7 @@ class PassPlanDutiesTest {
 
     @Test
     void aNodeHasPeersAsSoonAsTheFleetListsThemHeardOrNot() {
-        PassFleet alone = new PassFleet(SELF, Set.of(), Map.of(), Map.of(), List.of(), Set.of());
+        PassFleet alone = new PassFleet(SELF, Set.of(), Map.of(), Map.of(), List.of(), Outages.NONE);
 
         assertThat(new VisitedNode(traefik()).plan().hasPeers()).isTrue();
         assertThat(new PassPlan(traefik().names(), List.of(), alone).hasPeers()).isFalse();

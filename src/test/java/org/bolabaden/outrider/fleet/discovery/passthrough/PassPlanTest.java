@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.bolabaden.outrider.config.registry.Copies;
 import org.bolabaden.outrider.config.registry.NodeName;
 import org.bolabaden.outrider.fleet.discovery.links.PassedPortTests;
 import org.bolabaden.outrider.fleet.traefik.PassedRouters;
@@ -38,6 +39,11 @@ class PassPlanTest {
             "rule: 'HostSNI(`store.example.org`)', tls: {passthrough: true}, entryPoints: [db]";
 
     private static final SharingPolicy POLICY = new SharingPolicy() {
+        @Override
+        public Copies copies(String host) {
+            return Copies.UNSAID;
+        }
+
         @Override
         public Optional<String> whyOwn(String host) {
             return Optional.empty();
@@ -104,7 +110,7 @@ class PassPlanTest {
         return new PassPlan(
                 local,
                 List.copyOf(local.claims()),
-                new PassFleet(SELF, Set.of(OWNER), Map.of(OWNER, owner), Map.of(), List.of(), Set.of()));
+                new PassFleet(SELF, Set.of(OWNER), Map.of(OWNER, owner), Map.of(), List.of(), Outages.NONE));
     }
 
     private static void assertClosed(PassPlan.Outcome outcome, String reason) {

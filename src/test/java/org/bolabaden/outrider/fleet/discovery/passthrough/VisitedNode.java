@@ -14,12 +14,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import org.bolabaden.outrider.config.registry.Copies;
 import org.bolabaden.outrider.config.registry.NodeName;
 import org.bolabaden.outrider.fleet.discovery.links.PassedPortTests;
 import org.bolabaden.outrider.fleet.discovery.passthrough.NameClaim.Kind;
 import org.bolabaden.outrider.fleet.discovery.passthrough.NameClaim.Standing;
 import org.bolabaden.outrider.fleet.traefik.PassedRouters;
-import org.bolabaden.outrider.health.drain.DrainTarget;
 import org.bolabaden.outrider.support.names.Endpoint;
 
 /**
@@ -41,7 +41,6 @@ final class VisitedNode {
     private final Set<NodeName> notGranting = new HashSet<>();
     private final Set<PassedPortTests.Port> unproven = new HashSet<>();
     private final Set<PassedPortTests.Port> silent = new HashSet<>();
-    private final Set<DrainTarget> drained = new HashSet<>();
     private Leases earlier = Leases.NONE;
 
     VisitedNode(NodeTraefik traefik) {
@@ -54,7 +53,17 @@ final class VisitedNode {
 
     static NameClaim tcpClaim(SniName name, Standing standing, int priority) {
         return new NameClaim(
-                name, Kind.TCP, standing, "store@docker", "", priority, "https", false, Instant.EPOCH, List.of());
+                name,
+                Kind.TCP,
+                standing,
+                "store@docker",
+                "",
+                priority,
+                "https",
+                false,
+                Instant.EPOCH,
+                List.of(),
+                Copies.UNSAID);
     }
 
     static NameClaim certificateClaim(Standing standing) {
@@ -68,7 +77,8 @@ final class VisitedNode {
                 "https",
                 false,
                 Instant.EPOCH,
-                List.of());
+                List.of(),
+                Copies.UNSAID);
     }
 
     static Endpoint edgeOf(NodeName node) {
@@ -93,11 +103,6 @@ final class VisitedNode {
     /** Lets services.yaml give the store to other nodes than that one. */
     VisitedNode refuses(NodeName node) {
         refused.put(node, Set.of(HOST));
-        return this;
-    }
-
-    VisitedNode knowsDrained(DrainTarget target) {
-        drained.add(target);
         return this;
     }
 
@@ -155,7 +160,13 @@ final class VisitedNode {
         return new PassPlan(
                 local,
                 List.copyOf(local.claims()),
-                new PassFleet(SELF, Set.copyOf(MEMBERS), peers, refused, List.of("10.8.0.1", "10.8.0.9"), drained));
+                new PassFleet(
+                        SELF,
+                        Set.copyOf(MEMBERS),
+                        peers,
+                        refused,
+                        List.of("10.8.0.1", "10.8.0.9"),
+                        new Outages(Set.of(), Set.of(), silent)));
     }
 
     private PassFleet.Peer peer(NodeName node, List<NameClaim> theirs, Leases asked) {

@@ -1,0 +1,71 @@
+package org.bolabaden.outrider.fleet.docker;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.Configuration;
+import org.bolabaden.outrider.config.registry.Copies;
+import org.bolabaden.outrider.config.registry.DiscoveryRules;
+import org.bolabaden.outrider.config.registry.Registry;
+import org.bolabaden.outrider.support.names.HostName;
+
+/**
+ * What Outrider's own labels say about the copies of Traefik's routers, by host name or by a router's name. Traefik drops a stopped
+ * container's router later than Docker reports the stop. So each setting holds a little longer, or a router that is for this node alone
+ * would be offered to the others in that moment. Immutable and pure.
+ *
+ * @param settings those of the running containers, and of those that have just stopped
+ * @param stopped when each of the latter stopped
+ */
+public record LabelledRouters(Map<String, Copies> settings, Map<String, Instant> stopped) {
+
+    /** The state in which no label says anything. */
+    public static final LabelledRouters NONE = new LabelledRouters(Map.of(), Map.of());
+
+    private static final Duration AFTER_THE_STOP = Duration.ofSeconds(10);
+
+    /** Takes the settings of the containers that run now. */
+    public LabelledRouters after(Map<String, Copies> running, Instant now) {
+        Map<String, Copies> all = new HashMap<>(running);
+        Map<String, Instant> lately = new HashMap<>();
+        settings.forEach((name, setting) -> {
+            Instant since = stopped.getOrDefault(name, now);
+            if (!running.containsKey(name) && !since.plus(AFTER_THE_STOP).isBefore(now)) {
+                all.put(name, setting);
+                lately.put(name, since);
+            }
+        });
+        return new LabelledRouters(all, lately);
+    }
+
+    /** Returns the configuration with these settings among its rules for discovery. */
+    public Configuration addTo(Configuration files) {
+        if (settings.isEmpty()) {
+            return files;
+        }
+        Registry registry = files.registry();
+        DiscoveryRules rules = registry.discovery();
+        Stream<String> withheld = settings.keySet().stream()
+                .filter(name -> settings.get(name) == Copies.THIS_NODE_ONLY && HostName.isValid(name))
+                .sorted()
+                .map(host -> "!" + host);
+        DiscoveryRules labelled = new DiscoveryRules(
+                Stream.concat(rules.names().stream(), withheld).toList(),
+                rules.harmless(),
+                rules.schedule(),
+                rules.hosts(),
+                settings);
+        return new Configuration(
+                files.settings(),
+                new Registry(
+                        registry.version(),
+                        registry.nodes(),
+                        registry.services(),
+                        registry.allowShrink(),
+                        labelled,
+                        registry.forwarding()),
+                files.at());
+    }
+}
