@@ -251,7 +251,9 @@ public final class FleetRouting {
         Set<DrainTarget> drained =
                 facts.drains().all().stream().map(Drain::target).collect(Collectors.toSet());
         Outages outages = new Outages(
-                drained, facts.links().dead().keySet(), facts.passing().portTests().silent());
+                drained,
+                facts.links().dead().keySet(),
+                facts.passing().portTests().silent());
         Optional<PassedOffers> dated =
                 Optional.ofNullable(offers.routes().get(members.self())).map(NodeOffers::passed);
         Configuration all = labelled.files();

@@ -10,7 +10,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import org.bolabaden.outrider.cli.importing.ListedContainers;
 import org.bolabaden.outrider.config.registry.Copies;
 import org.bolabaden.outrider.config.registry.DiscoveryRules;
@@ -43,7 +42,11 @@ class DefaultRuleTest {
                 await().atMost(Duration.ofMinutes(1))
                         .until(() -> traefik.api("http/routers/books@docker").has("name"));
                 DiscoveryRules rules = new DiscoveryRules(
-                        List.of(), List.of(), DiscoveryRules.ALL.schedule(), Map.of(), Map.of("logs-my-stack@docker", Copies.THIS_NODE_ONLY));
+                        List.of(),
+                        List.of(),
+                        DiscoveryRules.ALL.schedule(),
+                        Map.of(),
+                        Map.of("logs-my-stack@docker", Copies.THIS_NODE_ONLY));
 
                 CopiesLabels labels = CopiesLabels.of(read(traefik), rules);
 
