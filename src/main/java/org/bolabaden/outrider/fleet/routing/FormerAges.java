@@ -13,7 +13,7 @@ import org.bolabaden.outrider.fleet.discovery.offers.RememberedAge;
  * The ages that a node's claims had before it lost its state. Immutable.
  *
  * @param begun when the node began without state, by its own clock; it tells one loss from the next
- * @param since the former ages, by {@link ClaimAge#claim}
+ * @param since the former ages, by {@code ClaimAge.claim()}
  * @param until a claim that begins later is a new one
  */
 record FormerAges(Instant begun, Map<String, Instant> since, Instant until) {

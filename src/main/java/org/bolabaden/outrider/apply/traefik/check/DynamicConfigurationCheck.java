@@ -20,7 +20,7 @@ import org.bolabaden.outrider.fleet.traefik.model.Kind;
  * makes it drop every router of every file beside it.
  *
  * <p>A candidate is read together with the other YAML files in and below its output's directory, as Traefik reads them.
- * It must be YAML of the shape that the running Traefik knows ({@link DynamicShapes}). Every element that it refers to
+ * It must be YAML of the shape that the running Traefik knows ({@code DynamicShapes}). Every element that it refers to
  * must be defined, in it or beside it. No name of a router or a service may be in two files, because Traefik takes only
  * one of the two. Rules, URLs and regular expressions must be valid. A neighbouring file that cannot be checked (TOML,
  * Go templates) is no fault of the candidate: any name counts as defined in it.
