@@ -23,11 +23,11 @@ class CountedServicesTest {
 
     @Test
     void aWeightedServiceIsCountedAtItsChildrenToo() {
-        assertThat(counted.get("split")).containsExactly("split@file", "blue@file", "green@file");
+        assertThat(counted.get("split@file")).containsExactly("split@file", "blue@file", "green@file");
     }
 
     @Test
     void aMirrorIsNotCounted() {
-        assertThat(counted.get("copied")).contains("copied@file").doesNotContain("green@file");
+        assertThat(counted.get("copied@file")).contains("copied@file").doesNotContain("green@file");
     }
 }
