@@ -2,7 +2,6 @@ package org.bolabaden.outrider.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
-import java.time.DateTimeException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -11,6 +10,7 @@ import org.bolabaden.outrider.health.drain.Drain;
 import org.bolabaden.outrider.health.drain.DrainFile;
 import org.bolabaden.outrider.health.drain.DrainJson;
 import org.bolabaden.outrider.health.drain.Drains;
+import org.bolabaden.outrider.support.json.JsonRecords;
 
 /** Gets the drains for a command that makes a plan: from the running sidecar, or else from the state directory. */
 final class DrainSourceForCommands {
@@ -26,9 +26,10 @@ final class DrainSourceForCommands {
         }
         try {
             List<Drain> drains = new ArrayList<>();
-            response.forEach(one -> drains.add(DrainJson.read(one, settings.node())));
+            response.forEach(
+                    one -> drains.add(JsonRecords.read(one, DrainJson.class).toDrain(settings.node())));
             return new Drains(drains);
-        } catch (IllegalArgumentException | DateTimeException foreign) {
+        } catch (IllegalArgumentException foreign) {
             throw new IOException("the sidecar told of drains what cannot be read: " + foreign.getMessage(), foreign);
         }
     }

@@ -1,18 +1,14 @@
 package org.bolabaden.outrider.fleet.peers;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.quarkus.runtime.annotations.RegisterForReflection;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.bolabaden.outrider.config.registry.NodeName;
 import org.bolabaden.outrider.support.files.JsonFile;
 import org.bolabaden.outrider.support.json.JsonRecord;
-import org.bolabaden.outrider.support.json.JsonTrees;
 
 /**
  * The file {@code peers.json} in the state directory, which holds the peers' last reports. With it, a drain that was
@@ -23,12 +19,10 @@ public record PeerFile(Path path) {
     private static final JsonFile<Stored> FILE = JsonFile.of(Stored.class, "what peers said");
 
     @RegisterForReflection
-    private record Stored(List<JsonNode> peers) implements JsonRecord {
+    private record Stored(List<NodeReportJson> peers) implements JsonRecord {
         Map<NodeName, NodeReport> toReports() {
             Map<NodeName, NodeReport> reports = new HashMap<>();
-            peers.stream()
-                    .map(one -> NodeReportJson.read(one.toString().getBytes(StandardCharsets.UTF_8)))
-                    .forEach(report -> reports.put(report.node(), report));
+            peers.stream().map(NodeReportJson::toReport).forEach(report -> reports.put(report.node(), report));
             return reports;
         }
     }
@@ -54,12 +48,11 @@ public record PeerFile(Path path) {
      * @throws IOException when the write fails; the file is then unchanged
      */
     public void write(Peers fleet) throws IOException {
-        List<JsonNode> reports = new ArrayList<>();
-        for (Peer member : fleet.members()) {
-            if (member.view().isPresent()) {
-                reports.add(JsonTrees.parse(NodeReportJson.write(member.view().get())));
-            }
-        }
-        FILE.write(path, new Stored(reports));
+        FILE.write(
+                path,
+                new Stored(fleet.members().stream()
+                        .flatMap(member -> member.view().stream())
+                        .map(NodeReportJson::of)
+                        .toList()));
     }
 }

@@ -3,7 +3,6 @@ package org.bolabaden.outrider.support.json;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonMappingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.UncheckedIOException;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -47,11 +46,6 @@ public final class JsonRecords {
                         .map(step -> step.getIndex() >= 0 ? "/" + step.getIndex() : "/" + step.getFieldName())
                         .collect(Collectors.joining()),
                 LONGEST_PLACE);
-    }
-
-    /** Returns the record as a tree, for a place in a larger one. */
-    public static ObjectNode tree(JsonRecord record) {
-        return SharedMapper.MAPPER.valueToTree(record);
     }
 
     /** Prints the record on one line. Equal records give equal text if their maps are sorted. */
