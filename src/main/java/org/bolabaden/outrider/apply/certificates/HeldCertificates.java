@@ -19,7 +19,7 @@ import org.bolabaden.outrider.support.files.AtomicFile;
 import org.bolabaden.outrider.support.files.DirectoryListing;
 import org.bolabaden.outrider.support.files.DurableDirectory;
 import org.bolabaden.outrider.support.files.FileErrors;
-import org.bolabaden.outrider.support.files.StateFile;
+import org.bolabaden.outrider.support.files.StateWriter;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
 
@@ -30,7 +30,7 @@ final class HeldCertificates {
 
     private final Path directory;
     private final EventSink events;
-    private final StateFile disk;
+    private final StateWriter disk;
     private final SortedMap<NameSet, KeyedCertificate> held = new TreeMap<>();
     private final Set<NameSet> unsaved = new TreeSet<>();
     private volatile List<KeyedCertificate> all = List.of();
@@ -44,7 +44,7 @@ final class HeldCertificates {
     HeldCertificates(Path stateDirectory, List<Path> delivered, EventSink events, Instant now) {
         this.directory = stateDirectory.resolve("certificates").resolve("held");
         this.events = events;
-        this.disk = new StateFile(events, "after a restart, certificates would have to be fetched or ordered again");
+        this.disk = new StateWriter(events, "after a restart, certificates would have to be fetched or ordered again");
         boolean whole = Files.isDirectory(directory) && load(directory, now);
         unsaved.clear();
         if (!whole) {

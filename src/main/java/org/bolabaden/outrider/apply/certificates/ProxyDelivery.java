@@ -13,7 +13,7 @@ import org.bolabaden.outrider.config.registry.CertificatePlaces;
 import org.bolabaden.outrider.config.registry.DiscoverySettings;
 import org.bolabaden.outrider.config.registry.NodeSettings;
 import org.bolabaden.outrider.support.files.FileErrors;
-import org.bolabaden.outrider.support.files.StateFile;
+import org.bolabaden.outrider.support.files.StateWriter;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.time.Deadline;
 
@@ -77,7 +77,7 @@ final class ProxyDelivery {
         return problems;
     }
 
-    private static Optional<CertificateProblem> write(String proxy, Path place, StateFile.Writing writing) {
+    private static Optional<CertificateProblem> write(String proxy, Path place, StateWriter.Writing writing) {
         try {
             writing.write();
             return Optional.empty();

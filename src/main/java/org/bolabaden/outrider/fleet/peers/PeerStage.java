@@ -19,7 +19,7 @@ import org.bolabaden.outrider.config.registry.Stage;
 import org.bolabaden.outrider.fleet.peers.proof.PeerToken;
 import org.bolabaden.outrider.health.drain.Drains;
 import org.bolabaden.outrider.support.files.BackgroundWriter;
-import org.bolabaden.outrider.support.files.StateFile;
+import org.bolabaden.outrider.support.files.StateWriter;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.observe.Cadence;
 import org.bolabaden.outrider.support.observe.Event;
@@ -53,7 +53,7 @@ public final class PeerStage implements Stage {
     private volatile Runnable onCertificatesChanged = () -> {};
     private volatile Supplier<ViewDifferences> comparison = () -> ViewDifferences.NONE;
     private final BackgroundWriter disk = new BackgroundWriter("peers-file");
-    private final StateFile stateFile;
+    private final StateWriter stateWriter;
     private Optional<Long> timer = Optional.empty();
 
     /** Creates the stage with the peers' saved reports. It asks no peer yet. */
@@ -64,8 +64,8 @@ public final class PeerStage implements Stage {
         this.exchange = new PeerExchange(vertx, token, this);
         this.store = new PeerStoreSync(vertx, events, clock, this::change);
         this.file = PeerFile.in(stateDirectory);
-        this.stateFile =
-                new StateFile(events, "after a restart, drains of peers that are out of reach would not be known");
+        this.stateWriter =
+                new StateWriter(events, "after a restart, drains of peers that are out of reach would not be known");
         this.remembered = read();
     }
 
@@ -213,12 +213,12 @@ public final class PeerStage implements Stage {
     }
 
     private void keep() {
-        disk.submit(() -> stateFile.write(() -> file.write(fleet)));
+        disk.submit(() -> stateWriter.write(() -> file.write(fleet)));
     }
 
     /** Writes the peers' file again if the last write failed. */
     public void retryFailedWrite() {
-        if (stateFile.isBehind()) {
+        if (stateWriter.isBehind()) {
             keep();
         }
     }

@@ -9,7 +9,7 @@ import org.bolabaden.outrider.fleet.discovery.OwnersFile;
 import org.bolabaden.outrider.fleet.discovery.offers.KnownOffers;
 import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers;
 import org.bolabaden.outrider.fleet.docker.KnownContainers;
-import org.bolabaden.outrider.support.files.StateFile;
+import org.bolabaden.outrider.support.files.StateWriter;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
 
@@ -17,20 +17,20 @@ import org.bolabaden.outrider.support.observe.EventSink;
 final class RoutingFiles {
 
     private final Path stateDirectory;
-    private final StateFile routes;
-    private final StateFile containers;
-    private final StateFile owners;
+    private final StateWriter routes;
+    private final StateWriter containers;
+    private final StateWriter owners;
     private SavedRouting written;
 
     /** Reads what an earlier process saved. A file that cannot be read is reported, and counts as empty. */
     RoutingFiles(Path stateDirectory, EventSink events) {
         this.stateDirectory = stateDirectory;
         this.routes =
-                new StateFile(events, "after a restart, services of nodes that are out of reach would not be known");
+                new StateWriter(events, "after a restart, services of nodes that are out of reach would not be known");
         this.containers =
-                new StateFile(events, "after a restart, services of containers of other nodes would not be known");
+                new StateWriter(events, "after a restart, services of containers of other nodes would not be known");
         this.owners =
-                new StateFile(events, "after a restart, the names of dead nodes would go back to them for a while");
+                new StateWriter(events, "after a restart, the names of dead nodes would go back to them for a while");
         this.written = new SavedRouting(
                 readRoutes(stateDirectory, events),
                 readContainers(stateDirectory, events),

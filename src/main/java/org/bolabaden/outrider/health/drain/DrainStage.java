@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import org.bolabaden.outrider.config.registry.NodeName;
 import org.bolabaden.outrider.support.files.BackgroundWriter;
-import org.bolabaden.outrider.support.files.StateFile;
+import org.bolabaden.outrider.support.files.StateWriter;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
 
@@ -30,7 +30,7 @@ public final class DrainStage {
     // This node's drains, written under the lock "changing". Expired ones may remain until the next plan.
     private volatile TimedDrains held;
     // The state file is guarded by the lock "changing".
-    private final StateFile stateFile;
+    private final StateWriter stateWriter;
 
     /** Creates the stage with the saved drains, assuming a clock that is never set. */
     public DrainStage(
@@ -60,7 +60,7 @@ public final class DrainStage {
         this.others = others;
         this.events = events;
         this.clock = clock;
-        this.stateFile = new StateFile(events, "a restart now would not know what is drained");
+        this.stateWriter = new StateWriter(events, "a restart now would not know what is drained");
         this.held = new TimedDrains(read(), steps.get());
     }
 
@@ -208,14 +208,14 @@ public final class DrainStage {
 
     private void keep(LocalDrains next) {
         TimedDrains now = new TimedDrains(next, steps.get());
-        stateFile.write(() -> file.write(next));
+        stateWriter.write(() -> file.write(next));
         held = now;
     }
 
     /** Writes the drains again if the last write failed. */
     public void retryFailedWrite() {
         synchronized (changing) {
-            if (stateFile.isBehind()) {
+            if (stateWriter.isBehind()) {
                 keep(own());
             }
         }

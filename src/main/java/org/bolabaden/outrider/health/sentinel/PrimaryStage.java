@@ -24,7 +24,7 @@ import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.ServiceName;
 import org.bolabaden.outrider.config.registry.Stage;
 import org.bolabaden.outrider.support.files.BackgroundWriter;
-import org.bolabaden.outrider.support.files.StateFile;
+import org.bolabaden.outrider.support.files.StateWriter;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.observe.Cadence;
 import org.bolabaden.outrider.support.observe.Event;
@@ -65,7 +65,7 @@ public final class PrimaryStage implements Stage {
     private final BackgroundWriter disk = new BackgroundWriter("primaries-file");
     private volatile PrimaryStateFile written;
     private Instant writtenAt = Instant.EPOCH;
-    private final StateFile stateFile;
+    private final StateWriter stateWriter;
     private Attention attention = new Attention(List.of(), Set.of(), Set.of());
 
     /** The services whose servers the connector asks, and which of them it asks more often. */
@@ -77,7 +77,7 @@ public final class PrimaryStage implements Stage {
         this.file = PrimaryStateFile.in(stateDirectory);
         this.events = events;
         this.clock = clock;
-        this.stateFile = new StateFile(events, "a restart now would forget what was decided");
+        this.stateWriter = new StateWriter(events, "a restart now would forget what was decided");
         this.written = read();
         this.tracker = new PrimaryTracker(written);
         this.metrics = new SentinelMetrics(connector::sentinels, () -> inForce);
@@ -342,7 +342,7 @@ public final class PrimaryStage implements Stage {
             return;
         }
         writtenAt = clock.instant();
-        if (stateFile.write(() -> next.write(file))) {
+        if (stateWriter.write(() -> next.write(file))) {
             written = next;
         }
     }

@@ -25,7 +25,7 @@ import org.bolabaden.outrider.report.overview.Overview;
 import org.bolabaden.outrider.support.cause.Condition;
 import org.bolabaden.outrider.support.files.AtomicFile;
 import org.bolabaden.outrider.support.files.DurableDirectory;
-import org.bolabaden.outrider.support.files.StateFile;
+import org.bolabaden.outrider.support.files.StateWriter;
 import org.bolabaden.outrider.support.json.JsonRecords;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventJson;
@@ -54,7 +54,7 @@ public final class HistoryStage implements Stage {
     private final Supplier<Sample> samples;
     private final InstantSource clock;
     private final Worker worker;
-    private final StateFile disk;
+    private final StateWriter disk;
     private final Journal journal;
     private final KeptEvents events;
     private final Uptimes uptimes;
@@ -100,7 +100,7 @@ public final class HistoryStage implements Stage {
         Trouble damage = new Trouble(log);
         Consumer<String> damaged =
                 why -> damage.begins(() -> Event.warn("state_unreadable").reason(why));
-        disk = new StateFile(log, "incidents and uptime after a restart");
+        disk = new StateWriter(log, "incidents and uptime after a restart");
         journal = new Journal(directory.resolve("incidents.jsonl"), INCIDENT_BYTES);
         events = new KeptEvents(directory.resolve("events.jsonl"), log, new EventJson(node));
         uptimes = new Uptimes(new UptimeFiles(directory, damaged));

@@ -10,7 +10,7 @@ import java.security.KeyPair;
 import org.bolabaden.outrider.support.files.AtomicFile;
 import org.bolabaden.outrider.support.files.DurableDirectory;
 import org.bolabaden.outrider.support.files.JsonFile;
-import org.bolabaden.outrider.support.files.StateFile;
+import org.bolabaden.outrider.support.files.StateWriter;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
 import org.jspecify.annotations.Nullable;
@@ -23,7 +23,7 @@ final class OrderFiles {
     private final Path account;
     private final Path orders;
     private final EventSink events;
-    private final StateFile disk;
+    private final StateWriter disk;
     private @Nullable OrderReportJson saved;
 
     OrderFiles(Path stateDirectory, EventSink events) {
@@ -32,7 +32,7 @@ final class OrderFiles {
         this.orders = directory.resolve("orders.json");
         this.events = events;
         this.disk =
-                new StateFile(events, "after a restart, this node would not know its account and its failed orders");
+                new StateWriter(events, "after a restart, this node would not know its account and its failed orders");
     }
 
     /**
@@ -79,7 +79,7 @@ final class OrderFiles {
         }
     }
 
-    private boolean write(StateFile.Writing writing) {
+    private boolean write(StateWriter.Writing writing) {
         return disk.write(() -> {
             DurableDirectory.makePrivate(directory);
             writing.write();

@@ -24,7 +24,7 @@ import org.bolabaden.outrider.fleet.discovery.links.NodeEntryPoint;
 import org.bolabaden.outrider.fleet.discovery.links.NodeNames;
 import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers;
 import org.bolabaden.outrider.fleet.discovery.offers.PeerEdges;
-import org.bolabaden.outrider.support.files.StateFile;
+import org.bolabaden.outrider.support.files.StateWriter;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.observe.Cadence;
 import org.bolabaden.outrider.support.observe.Event;
@@ -46,7 +46,7 @@ final class HopTester implements AutoCloseable {
     private final Supplier<Map<NodeName, NodeOffers>> offers;
     private final Runnable changed;
     private final HopsFile disk;
-    private final StateFile stateFile;
+    private final StateWriter stateWriter;
     private final Worker worker;
     private volatile KnownHops known;
 
@@ -78,8 +78,8 @@ final class HopTester implements AutoCloseable {
         this.offers = offers;
         this.changed = changed;
         this.disk = HopsFile.in(stateDirectory);
-        this.stateFile =
-                new StateFile(events, "after a restart, the hops to the other nodes would have to be tested anew");
+        this.stateWriter =
+                new StateWriter(events, "after a restart, the hops to the other nodes would have to be tested anew");
         this.known = disk.read();
         this.key = known.key().isEmpty() ? newKey() : known.key();
         this.names = new NodeNames(known.resolved());
@@ -139,8 +139,8 @@ final class HopTester implements AutoCloseable {
         if (other) {
             changed.run();
         }
-        if (other || stateFile.isBehind()) {
-            stateFile.write(() -> disk.write(next));
+        if (other || stateWriter.isBehind()) {
+            stateWriter.write(() -> disk.write(next));
         }
     }
 

@@ -10,7 +10,7 @@ import org.bolabaden.outrider.fleet.discovery.links.EdgeWatcher;
 import org.bolabaden.outrider.fleet.traefik.PassedRouters;
 import org.bolabaden.outrider.fleet.traefik.TraefikApi;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
-import org.bolabaden.outrider.support.files.StateFile;
+import org.bolabaden.outrider.support.files.StateWriter;
 import org.bolabaden.outrider.support.observe.EventSink;
 import org.bolabaden.outrider.support.observe.Worker;
 
@@ -20,7 +20,7 @@ public final class PassThrough implements AutoCloseable {
     private final List<NodeSettings.Template> templates;
     private final Runnable changed;
     private final PassedFile disk;
-    private final StateFile kept;
+    private final StateWriter kept;
     private final PassChecks checks;
 
     private volatile PassedFile.Content stored;
@@ -49,7 +49,7 @@ public final class PassThrough implements AutoCloseable {
         this.templates = templates;
         this.changed = changed;
         this.disk = PassedFile.in(stateDirectory);
-        this.kept = new StateFile(events, "no further name is passed through, and none moves to another node");
+        this.kept = new StateWriter(events, "no further name is passed through, and none moves to another node");
         this.stored = disk.read();
         this.checks = new PassChecks(stored.proven(), edges, changed, events);
         this.purging = stored.leases().serial() == 0 && passesOn(templates);

@@ -5,10 +5,10 @@ import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
 
 /**
- * Writes one file of the state directory, and reports once when writing fails and once when it works again. One thread
- * at a time may write.
+ * Runs the writes of a file of the state directory, and reports once when they fail and once when they work again. One
+ * thread at a time may write.
  */
-public final class StateFile {
+public final class StateWriter {
     private final EventSink events;
     private final String consequence;
     private volatile boolean behind;
@@ -19,11 +19,11 @@ public final class StateFile {
     }
 
     /**
-     * Creates a state file whose writes have not failed yet.
+     * Creates a writer whose writes have not failed yet.
      *
      * @param consequence the consequence of going on without the file, for the event
      */
-    public StateFile(EventSink events, String consequence) {
+    public StateWriter(EventSink events, String consequence) {
         this.events = events;
         this.consequence = consequence;
     }
