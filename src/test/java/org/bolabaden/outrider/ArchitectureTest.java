@@ -136,7 +136,7 @@ class ArchitectureTest {
 
     /**
      * A path is known only at run time, so the rule covers all writing by the fleet, the plan, the appliers and their wiring. They
-     * save their state through {@code JsonFile}, but for the three classes named here, whose files in the state directory are no JSON.
+     * save their state through {@code StateFile}, but for the three classes named here, whose files in the state directory are no JSON.
      */
     @Test
     void onlyRenderAndProxyFilesWriteIntoTheProxiesDirectories() {

@@ -19,7 +19,7 @@ import org.bolabaden.outrider.config.registry.yaml.SourceFile;
 import org.bolabaden.outrider.config.registry.yaml.Yaml;
 import org.bolabaden.outrider.config.registry.yaml.YamlReader;
 import org.bolabaden.outrider.fleet.traefik.model.FileAdapter;
-import org.bolabaden.outrider.support.files.JsonFile;
+import org.bolabaden.outrider.support.files.StateFile;
 import org.bolabaden.outrider.support.json.JsonRecord;
 import org.bolabaden.outrider.support.secret.EnvironmentFile;
 import org.junit.jupiter.api.Test;
@@ -83,7 +83,7 @@ class EmojiReadBackTest {
 
     @Test
     void stateInJson() throws IOException {
-        JsonFile<Saved> kind = JsonFile.of(Saved.class, "a text");
+        StateFile<Saved> kind = StateFile.of(Saved.class, "a text");
         Path file = directory.resolve("a.json");
         kind.write(file, new Saved(text));
 

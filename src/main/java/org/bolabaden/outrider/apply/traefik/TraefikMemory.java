@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import org.bolabaden.outrider.config.registry.TraefikVersion;
-import org.bolabaden.outrider.support.files.JsonFile;
+import org.bolabaden.outrider.support.files.StateFile;
 import org.bolabaden.outrider.support.json.JsonRecord;
 import org.bolabaden.outrider.support.json.SkippableRecord;
 
@@ -27,7 +27,7 @@ record TraefikMemory(
             new TraefikMemory(Optional.empty(), Optional.empty(), List.of(), Optional.empty());
 
     private static final String NAME = "traefik.json";
-    private static final JsonFile<Stored> FILE = JsonFile.of(Stored.class, "facts about Traefik");
+    private static final StateFile<Stored> FILE = StateFile.of(Stored.class, "facts about Traefik");
 
     @RegisterForReflection
     private record Stored(

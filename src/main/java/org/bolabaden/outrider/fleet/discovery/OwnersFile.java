@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.bolabaden.outrider.config.registry.NodeName;
-import org.bolabaden.outrider.support.files.JsonFile;
+import org.bolabaden.outrider.support.files.StateFile;
 import org.bolabaden.outrider.support.json.JsonRecord;
 import org.bolabaden.outrider.support.names.HostName;
 
@@ -21,7 +21,7 @@ import org.bolabaden.outrider.support.names.HostName;
  */
 public record OwnersFile(Optional<NodeName> self, Map<NodeName, Instant> dead, Map<String, Instant> pools) {
     private static final String NAME = "owners.json";
-    private static final JsonFile<Stored> FILE = JsonFile.of(Stored.class, "owners");
+    private static final StateFile<Stored> FILE = StateFile.of(Stored.class, "owners");
 
     @RegisterForReflection
     private record Stored(Optional<String> node, Map<String, Instant> dead, Map<String, Instant> pools)

@@ -13,7 +13,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.NodeName;
-import org.bolabaden.outrider.support.files.JsonFile;
+import org.bolabaden.outrider.support.files.StateFile;
 import org.bolabaden.outrider.support.json.JsonRecord;
 import org.bolabaden.outrider.support.json.JsonTrees;
 import org.bolabaden.outrider.support.json.SkippableRecord;
@@ -35,7 +35,7 @@ public record KnownContainers(Map<NodeName, List<PublishedService>> services, Se
             "another program listens there on this node, expected a port that is free on each";
 
     private static final String NAME = "containers.json";
-    private static final JsonFile<Stored> FILE = JsonFile.of(Stored.class, "containers");
+    private static final StateFile<Stored> FILE = StateFile.of(Stored.class, "containers");
 
     @RegisterForReflection
     private record Stored(List<OfNode> nodes, List<Integer> ports) implements JsonRecord {

@@ -7,7 +7,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.bolabaden.outrider.config.registry.NodeName;
-import org.bolabaden.outrider.support.files.JsonFile;
+import org.bolabaden.outrider.support.files.StateFile;
 import org.bolabaden.outrider.support.json.JsonRecord;
 
 /**
@@ -16,7 +16,7 @@ import org.bolabaden.outrider.support.json.JsonRecord;
  */
 public record PeerFile(Path path) {
     private static final String NAME = "peers.json";
-    private static final JsonFile<Stored> FILE = JsonFile.of(Stored.class, "what peers said");
+    private static final StateFile<Stored> FILE = StateFile.of(Stored.class, "what peers said");
 
     @RegisterForReflection
     private record Stored(List<NodeReportJson> peers) implements JsonRecord {

@@ -10,15 +10,15 @@ import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.config.registry.NodeName;
-import org.bolabaden.outrider.support.files.JsonFile;
+import org.bolabaden.outrider.support.files.StateFile;
 import org.bolabaden.outrider.support.json.JsonRecord;
 
 /** The file {@code drains.json} in the state directory, which holds the drains and undrains made on this node. */
 public record DrainFile(Path path) {
     private static final String NAME = "drains.json";
     private static final String ASIDE = ".unreadable";
-    private static final JsonFile<Stored> FILE =
-            JsonFile.of(Stored.class, "drains").indented();
+    private static final StateFile<Stored> FILE =
+            StateFile.of(Stored.class, "drains").indented();
 
     @RegisterForReflection
     private record Stored(@JsonSetter(nulls = Nulls.FAIL) List<DrainJson> drains, List<DrainJson.Id> undrained)

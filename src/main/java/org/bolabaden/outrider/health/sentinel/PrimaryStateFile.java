@@ -6,7 +6,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import org.bolabaden.outrider.config.registry.ServiceName;
-import org.bolabaden.outrider.support.files.JsonFile;
+import org.bolabaden.outrider.support.files.StateFile;
 import org.bolabaden.outrider.support.names.Endpoint;
 
 /** The content of {@code primaries.json}, which holds the saved decisions about all primaries. */
@@ -15,8 +15,8 @@ public record PrimaryStateFile(Map<ServiceName, SavedPrimary> services) {
     public static final PrimaryStateFile NONE = new PrimaryStateFile(Map.of());
 
     private static final String NAME = "primaries.json";
-    private static final JsonFile<SavedPrimariesJson> FILE =
-            JsonFile.of(SavedPrimariesJson.class, "primaries").indented();
+    private static final StateFile<SavedPrimariesJson> FILE =
+            StateFile.of(SavedPrimariesJson.class, "primaries").indented();
 
     public PrimaryStateFile {
         services = Map.copyOf(services);

@@ -8,7 +8,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
-import org.bolabaden.outrider.support.files.JsonFile;
+import org.bolabaden.outrider.support.files.StateFile;
 import org.bolabaden.outrider.support.json.JsonRecord;
 
 /**
@@ -19,7 +19,7 @@ import org.bolabaden.outrider.support.json.JsonRecord;
 record StillOpen(Instant seen, List<Incident> incidents, Map<String, Instant> down) {
     static final StillOpen NOTHING = new StillOpen(Instant.EPOCH, List.of(), Map.of());
 
-    private static final JsonFile<Stored> FILE = JsonFile.of(Stored.class, "open incidents");
+    private static final StateFile<Stored> FILE = StateFile.of(Stored.class, "open incidents");
 
     @RegisterForReflection
     private record Stored(int format, Instant seen, List<Incident> incidents, Map<String, Instant> down)

@@ -9,7 +9,7 @@ import java.security.GeneralSecurityException;
 import java.security.KeyPair;
 import org.bolabaden.outrider.support.files.AtomicFile;
 import org.bolabaden.outrider.support.files.DurableDirectory;
-import org.bolabaden.outrider.support.files.JsonFile;
+import org.bolabaden.outrider.support.files.StateFile;
 import org.bolabaden.outrider.support.files.StateWriter;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The files for ordering in the state directory: the key of this node's ACME account, and its {@link OrderReport}. */
 final class OrderFiles {
-    private static final JsonFile<OrderReportJson> ORDERS = JsonFile.of(OrderReportJson.class, "orders");
+    private static final StateFile<OrderReportJson> ORDERS = StateFile.of(OrderReportJson.class, "orders");
 
     private final Path directory;
     private final Path account;

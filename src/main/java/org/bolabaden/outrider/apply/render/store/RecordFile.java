@@ -12,13 +12,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.support.files.FileContent;
-import org.bolabaden.outrider.support.files.JsonFile;
+import org.bolabaden.outrider.support.files.StateFile;
 import org.bolabaden.outrider.support.json.JsonRecord;
 
 /** Writes and reads an {@link OutputRecord} as JSON. */
 public final class RecordFile {
-    private static final JsonFile<Stored> FILE =
-            JsonFile.of(Stored.class, "a record of an output").indented();
+    private static final StateFile<Stored> FILE =
+            StateFile.of(Stored.class, "a record of an output").indented();
 
     @RegisterForReflection
     private record Stored(

@@ -6,7 +6,7 @@ import io.quarkus.runtime.annotations.RegisterForReflection;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
-import org.bolabaden.outrider.support.files.JsonFile;
+import org.bolabaden.outrider.support.files.StateFile;
 import org.bolabaden.outrider.support.json.JsonRecord;
 
 /**
@@ -19,7 +19,7 @@ import org.bolabaden.outrider.support.json.JsonRecord;
 record PinFile(
         @JsonSetter(nulls = Nulls.FAIL) int generation,
         @JsonSetter(nulls = Nulls.FAIL) String overrides) implements JsonRecord {
-    private static final JsonFile<PinFile> FILE = JsonFile.of(PinFile.class, "a pin");
+    private static final StateFile<PinFile> FILE = StateFile.of(PinFile.class, "a pin");
 
     /**
      * Reads the file, and returns empty if it does not exist.

@@ -18,7 +18,7 @@ import org.bolabaden.outrider.config.registry.load.RegistryLoader.Origin;
 import org.bolabaden.outrider.support.files.AtomicFile;
 import org.bolabaden.outrider.support.files.DirectoryListing;
 import org.bolabaden.outrider.support.files.DurableDirectory;
-import org.bolabaden.outrider.support.files.JsonFile;
+import org.bolabaden.outrider.support.files.StateFile;
 import org.bolabaden.outrider.support.json.JsonRecord;
 
 /**
@@ -28,7 +28,7 @@ import org.bolabaden.outrider.support.json.JsonRecord;
 record SavedRegistryStore(Path directory) {
     private static final Pattern NUMBERED = Pattern.compile("[0-9]{4,9}");
     private static final String UNFINISHED = ".unfinished-";
-    private static final JsonFile<Description> DESCRIPTION = JsonFile.of(Description.class, "a generation");
+    private static final StateFile<Description> DESCRIPTION = StateFile.of(Description.class, "a generation");
 
     @RegisterForReflection
     private record Description(int number, String version, Instant since, String configuration, String source)

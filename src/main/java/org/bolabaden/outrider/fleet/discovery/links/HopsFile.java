@@ -13,14 +13,14 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.bolabaden.outrider.config.registry.EdgeScheme;
 import org.bolabaden.outrider.config.registry.NodeName;
-import org.bolabaden.outrider.support.files.JsonFile;
+import org.bolabaden.outrider.support.files.StateFile;
 import org.bolabaden.outrider.support.json.JsonRecord;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.names.HostResolver;
 
 /** {@link KnownHops} on the disk: {@code hops.json} in the state directory. With it a restart changes no proxy's file. */
 public record HopsFile(Path path) {
-    private static final JsonFile<Stored> FILE = JsonFile.of(Stored.class, "tested hops");
+    private static final StateFile<Stored> FILE = StateFile.of(Stored.class, "tested hops");
 
     // The components are the keys of the file, which other releases read too.
     @RegisterForReflection

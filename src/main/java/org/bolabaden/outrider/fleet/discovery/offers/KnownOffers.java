@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.TreeMap;
 import org.bolabaden.outrider.config.registry.NodeName;
-import org.bolabaden.outrider.support.files.JsonFile;
+import org.bolabaden.outrider.support.files.StateFile;
 import org.bolabaden.outrider.support.json.JsonRecord;
 import org.bolabaden.outrider.support.json.JsonTrees;
 import org.bolabaden.outrider.support.names.HostName;
@@ -19,7 +19,7 @@ import org.bolabaden.outrider.support.names.HostName;
  */
 public record KnownOffers(Path path) {
     private static final String NAME = "discovered.json";
-    private static final JsonFile<Stored> FILE = JsonFile.of(Stored.class, "the nodes' offers");
+    private static final StateFile<Stored> FILE = StateFile.of(Stored.class, "the nodes' offers");
 
     /** Each entry of {@code nodes} is what {@link OffersJson} writes, with the key {@code node} before it. */
     @RegisterForReflection

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.fleet.discovery.links.PassedPortTests;
-import org.bolabaden.outrider.support.files.JsonFile;
+import org.bolabaden.outrider.support.files.StateFile;
 import org.bolabaden.outrider.support.json.JsonRecord;
 import org.bolabaden.outrider.support.names.Endpoint;
 
@@ -16,7 +16,7 @@ import org.bolabaden.outrider.support.names.Endpoint;
  * that passed the connection test, so that a restart changes no router.
  */
 public record PassedFile(Path path) {
-    private static final JsonFile<Stored> FILE = JsonFile.of(Stored.class, "leases");
+    private static final StateFile<Stored> FILE = StateFile.of(Stored.class, "leases");
 
     @RegisterForReflection
     private record Stored(

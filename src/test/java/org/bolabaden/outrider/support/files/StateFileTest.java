@@ -18,8 +18,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class JsonFileTest {
-    private static final JsonFile<Visits> VISITS = JsonFile.of(Visits.class, "visits");
+class StateFileTest {
+    private static final StateFile<Visits> VISITS = StateFile.of(Visits.class, "visits");
 
     @TempDir
     Path directory;

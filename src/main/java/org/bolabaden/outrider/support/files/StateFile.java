@@ -22,7 +22,7 @@ import org.bolabaden.outrider.support.observe.PrintableText;
  *
  * @param <T> the record that is the file's content
  */
-public final class JsonFile<T extends JsonRecord> {
+public final class StateFile<T extends JsonRecord> {
     private static final int LONGEST_MESSAGE = 300;
     private static final Pattern REPEATED = Pattern.compile("(token|value|field name) (?:'[^']*'|\"[^\"]*\")");
 
@@ -30,7 +30,7 @@ public final class JsonFile<T extends JsonRecord> {
     private final String holds;
     private final boolean indented;
 
-    private JsonFile(Class<T> type, String holds, boolean indented) {
+    private StateFile(Class<T> type, String holds, boolean indented) {
         this.type = type;
         this.holds = holds;
         this.indented = indented;
@@ -41,13 +41,13 @@ public final class JsonFile<T extends JsonRecord> {
      *
      * @param holds the end of the message "the file does not hold ..."
      */
-    public static <T extends JsonRecord> JsonFile<T> of(Class<T> type, String holds) {
-        return new JsonFile<>(type, holds, false);
+    public static <T extends JsonRecord> StateFile<T> of(Class<T> type, String holds) {
+        return new StateFile<>(type, holds, false);
     }
 
     /** Returns this kind of file with a line for each key, for files that an operator may look at. */
-    public JsonFile<T> indented() {
-        return new JsonFile<>(type, holds, true);
+    public StateFile<T> indented() {
+        return new StateFile<>(type, holds, true);
     }
 
     /**
