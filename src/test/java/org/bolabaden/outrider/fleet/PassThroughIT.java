@@ -269,7 +269,7 @@ class PassThroughIT {
         assertThat(cedar.outrider().run("explain", "files.example.org").text())
                 .containsPattern("→ alder:443 .*passed through")
                 .containsPattern("birch:443 .*stands by");
-        assertThat(cedar.outrider().run("status").text()).contains("files.example.org:443");
+        assertThat(cedar.outrider().run("status", "--all").text()).contains("files.example.org:443");
 
         assertThat(cedar.outrider()
                         .run("drain", "files.example.org/alder:443", "--wait")
