@@ -4,7 +4,6 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.bolabaden.outrider.config.registry.Copies;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.Weight;
 import org.bolabaden.outrider.plan.ServerPlan.Admin;
@@ -26,7 +25,7 @@ final class OneAtATime {
      * {@code one-at-a-time}.
      */
     static List<ServerPlan> of(Service service, List<ServerPlan> servers) {
-        if (service.copies() != Copies.ONE_AT_A_TIME || servers.size() < 2) {
+        if (!service.copies().takesTurns() || servers.size() < 2) {
             return servers;
         }
         Optional<ServerPlan> turn = servers.stream()

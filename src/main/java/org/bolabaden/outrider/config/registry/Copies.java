@@ -32,6 +32,26 @@ public enum Copies {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
+    /** Returns true if the labels have a word for the copies. */
+    public boolean isSaid() {
+        return this != UNSAID;
+    }
+
+    /** Returns true if all nodes send their clients to the first copy that can serve. */
+    public boolean takesTurns() {
+        return this == ONE_AT_A_TIME;
+    }
+
+    /** Returns true if no other node may use the copy. */
+    public boolean staysAtHome() {
+        return this == THIS_NODE_ONLY;
+    }
+
+    /** Returns the strictest of these settings; {@link #UNSAID} if there is none. */
+    public static Copies strictest(Stream<Copies> all) {
+        return all.reduce(UNSAID, Copies::stricter);
+    }
+
     public Copies stricter(Copies other) {
         return compareTo(other) > 0 ? this : other;
     }

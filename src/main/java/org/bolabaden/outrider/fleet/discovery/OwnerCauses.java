@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.config.registry.Copies;
 import org.bolabaden.outrider.config.registry.DiscoveredRoute;
 import org.bolabaden.outrider.config.registry.NodeName;
 import org.bolabaden.outrider.config.registry.RouteVariant;
@@ -25,7 +24,7 @@ record OwnerCauses(NodeName self, DiscoveredState state, Instant now) {
         return Stream.of(
                         state.shared().refused().stream().flatMap(refusal -> ofRefusal(refusal).stream()),
                         state.shared().routes().stream()
-                                .filter(route -> route.copies() == Copies.ONE_AT_A_TIME
+                                .filter(route -> route.copies().takesTurns()
                                         && route.owners().size() > 1)
                                 .flatMap(route -> ofTurns(route).stream()),
                         UnlikeGuards.among(state.shared().routes()).map(copies -> copies.cause(now)))

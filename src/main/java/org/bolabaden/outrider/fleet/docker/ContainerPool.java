@@ -78,12 +78,12 @@ record ContainerPool(List<Member> members, Instant since) {
 
     /** Returns the strictest setting for copies that any of the containers has. */
     Copies copies() {
-        return members.stream().map(member -> member.offer().copies()).reduce(Copies.UNSAID, Copies::stricter);
+        return Copies.strictest(members.stream().map(member -> member.offer().copies()));
     }
 
     /** Returns the members in the order in which they serve: the oldest first, if they serve one at a time. */
     List<Member> inOrderOfTurns() {
-        return copies() == Copies.ONE_AT_A_TIME
+        return copies().takesTurns()
                 ? members.stream()
                         .sorted(Comparator.comparing(member -> member.offer().since()))
                         .toList()

@@ -9,7 +9,6 @@ import java.util.Set;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.BackendId;
 import org.bolabaden.outrider.config.registry.Check;
-import org.bolabaden.outrider.config.registry.Copies;
 import org.bolabaden.outrider.config.registry.HttpVersion;
 import org.bolabaden.outrider.config.registry.Node;
 import org.bolabaden.outrider.config.registry.NodeName;
@@ -38,7 +37,7 @@ public record ContainerServices(Registry registry, NodeName self, Set<Integer> p
             Service service = service(name, pool);
             all.put(name, service);
             mark.append(name).append(service.port()).append(service.backends()).append(service.ownBinds());
-            if (service.copies() != Copies.UNSAID) {
+            if (service.copies().isSaid()) {
                 mark.append(service.copies());
             }
         });

@@ -47,8 +47,10 @@ public record LabelledRouters(Map<String, Copies> settings, Map<String, Instant>
         }
         Registry registry = files.registry();
         DiscoveryRules rules = registry.discovery();
-        Stream<String> withheld = settings.keySet().stream()
-                .filter(name -> settings.get(name) == Copies.THIS_NODE_ONLY && HostName.isValid(name))
+        Stream<String> withheld = settings.entrySet().stream()
+                .filter(setting -> setting.getValue().staysAtHome())
+                .map(Map.Entry::getKey)
+                .filter(HostName::isValid)
                 .sorted()
                 .map(host -> "!" + host);
         DiscoveryRules labelled = new DiscoveryRules(

@@ -55,10 +55,10 @@ final class OutriderLabels {
             boolean shared =
                     !container.label(ENABLE).orElse("true").equalsIgnoreCase("false") && labels.understands(container);
             Copies said = shared ? copies(container) : Copies.THIS_NODE_ONLY;
-            if (said != Copies.UNSAID) {
+            if (said.isSaid()) {
                 routersOf(container).forEach(name -> labels.routers.merge(name, said, Copies::stricter));
             }
-            if (said != Copies.THIS_NODE_ONLY) {
+            if (!said.staysAtHome()) {
                 container.label(TCP).ifPresent(value -> labels.tcp(container, value));
                 container.label(HTTP).ifPresent(value -> labels.http(container, value));
             }

@@ -10,7 +10,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.config.registry.Copies;
 import org.bolabaden.outrider.config.registry.Node;
 import org.bolabaden.outrider.config.registry.NodeName;
 import org.bolabaden.outrider.fleet.discovery.offers.ClaimAge;
@@ -101,7 +100,7 @@ record FleetOffers(
         if (container.gone().isPresent()) {
             return Stream.empty();
         }
-        String turn = container.copies() == Copies.ONE_AT_A_TIME ? "" : container.key();
+        String turn = container.copies().takesTurns() ? "" : container.key();
         String name = container.name().toLowerCase(Locale.ROOT);
         return (container.port() == 0 ? Stream.of(name) : Stream.of(name, "port " + container.port()))
                 .map(wanted -> new ClaimAge(node, container.key(), wanted, turn, container.since()));

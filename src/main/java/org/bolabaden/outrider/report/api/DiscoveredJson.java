@@ -224,7 +224,7 @@ public final class DiscoveredJson {
                                 .toList(),
                         route.apart().stream().map(NodeName::value).toList(),
                         Optional.of(route.copies())
-                                .filter(said -> said != Copies.UNSAID)
+                                .filter(said -> said.isSaid())
                                 .map(Copies::word)));
     }
 }

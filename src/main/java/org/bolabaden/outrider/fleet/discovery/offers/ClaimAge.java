@@ -4,7 +4,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.function.BiFunction;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.config.registry.Copies;
 import org.bolabaden.outrider.config.registry.NodeName;
 import org.bolabaden.outrider.fleet.discovery.passthrough.NameClaim;
 
@@ -29,7 +28,7 @@ public record ClaimAge(NodeName node, String claim, String wanted, String turn, 
     }
 
     private static String turn(OfferedRoute route) {
-        return route.copies() == Copies.ONE_AT_A_TIME ? "" : route.application() + route.protection();
+        return route.copies().takesTurns() ? "" : route.application() + route.protection();
     }
 
     private static String key(NameClaim name) {

@@ -64,7 +64,7 @@ public final class RouteJson {
         if (route.path().isEmpty()) {
             into.put("conditional", true);
         }
-        if (route.copies() != Copies.UNSAID) {
+        if (route.copies().isSaid()) {
             into.withObjectProperty("notes").put("copies", route.copies().word());
         }
         if (route.guard() == RouteGuard.LOGIN) {

@@ -29,7 +29,7 @@ record CopiesLabels(Map<String, Copies> said, Map<String, String> kept) {
         for (Router router : config.http().routers().values()) {
             Copies labelled = rules.labelled().getOrDefault(router.shortName(), Copies.UNSAID);
             labels.say(hosts(router), labelled);
-            if (labelled == Copies.THIS_NODE_ONLY) {
+            if (labelled.staysAtHome()) {
                 labels.keep(
                         router,
                         "its container has outrider.enable=false or outrider.copies=this-node-only, or a label that Outrider does not understand");
@@ -61,7 +61,7 @@ record CopiesLabels(Map<String, Copies> said, Map<String, String> kept) {
         String label = "the router " + router.shortName() + " sets " + Copies.HEADER;
         if (copies.isEmpty()) {
             keep(router, label + " to an unknown word, expected pool, one-at-a-time or this-node-only");
-        } else if (copies.get() == Copies.THIS_NODE_ONLY) {
+        } else if (copies.get().staysAtHome()) {
             keep(router, label + ": " + Copies.THIS_NODE_ONLY.word());
         } else {
             say(hosts(router), copies.get());
@@ -69,7 +69,7 @@ record CopiesLabels(Map<String, Copies> said, Map<String, String> kept) {
     }
 
     private void say(Set<String> hosts, Copies setting) {
-        if (setting != Copies.UNSAID && setting != Copies.THIS_NODE_ONLY) {
+        if (setting.isSaid() && !setting.staysAtHome()) {
             hosts.forEach(host -> said.merge(host, setting, Copies::stricter));
         }
     }

@@ -46,14 +46,13 @@ record NameChoice(SniName name, Optional<NameClaim> own, List<Claimant> others, 
 
     /** Returns the strictest setting for copies that any claimant has. */
     Copies copies() {
-        return Stream.concat(own.stream(), others.stream().map(Claimant::claim))
-                .map(NameClaim::copies)
-                .reduce(Copies.UNSAID, Copies::stricter);
+        return Copies.strictest(Stream.concat(own.stream(), others.stream().map(Claimant::claim))
+                .map(NameClaim::copies));
     }
 
     /** Returns the copies that serve before this node's, if the labels say {@code one-at-a-time}. */
     List<Claimant> earlierInTurn() {
-        if (own.filter(NameClaim::isShared).isEmpty() || copies() != Copies.ONE_AT_A_TIME) {
+        if (own.filter(NameClaim::isShared).isEmpty() || !copies().takesTurns()) {
             return List.of();
         }
         return shared().filter(other ->

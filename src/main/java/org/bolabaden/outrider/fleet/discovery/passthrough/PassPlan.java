@@ -9,7 +9,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.config.registry.Copies;
 import org.bolabaden.outrider.config.registry.NodeName;
 import org.bolabaden.outrider.fleet.discovery.links.PassedPortTests;
 import org.bolabaden.outrider.fleet.traefik.PassedRouters;
@@ -73,7 +72,8 @@ final class PassPlan {
                                         new PassedPortTests.Request(
                                                 other.peer().settings(),
                                                 other.peer().quiet(),
-                                                choice.wanted().size() > 1 || choice.copies() == Copies.ONE_AT_A_TIME),
+                                                choice.wanted().size() > 1
+                                                        || choice.copies().takesTurns()),
                                         (one, more) -> one.watched() ? one : more))));
         return questions;
     }

@@ -54,7 +54,7 @@ public final class PassedJson {
                 .forEach(guard -> into.withObjectProperty("notes")
                         .withArrayProperty("guards")
                         .add(guard));
-        if (claim.copies() != Copies.UNSAID) {
+        if (claim.copies().isSaid()) {
             into.withObjectProperty("notes").put("copies", claim.copies().word());
         }
     }

@@ -87,8 +87,7 @@ public record NewPools(Map<String, Instant> told) {
     private static Stream<SharedRoute> pools(List<SharedRoute> routes) {
         return routes.stream()
                 .filter(route -> route.owners().size() > 1 && !route.isGone())
-                .filter(route ->
-                        route.copies() == Copies.UNSAID && route.listed().isEmpty())
+                .filter(route -> !route.copies().isSaid() && route.listed().isEmpty())
                 .collect(Collectors.toMap(
                         route -> route.route().host(), Function.identity(), (first, _) -> first, TreeMap::new))
                 .values()

@@ -55,7 +55,7 @@ public record SharedRoutes(List<SharedRoute> routes, List<Refusal> refused) {
             Copies said = Objects.requireNonNull(copies.get(host));
             routes.add(new SharedRoute(
                     name,
-                    byNode(twins, offered, said == Copies.ONE_AT_A_TIME ? new LinkedHashMap<>() : new TreeMap<>()),
+                    byNode(twins, offered, said.takesTurns() ? new LinkedHashMap<>() : new TreeMap<>()),
                     byNode(apart(twins, refused.getOrDefault(host, List.of())), offered, new TreeMap<>()),
                     files.discovery().of(host).nodes(),
                     said));
