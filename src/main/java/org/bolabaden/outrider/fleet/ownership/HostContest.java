@@ -83,18 +83,25 @@ final class HostContest {
 
     /**
      * Refuses the containers that had lost their rule to a guarded one which is gone for the moment, as during a restart, and that
-     * let in other visitors. A container that started after it had gone is its replacement.
+     * let in other visitors. A container that started after it had gone is its replacement. They also stay refused beside a
+     * twin or a guarded replacement, which may be younger than they are.
      */
     private Stream<Refusal> waitingForAGuardedOwner() {
         return left.stream()
                 .filter(gone -> !gone.runs() && gone.isGuarded())
-                .filter(gone -> left.stream().noneMatch(claim -> claim.runs() && replaces(claim, gone)))
+                .filter(gone -> replacements(gone).allMatch(Claim::isGuarded))
                 .flatMap(gone -> left.stream()
                         .filter(claim -> claim.runs() && !claim.node().equals(gone.node()))
                         .filter(claim -> Claim.OLDEST_FIRST.compare(claim, gone) > 0)
                         .filter(claim -> !claim.letsInLike(gone) && losesTo(claim, gone))
                         .filter(claim -> gone.serves(EdgeScheme.HTTPS) || !claim.serves(EdgeScheme.HTTPS))
-                        .map(claim -> Refusal.contested(claim, gone, nodes)));
+                        .filter(claim -> replacements(gone).noneMatch(claim::isTwinOf))
+                        .map(claim -> Refusal.contested(
+                                claim, replacements(gone).findFirst().orElse(gone), nodes)));
+    }
+
+    private Stream<Claim> replacements(Claim gone) {
+        return left.stream().filter(claim -> claim.runs() && replaces(claim, gone));
     }
 
     private static boolean replaces(Claim claim, Claim gone) {

@@ -95,6 +95,17 @@ class NameOwnersTest {
     }
 
     @Test
+    void aCopyWithoutTheLoginDoesNotGetTheNameWhenTheOwnerLeavesItToAYoungerTwin() {
+        Claim stopped = of(ALDER, "shop", 1).login().gone(5).build();
+        Claim open = of(BIRCH, "shop", 2).build();
+        Claim twin = of(CEDAR, "shop", 3).login().build();
+        Claim moved = of(CEDAR, "store", 6).login().build();
+
+        assertThat(serving(stopped, open, twin)).containsExactly(twin);
+        assertThat(serving(stopped, open, moved)).containsExactly(moved);
+    }
+
+    @Test
     void aCopyWithoutTheLoginJoinsNoPoolEvenOnAListedNodeOrAfterTheOwnersDeath() {
         Claim guarded = of(ALDER, "shop", 1).login().build();
         Claim open = of(BIRCH, "shop", 2).build();
