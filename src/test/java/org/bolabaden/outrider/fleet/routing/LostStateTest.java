@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.bolabaden.outrider.config.registry.Section;
+import org.bolabaden.outrider.fleet.discovery.offers.OfferedRoute;
 import org.bolabaden.outrider.fleet.discovery.offers.Offers;
 import org.bolabaden.outrider.fleet.discovery.offers.RememberedAge;
 import org.bolabaden.outrider.fleet.docker.PublishedService;
@@ -128,6 +129,23 @@ class LostStateTest {
                         .services()
                         .get(HERE))
                 .containsExactly(db("shop", YESTERDAY));
+    }
+
+    @Test
+    void aStoppedOwnerWithAGuardStillCompetesByItsAge() {
+        OfferedRoute guarded = Offers.allowing(Offers.route("ledger.example.org"), "10.0.0.0/8");
+        OfferedRoute stopped = guarded.since(YESTERDAY).gone(NOW);
+        OwnReport node1 = new OwnReport(Optional.of(Offers.at("10.8.0.1", stopped)), List.of(), AgeReport.NONE);
+        PublishedService rival = new PublishedService(Section.HTTP, "ledger.example.org", 0, 8080, Optional.empty());
+
+        assertThat(node2.runs(rival.since(AN_HOUR_AGO))
+                        .hears(node1)
+                        .decides(NOW)
+                        .report()
+                        .ages()
+                        .remembered())
+                .extracting(RememberedAge::since)
+                .containsExactly(YESTERDAY);
     }
 
     @Test

@@ -6,6 +6,7 @@ import java.util.function.BiFunction;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.NodeName;
 import org.bolabaden.outrider.fleet.discovery.passthrough.NameClaim;
+import org.bolabaden.outrider.fleet.ownership.Claim;
 
 /**
  * Since when a node has had a route, a passed name or a container with Outrider's own label. The older claim owns a name, so the other
@@ -17,14 +18,19 @@ import org.bolabaden.outrider.fleet.discovery.passthrough.NameClaim;
  */
 public record ClaimAge(NodeName node, String claim, String wanted, String turn, Instant since) {
 
-    /** Returns the ages of the claims that the node's running containers make by Traefik's labels. */
+    /** Returns the ages of the node's claims by Traefik's labels that compete for their names. */
     public static Stream<ClaimAge> all(NodeName node, NodeOffers offers) {
         return Stream.concat(
                 offers.routes().stream()
-                        .filter(route -> route.gone().isEmpty())
+                        .filter(ClaimAge::competes)
                         .map(route -> new ClaimAge(node, route.key(), route.host(), turn(route), route.since())),
                 offers.passed().claims().stream()
                         .map(name -> new ClaimAge(node, key(name), name.name().host(), "", name.since())));
+    }
+
+    /** A stopped container with a guard still holds its name against younger ones. */
+    private static boolean competes(OfferedRoute route) {
+        return route.gone().isEmpty() || !route.protection().equals(Claim.Guard.NONE);
     }
 
     private static String turn(OfferedRoute route) {
