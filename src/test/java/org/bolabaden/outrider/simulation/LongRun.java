@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
+import org.bolabaden.outrider.simulation.routing.RoutingSimulation;
 import org.bolabaden.outrider.support.files.TableInPage;
 
 /** Schedule after schedule until there were so many steps, on as many threads as there are processors, and what they came to. */
@@ -16,6 +17,9 @@ final class LongRun {
             TableInPage.RESULTS, "<!-- simulation: ./verify --simulate -->\n", "<!-- end of simulation -->\n");
     private static final Duration TELL = Duration.ofSeconds(30);
 
+    // A schedule of the routing takes several times as long as one of the core.
+    private static final int ROUTING_EVERY = 4;
+
     private final long wanted;
     private final AtomicLong seed;
     private final Map<Fault.Kind, Long> happened = new EnumMap<>(Fault.Kind.class);
@@ -23,6 +27,8 @@ final class LongRun {
     private Optional<String> failure = Optional.empty();
     private long steps;
     private long schedules;
+    private long routingSteps;
+    private long routingSchedules;
     private long simulated;
     private long told = System.nanoTime();
 
@@ -51,6 +57,9 @@ final class LongRun {
                 note(result);
                 // Runs simulations to find the smallest: never within a monitor, which their strands would upset.
                 result.broken().ifPresent(broken -> fail(Simulation.report(schedule, broken)));
+                if (schedule.seed() % ROUTING_EVERY == 0) {
+                    note(RoutingSimulation.of(schedule.seed() / ROUTING_EVERY));
+                }
             } catch (RuntimeException | Error bug) {
                 fail("seed " + schedule.seed() + ": " + bug);
             }
@@ -76,6 +85,12 @@ final class LongRun {
         }
     }
 
+    private synchronized void note(RoutingSimulation.Outcome outcome) {
+        routingSteps += outcome.steps();
+        routingSchedules++;
+        outcome.failure().ifPresent(this::fail);
+    }
+
     private synchronized void say() {
         System.out.printf(
                 Locale.ROOT, "simulation: %,d steps, %,d schedules, %,.0f a minute%n", steps, schedules, perMinute());
@@ -88,11 +103,13 @@ final class LongRun {
     private String table() {
         return String.format(
                         Locale.ROOT,
-                        "| | |%n|---|--:|%n| steps | %,d |%n| schedules | %,d |%n| schedules a minute | %,.0f |%n| simulated time | %,d h |%n| rules broken | %d |%n%n| fault | how often |%n|---|--:|%n",
+                        "| | |%n|---|--:|%n| steps | %,d |%n| schedules | %,d |%n| schedules a minute | %,.0f |%n| simulated time | %,d h |%n| steps of the routing | %,d |%n| schedules of the routing | %,d |%n| rules broken | %d |%n%n| fault | how often |%n|---|--:|%n",
                         steps,
                         schedules,
                         perMinute(),
                         simulated / 3_600_000,
+                        routingSteps,
+                        routingSchedules,
                         failure.isPresent() ? 1 : 0)
                 + happened.entrySet().stream()
                         .map(one -> String.format(

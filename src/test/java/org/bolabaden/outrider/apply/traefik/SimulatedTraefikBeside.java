@@ -1,0 +1,33 @@
+package org.bolabaden.outrider.apply.traefik;
+
+import java.util.Collection;
+import java.util.List;
+import org.bolabaden.outrider.apply.render.model.TraefikBeside;
+import org.bolabaden.outrider.apply.render.model.TraefikRouters;
+import org.bolabaden.outrider.config.registry.NodeSettings;
+import org.bolabaden.outrider.config.registry.Service;
+import org.bolabaden.outrider.fleet.traefik.TraefikSnapshot;
+
+/** Plans Outrider's routers as {@link RunningTraefik} does, from snapshots that the simulation hands over. */
+public final class SimulatedTraefikBeside implements TraefikBeside {
+
+    private ForeignConfiguration around = ForeignConfiguration.UNKNOWN;
+    private List<ForeignRouter> guards = List.of();
+
+    /** Takes a reading of Traefik. */
+    public void take(TraefikSnapshot snapshot, NodeSettings settings) {
+        around = ForeignConfiguration.of(snapshot, settings.traefik());
+    }
+
+    @Override
+    public TraefikRouters routers(NodeSettings configured, String registry, Collection<Service> services) {
+        RouterPlanner.Decision decision = RouterPlanner.decide(services, configured.traefik(), around, guards);
+        guards = decision.remembered();
+        return decision.routers();
+    }
+
+    @Override
+    public List<String> notes() {
+        return List.of();
+    }
+}

@@ -1,0 +1,25 @@
+package org.bolabaden.outrider.fleet.routing;
+
+import java.nio.file.Path;
+import org.bolabaden.outrider.fleet.discovery.services.SharedServices;
+import org.bolabaden.outrider.support.observe.EventSink;
+
+/** Gives the simulation the parts of the routing that are not public. */
+public final class SimulatedDecisions {
+
+    private SimulatedDecisions() {}
+
+    /** Writes the state files into that directory, and returns what the next process reads from them. */
+    public static SavedRouting reopened(SavedRouting saved, Path stateDirectory) {
+        EventSink fails = event -> {
+            throw new IllegalStateException(event.toString());
+        };
+        new RoutingFiles(stateDirectory, fails).save(saved);
+        return new RoutingFiles(stateDirectory, fails).last();
+    }
+
+    /** Returns the routes that have won their hosts, and the claims that have lost. */
+    public static SharedServices shared(Routing decided) {
+        return decided.discovered().orElseThrow().state().shared();
+    }
+}

@@ -1,0 +1,154 @@
+package org.bolabaden.outrider.simulation.routing;
+
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import org.bolabaden.outrider.config.registry.NodeMark;
+import org.bolabaden.outrider.config.registry.NodeName;
+import org.bolabaden.outrider.fleet.discovery.passthrough.PassedFile;
+import org.bolabaden.outrider.fleet.peers.NodeReport;
+import org.bolabaden.outrider.fleet.peers.NodeReportJson;
+import org.bolabaden.outrider.fleet.routing.FleetFacts;
+import org.bolabaden.outrider.fleet.routing.FleetRouting;
+import org.bolabaden.outrider.fleet.routing.OwnReport;
+import org.bolabaden.outrider.fleet.routing.Routing;
+import org.bolabaden.outrider.fleet.routing.RoutingMemory;
+import org.bolabaden.outrider.fleet.routing.SavedRouting;
+import org.bolabaden.outrider.health.drain.LocalDrains;
+
+/**
+ * One run of a node's Outrider. It decides and saves in the order of {@code RoutingStage}. Each step returns true if it has changed
+ * something.
+ */
+final class OutriderProcess {
+
+    private final Machine machine;
+    private final SimulatedFleet fleet;
+    private final SimulatedSources sources;
+    private final SimulatedOutputs outputs;
+
+    private Decision last;
+    private String report;
+    private boolean due = true;
+
+    /**
+     * A decision, and what it was made from.
+     *
+     * @param heard the JSON of the peers' reports
+     * @param seen the containers at the last reading of Traefik
+     */
+    record Decision(FleetFacts facts, Routing routing, Map<NodeName, String> heard, List<Instance> seen) {}
+
+    /** Starts with the machine's state directory, and makes the first decision from it. */
+    OutriderProcess(Machine machine, SimulatedFleet fleet) {
+        machine.state.reopen();
+        this.machine = machine;
+        this.fleet = fleet;
+        this.sources = new SimulatedSources(machine, fleet);
+        this.outputs = new SimulatedOutputs(machine, fleet);
+        NodeMark mark = new NodeMark("%016x%016x".formatted(machine.state.losses, machine.address.hashCode()));
+        this.last = decideFrom(RoutingMemory.of(machine.state.routing, machine.files, mark, fleet.now()));
+        this.report = reportOf(last.routing().report());
+    }
+
+    /** Returns what the threads of this process can do next. */
+    List<BooleanSupplier> steps() {
+        List<BooleanSupplier> steps = new ArrayList<>(List.of(
+                () -> wakes(sources.readTraefik()),
+                () -> wakes(sources.askTraefik()),
+                () -> wakes(sources.readDocker(last.routing().report().containers())),
+                () -> wakes(sources.testLinks()),
+                this::decide,
+                this::save,
+                () -> outputs.check(last),
+                () -> outputs.writeSmallFiles(last),
+                outputs::render));
+        for (Machine peer : fleet.peersOf(machine)) {
+            steps.add(() -> sources.ask(peer));
+            steps.add(() -> wakes(sources.hear(peer)));
+        }
+        return steps;
+    }
+
+    /** Makes the work due that the product repeats without any news. */
+    void tick() {
+        sources.readAgain();
+        due = true;
+    }
+
+    Decision last() {
+        return last;
+    }
+
+    /** Returns true if the last decision was made from the present facts. */
+    boolean hasDecided() {
+        return !due;
+    }
+
+    /** Returns the JSON with which this node answers its peers. */
+    String report() {
+        return report;
+    }
+
+    private boolean wakes(boolean changed) {
+        due |= changed;
+        return changed;
+    }
+
+    private boolean decide() {
+        if (!due) {
+            return false;
+        }
+        last = decideFrom(last.routing().memory());
+        due = false;
+        if (saveLeases()) {
+            last = decideFrom(last.routing().memory());
+            due = saveLeases();
+        }
+        report = reportOf(last.routing().report());
+        return true;
+    }
+
+    private Decision decideFrom(RoutingMemory memory) {
+        FleetFacts facts = sources.facts();
+        Routing decided = FleetRouting.decide(facts, memory);
+        if (fleet.checksKeptResults()) {
+            RoutingRules.requireSameRouting(machine, decided, FleetRouting.decide(facts, memory.withoutResults()));
+        }
+        return new Decision(facts, decided, sources.heardTexts(), sources.seen());
+    }
+
+    private boolean saveLeases() {
+        PassedFile.Content before = machine.state.leases;
+        machine.state.leases =
+                last.routing().discovered().orElseThrow().passed().toStore();
+        return !machine.state.leases.equals(before);
+    }
+
+    private boolean save() {
+        SavedRouting before = machine.state.routing;
+        machine.state.routing = last.routing().discovered().orElseThrow().saved();
+        return !machine.state.routing.equals(before);
+    }
+
+    private String reportOf(OwnReport own) {
+        NodeReport bare = new NodeReport(
+                machine.name,
+                "simulated",
+                machine.files.registry().version(),
+                machine.files.at(),
+                Optional.empty(),
+                0,
+                Map.of(),
+                LocalDrains.NONE.with(machine.state.drains),
+                Map.of(),
+                Map.of());
+        return new String(
+                NodeReportJson.write(
+                        bare.offering(own.offers(), own.containers(), Map.of()).remembering(own.ages())),
+                StandardCharsets.UTF_8);
+    }
+}

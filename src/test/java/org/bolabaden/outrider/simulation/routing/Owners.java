@@ -1,0 +1,94 @@
+package org.bolabaden.outrider.simulation.routing;
+
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * The containers that had a target's visitors when the fleet was last at rest, and how long the docs promise that this holds. Each
+ * exception below names the sentence of docs/discovery.md or docs/passing-through.md that it follows.
+ */
+record Owners(Target target, List<Instance> containers) {
+
+    /** Returns true while no other node may send a stranger to a rival without a guard. */
+    boolean areShielded(History since) {
+        if (!containers.stream().allMatch(one -> one.image().guarded) || mayHaveLostTheirAge(since)) {
+            return false;
+        }
+        boolean stopped = haveStopped(since);
+        // "It keeps the name for ten minutes after its container has stopped", if that is its whole host and is not
+        // passed through.
+        if (stopped && (since.isLong || label().isPassedThrough() || image() == Image.LOGIN_AT_PATH)) {
+            return false;
+        }
+        // These ten minutes do not hold against a TCP router: "names that are passed through follow the first three"
+        // rules alone.
+        if (stopped && since.ran().anyMatch(one -> one.image() == Image.TCP_OPEN)) {
+            return false;
+        }
+        // "A container that you start after the owner has stopped gets the name at once", and so does one after its
+        // node's death.
+        boolean away = stopped || containers.stream().anyMatch(one -> since.unreached.contains(one.node()));
+        return rivals(since)
+                .filter(rival -> !rival.image().guarded)
+                .noneMatch(rival -> away || since.mayBeOld(rival) || isOutrankedBy(rival.image()));
+    }
+
+    /** Returns true if these containers must have the visitors again when the fleet is at rest. */
+    boolean keepTheName(History since) {
+        return !haveStopped(since)
+                && !mayHaveLostTheirAge(since)
+                && rivals(since).noneMatch(rival -> since.mayBeOld(rival) || isOutrankedBy(rival.image()));
+    }
+
+    private boolean haveStopped(History since) {
+        return containers.stream().anyMatch(since.stopped::contains);
+    }
+
+    /** The peers remember a node's ages for ten minutes, and only those of running containers. */
+    private boolean mayHaveLostTheirAge(History since) {
+        boolean ownLost = containers.stream().anyMatch(one -> since.lostState.contains(one.node()));
+        return since.lostState.size() > 1
+                || (!since.lostState.isEmpty() && since.isLong)
+                || (ownLost && haveStopped(since))
+                || ((since.isLong || !since.lostState.isEmpty()) && areYoungerThanARival(since));
+    }
+
+    /** Such containers have the name only while a stopped owner is remembered. Then "the older one keeps the name". */
+    private boolean areYoungerThanARival(History since) {
+        int oldest = containers.stream().mapToInt(Instance::start).min().orElseThrow();
+        return since.ran().anyMatch(one -> one.image() != image() && competes(one) && since.firstStart(one) < oldest);
+    }
+
+    private boolean competes(Instance container) {
+        return Target.DATABASE.isWantedBy(container.image()) == (target == Target.DATABASE);
+    }
+
+    private Stream<Instance> rivals(History since) {
+        return since.newcomers().filter(this::competes);
+    }
+
+    /** Returns true if such a container wins whatever its age: "as one Traefik would" choose, or as a written service does. */
+    private boolean isOutrankedBy(Image rival) {
+        return switch (label()) {
+            case TCP_ROUTER -> rival.label != Image.Label.TCP_ROUTER;
+            case CLIENT_CERTIFICATE -> rival.label == Image.Label.OUTRIDER_HTTP;
+            case HTTP_ROUTER ->
+                rival.label == Image.Label.CLIENT_CERTIFICATE
+                        || (rival == Image.LOGIN_AT_PATH && target == Target.ADMIN_PAGE);
+            case OUTRIDER_HTTP, OUTRIDER_TCP -> false;
+        };
+    }
+
+    @Override
+    public String toString() {
+        return target + " at " + containers;
+    }
+
+    private Image image() {
+        return containers.getFirst().image();
+    }
+
+    private Image.Label label() {
+        return image().label;
+    }
+}

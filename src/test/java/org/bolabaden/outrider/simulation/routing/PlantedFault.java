@@ -1,0 +1,13 @@
+package org.bolabaden.outrider.simulation.routing;
+
+/** The faults that can be planted in each simulated Outrider, to see that the rules find them. */
+enum PlantedFault {
+    /** A lease ends when the file without its router is written, and not when Traefik has loaded that file. */
+    ENDS_LEASES_BEFORE_TRAEFIK_HAS_LOADED,
+    /** What the peers say about the ages of claims is dropped. */
+    DROPS_REMEMBERED_AGES,
+    /** The peers' reports go into the maps that the last decision got, and not into new ones. */
+    CHANGES_FACTS_IN_PLACE,
+    /** A node takes the first report of each peer, and no later one. */
+    KEEPS_THE_FIRST_REPORT
+}

@@ -1,0 +1,39 @@
+package org.bolabaden.outrider.simulation.routing;
+
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import org.bolabaden.outrider.apply.render.engine.Renderer;
+import org.bolabaden.outrider.apply.render.engine.TemplateException;
+import org.bolabaden.outrider.apply.render.model.TemplateModel;
+import org.bolabaden.outrider.fleet.traefik.model.FileAdapter;
+import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
+
+/** Renders the built-in template for Traefik, and reads the text as Traefik would. It keeps the results, since rendering is slow. */
+final class RenderedTraefikFile {
+
+    private static final int MOST_KEPT = 1_000;
+    private static final Renderer RENDERER = new Renderer();
+    private static final Map<TemplateModel, TraefikConfig> KEPT = new ConcurrentHashMap<>();
+
+    private RenderedTraefikFile() {}
+
+    static TraefikConfig of(TemplateModel model) {
+        if (KEPT.size() > MOST_KEPT) {
+            KEPT.clear();
+        }
+        return KEPT.computeIfAbsent(model, RenderedTraefikFile::render);
+    }
+
+    private static TraefikConfig render(TemplateModel model) {
+        try {
+            String text = RENDERER.render("builtin:traefik-http", model);
+            TraefikConfig read = FileAdapter.read("outrider.yaml", text);
+            if (!read.unreadableFiles().isEmpty()) {
+                throw new IllegalStateException("Traefik cannot read the rendered file:\n" + text);
+            }
+            return read;
+        } catch (TemplateException refused) {
+            throw new IllegalStateException(refused);
+        }
+    }
+}

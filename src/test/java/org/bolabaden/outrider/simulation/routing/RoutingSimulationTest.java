@@ -1,0 +1,66 @@
+package org.bolabaden.outrider.simulation.routing;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.Optional;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/**
+ * The routing decision in a simulated fleet. A failing seed is the bug report: it prints the fewest events that break the same rule.
+ *
+ * <p>One seed again: {@code -Doutrider.simulation.seed=N}. More seeds: {@code -Doutrider.simulation.schedules=N}.
+ */
+@Tag("untimed")
+class RoutingSimulationTest {
+
+    private static final int ENOUGH_TO_FIND = 60;
+
+    /** The three usual seeds start TCP routers, Outrider's own labels and HTTP routers. */
+    static LongStream seeds() {
+        Long only = Long.getLong("outrider.simulation.seed");
+        Long count = Long.getLong("outrider.simulation.schedules");
+        if (only != null) {
+            return LongStream.of(only);
+        }
+        return count == null ? LongStream.of(1, 5, 7) : LongStream.rangeClosed(1, count);
+    }
+
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void noScheduleBreaksARule(long seed) {
+        assertThat(RoutingSimulation.of(seed).failure()).isEmpty();
+    }
+
+    /** The search begins at a seed that is known to find the fault, to save time. */
+    @ParameterizedTest
+    @CsvSource({
+        "ENDS_LEASES_BEFORE_TRAEFIK_HAS_LOADED, NO_LOOP, 16",
+        "DROPS_REMEMBERED_AGES, GUARD_HOLDS, 14",
+        "DROPS_REMEMBERED_AGES, OWNER_KEEPS_ITS_NAME, 24",
+        "KEEPS_THE_FIRST_REPORT, SAME_OWNERS, 14",
+        "CHANGES_FACTS_IN_PLACE, KEPT_RESULTS_CHANGE_NOTHING, 1"
+    })
+    void aPlantedFaultBreaksItsRule(PlantedFault fault, RoutingRule rule, long from) {
+        assertThat(LongStream.range(from, from + ENOUGH_TO_FIND)
+                        .anyMatch(seed -> run(seed, fault).breaks(rule)))
+                .isTrue();
+    }
+
+    @Test
+    void aSeedGivesTheSameRunAgain() {
+        RoutingSimulation.Run first = run(14, PlantedFault.DROPS_REMEMBERED_AGES);
+        RoutingSimulation.Run second = run(14, PlantedFault.DROPS_REMEMBERED_AGES);
+
+        assertThat(second.story()).isEqualTo(first.story());
+        assertThat(second.steps()).isEqualTo(first.steps());
+    }
+
+    private static RoutingSimulation.Run run(long seed, PlantedFault fault) {
+        return RoutingSimulation.run(RoutingSchedule.of(seed), Optional.of(fault));
+    }
+}

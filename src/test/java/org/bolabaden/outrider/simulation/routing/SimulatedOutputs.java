@@ -1,0 +1,154 @@
+package org.bolabaden.outrider.simulation.routing;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import org.bolabaden.outrider.apply.render.model.TemplateModel;
+import org.bolabaden.outrider.apply.render.model.TemplateModelBuilder;
+import org.bolabaden.outrider.config.registry.Backend;
+import org.bolabaden.outrider.config.registry.BackendId;
+import org.bolabaden.outrider.config.registry.DiscoveredRoute;
+import org.bolabaden.outrider.config.registry.NodeSettings;
+import org.bolabaden.outrider.config.registry.Registry;
+import org.bolabaden.outrider.config.registry.Service;
+import org.bolabaden.outrider.fleet.routing.PlannedRouting;
+import org.bolabaden.outrider.fleet.traefik.OwnRouters;
+import org.bolabaden.outrider.fleet.traefik.PassedRouters;
+import org.bolabaden.outrider.fleet.traefik.RouterFile;
+import org.bolabaden.outrider.fleet.traefik.model.Rule;
+import org.bolabaden.outrider.health.drain.Drains;
+import org.bolabaden.outrider.health.verdicts.Verdict;
+import org.bolabaden.outrider.plan.Plan;
+import org.bolabaden.outrider.plan.PlanInput;
+import org.bolabaden.outrider.plan.Planner;
+import org.bolabaden.outrider.plan.ServicePlan;
+import org.bolabaden.outrider.support.names.Endpoint;
+
+/**
+ * Checks the backends, plans, and writes the proxies' files in the order of {@code ProxyFiles} and {@code OutputStage}: a plan's small
+ * files first, and its rendered file at a later step. Each step returns true if it has changed something.
+ */
+final class SimulatedOutputs {
+
+    // The first rendering waits this long for the nodes that were never heard, as in RenderSchedule.
+    private static final Duration FOR_NODES_AT_START = Duration.ofSeconds(10);
+
+    private final Machine machine;
+    private final SimulatedFleet fleet;
+    private final Instant begun;
+
+    private Map<BackendId, Verdict> verdicts = Map.of();
+    private Optional<Wanted> toRender = Optional.empty();
+    private Optional<Wanted> rendered = Optional.empty();
+
+    /** What a plan is made from, apart from the time. */
+    private record Wanted(
+            Registry registry,
+            Drains drains,
+            Map<BackendId, Verdict> verdicts,
+            List<Instance> seen,
+            boolean awaitsNodes) {
+
+        boolean isUndecided() {
+            return !registry.backends().stream().map(Backend::id).allMatch(verdicts::containsKey);
+        }
+    }
+
+    SimulatedOutputs(Machine machine, SimulatedFleet fleet) {
+        this.machine = machine;
+        this.fleet = fleet;
+        this.begun = fleet.now();
+    }
+
+    boolean check(OutriderProcess.Decision decided) {
+        Map<BackendId, Verdict> before = verdicts;
+        Map<BackendId, Verdict> next = new HashMap<>();
+        for (Service service : decided.routing().running().registry().services().values()) {
+            service.backends()
+                    .forEach(backend -> next.put(
+                            backend.id(), new Verdict(status(service, backend), Instant.EPOCH, "", Optional.empty())));
+        }
+        verdicts = next;
+        return !next.equals(before);
+    }
+
+    private Verdict.Status status(Service service, Backend backend) {
+        Machine owner = fleet.at(backend.node().value());
+        if (!fleet.reaches(machine, owner)) {
+            return Verdict.Status.DOWN;
+        }
+        if (service.route().isEmpty()) {
+            int port = backend.id().endpoint().port();
+            return owner.containers().stream().anyMatch(one -> one.image().publishedPort() == port)
+                    ? Verdict.Status.UP
+                    : Verdict.Status.DOWN;
+        }
+        // A check cannot tell which of the owner's containers has answered.
+        DiscoveredRoute route = service.route().get();
+        boolean answered = owner.labels().http().routers().values().stream()
+                .anyMatch(router -> router.rule().orElseThrow().answer(route.host(), route.path()) == Rule.Answer.YES);
+        return answered ? Verdict.Status.UP : Verdict.Status.ABSENT;
+    }
+
+    boolean writeSmallFiles(OutriderProcess.Decision decided) {
+        List<Object> before = List.of(machine.written.passed(), toRender);
+        PlannedRouting planned = decided.routing().planned();
+        Optional<PassedRouters> passed = planned.files()
+                .routers()
+                .getOrDefault(RouterFile.PASSED, machine.written.passed().map(OwnRouters.class::cast))
+                .map(PassedRouters.class::cast);
+        if (!passed.equals(machine.written.passed())) {
+            machine.written = machine.written.with(passed);
+        }
+        if (decided.facts().own().traefik().isPresent()) {
+            boolean awaits = planned.awaitsNodes() && fleet.now().isBefore(begun.plus(FOR_NODES_AT_START));
+            toRender = Optional.of(new Wanted(
+                    decided.routing().running().registry(),
+                    decided.facts().drains(),
+                    verdicts,
+                    decided.seen(),
+                    awaits));
+        }
+        return !before.equals(List.of(machine.written.passed(), toRender));
+    }
+
+    boolean render() {
+        if (toRender.equals(rendered)) {
+            return false;
+        }
+        Wanted wanted = toRender.orElseThrow();
+        if (rendered.isEmpty() && (wanted.awaitsNodes() || wanted.isUndecided())) {
+            return false;
+        }
+        rendered = toRender;
+        machine.written = machine.written.with(render(wanted));
+        return true;
+    }
+
+    private ProxyDirectory.Rendered render(Wanted wanted) {
+        NodeSettings settings = machine.files.settings();
+        PlanInput input = PlanInput.judged(
+                wanted.registry(),
+                settings.healthChecks().pool(),
+                wanted.verdicts(),
+                Map.of(),
+                wanted.drains(),
+                fleet.now());
+        Plan plan = Planner.plan(0, input).plan();
+        TemplateModel model = TemplateModelBuilder.of(settings, "simulated", plan, machine.state.traefik)
+                .apply(settings.templates().getFirst());
+        return new ProxyDirectory.Rendered(RenderedTraefikFile.of(model), model.hop(), ready(plan), wanted.seen());
+    }
+
+    private static List<Endpoint> ready(Plan plan) {
+        return plan.services().values().stream()
+                .filter(service -> service.service().port().equals(OptionalInt.of(Image.PORT)))
+                .flatMap(ServicePlan::ready)
+                .map(backend -> backend.id().endpoint())
+                .toList();
+    }
+}

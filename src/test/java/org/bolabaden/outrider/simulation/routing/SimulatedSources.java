@@ -1,0 +1,227 @@
+package org.bolabaden.outrider.simulation.routing;
+
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Function;
+import org.bolabaden.outrider.config.registry.EdgeScheme;
+import org.bolabaden.outrider.config.registry.NodeName;
+import org.bolabaden.outrider.config.registry.NodeSettings;
+import org.bolabaden.outrider.config.registry.TraefikVersion;
+import org.bolabaden.outrider.fleet.discovery.TraefikReading;
+import org.bolabaden.outrider.fleet.discovery.links.HopTestResult;
+import org.bolabaden.outrider.fleet.discovery.links.KnownHops;
+import org.bolabaden.outrider.fleet.discovery.links.Links;
+import org.bolabaden.outrider.fleet.discovery.links.NodeEntryPoint;
+import org.bolabaden.outrider.fleet.discovery.links.PassedPortTests;
+import org.bolabaden.outrider.fleet.discovery.passthrough.PassFacts;
+import org.bolabaden.outrider.fleet.docker.NodeContainers;
+import org.bolabaden.outrider.fleet.docker.PublishedService;
+import org.bolabaden.outrider.fleet.docker.SimulatedDocker;
+import org.bolabaden.outrider.fleet.peers.NodeReport;
+import org.bolabaden.outrider.fleet.peers.NodeReportJson;
+import org.bolabaden.outrider.fleet.routing.AgeReport;
+import org.bolabaden.outrider.fleet.routing.FleetFacts;
+import org.bolabaden.outrider.fleet.routing.PeerFacts;
+import org.bolabaden.outrider.fleet.traefik.PassedRouters;
+import org.bolabaden.outrider.fleet.traefik.TraefikPoller;
+import org.bolabaden.outrider.fleet.traefik.TraefikSnapshot;
+import org.bolabaden.outrider.health.drain.Drains;
+import org.bolabaden.outrider.support.names.Endpoint;
+
+/**
+ * The sources of one process's {@link FleetFacts}, in the place of {@code FactSources}. Each step returns true if it has changed
+ * something.
+ */
+final class SimulatedSources {
+
+    private static final Optional<TraefikVersion> VERSION = Optional.of(new TraefikVersion(3, 6, 0));
+    private static final int HTTPS = 443;
+
+    // A route counts as gone when two readings in a row lack it, and a decision has used each.
+    private static final int READINGS_OF_A_CHANGE = 2;
+
+    private final Machine machine;
+    private final SimulatedFleet fleet;
+    private final Instant begun;
+    private final Map<NodeName, String> underWay = new TreeMap<>();
+    private final Map<NodeName, String> heardTexts = new TreeMap<>();
+    private final Map<NodeName, NodeReport> heard = new TreeMap<>();
+    private final PeerFacts reused = new PeerFacts(new TreeMap<>(), new TreeMap<>(), new TreeMap<>());
+
+    private Optional<TraefikReading> traefik = Optional.empty();
+    private List<Instance> seen = List.of();
+    private int readingsDue = READINGS_OF_A_CHANGE;
+    private boolean readingWasUsed;
+    private Optional<NodeContainers> docker = Optional.empty();
+    private Map<NodeName, Instant> dead;
+    private PassedPortTests.Results ports;
+    private OptionalLong loaded = OptionalLong.empty();
+    private boolean purging;
+
+    SimulatedSources(Machine machine, SimulatedFleet fleet) {
+        this.machine = machine;
+        this.fleet = fleet;
+        this.begun = fleet.now();
+        this.dead = machine.state.routing.owners().dead();
+        this.ports = new PassedPortTests.Results(machine.state.leases.proven(), Set.of());
+        this.purging = machine.state.leases.leases().serial() == 0
+                && machine.written.passesTo().isPresent();
+    }
+
+    FleetFacts facts() {
+        readingWasUsed = true;
+        return new FleetFacts(
+                machine.files,
+                new FleetFacts.OwnNode(traefik, docker, Set.of(Image.PORT), "", true, OptionalInt.empty()),
+                peers(),
+                new FleetFacts.LinkFacts(machine.state.hops, Links.WHOLE, dead),
+                new PassFacts(machine.state.leases, loaded, purging, ports, Set.of(), List.of()),
+                heard.values().stream()
+                        .map(report -> report.drains().drains())
+                        .reduce(machine.state.drains, Drains::and),
+                fleet.now());
+    }
+
+    private PeerFacts peers() {
+        PeerFacts now = new PeerFacts(part(NodeReport::offers), part(NodeReport::containers), part(this::ages));
+        if (!fleet.has(PlantedFault.CHANGES_FACTS_IN_PLACE)) {
+            return now;
+        }
+        reused.offers().putAll(now.offers());
+        reused.containers().putAll(now.containers());
+        reused.ages().putAll(now.ages());
+        return reused;
+    }
+
+    private <T> Map<NodeName, T> part(Function<NodeReport, T> of) {
+        Map<NodeName, T> parts = new TreeMap<>();
+        heard.forEach((node, report) -> parts.put(node, of.apply(report)));
+        return parts;
+    }
+
+    private AgeReport ages(NodeReport report) {
+        return fleet.has(PlantedFault.DROPS_REMEMBERED_AGES) ? AgeReport.NONE : report.ages();
+    }
+
+    /** Returns the containers that ran at the last reading of Traefik. */
+    List<Instance> seen() {
+        return seen;
+    }
+
+    /** Returns the JSON of the last report of each peer. */
+    Map<NodeName, String> heardTexts() {
+        return Map.copyOf(heardTexts);
+    }
+
+    /** Makes the reading due that Outrider repeats every ten seconds. */
+    void readAgain() {
+        readingsDue = READINGS_OF_A_CHANGE;
+    }
+
+    boolean readTraefik() {
+        if (!seen.equals(machine.containers())) {
+            readAgain();
+        } else if (readingsDue == 0 || !readingWasUsed) {
+            return false;
+        }
+        readingWasUsed = false;
+        readingsDue--;
+        seen = machine.containers();
+        NodeSettings settings = machine.files.settings();
+        machine.state.traefik.take(
+                new TraefikSnapshot(TraefikLabels.USERS_FILE, Optional.of(machine.labels()), VERSION), settings);
+        traefik = Optional.of(TraefikReading.of(
+                traefik.map(TraefikReading::number).orElse(0L) + 1,
+                machine.labels(),
+                VERSION,
+                TraefikPoller.edge(machine.files),
+                settings,
+                () -> false));
+        return true;
+    }
+
+    /** Asks Traefik which version of the passed routers it has loaded, as {@code PassThrough} does. */
+    boolean askTraefik() {
+        if (!purging && machine.state.leases.leases().ending().isEmpty()) {
+            return false;
+        }
+        List<Object> before = List.of(loaded, purging);
+        ProxyDirectory asked =
+                fleet.has(PlantedFault.ENDS_LEASES_BEFORE_TRAEFIK_HAS_LOADED) ? machine.written : machine.inTraefik();
+        loaded = asked.passed().stream().mapToLong(PassedRouters::mark).findFirst();
+        purging = purging && (machine.written.passesTo().isPresent() || loaded.isPresent());
+        return !before.equals(List.<Object>of(loaded, purging));
+    }
+
+    /**
+     * Lists Docker's containers.
+     *
+     * @param reported the services that this node reports now
+     */
+    boolean readDocker(List<PublishedService> reported) {
+        Optional<NodeContainers> before = docker;
+        docker = Optional.of(SimulatedDocker.seen(
+                machine.containers().stream().map(one -> one.image().listed()).toList(),
+                before.map(NodeContainers::offers).orElse(reported),
+                fleet.now()));
+        return !docker.equals(before);
+    }
+
+    /** Asks a peer for its report. The answer arrives at a later step, and may be out of date by then. */
+    boolean ask(Machine peer) {
+        if (!fleet.reaches(machine, peer) || peer.outrider.isEmpty() || underWay.containsKey(peer.name)) {
+            return false;
+        }
+        String report = peer.outrider.get().report();
+        boolean ignored = fleet.has(PlantedFault.KEEPS_THE_FIRST_REPORT) && heard.containsKey(peer.name);
+        if (ignored || report.equals(heardTexts.get(peer.name))) {
+            return false;
+        }
+        underWay.put(peer.name, report);
+        return true;
+    }
+
+    boolean hear(Machine peer) {
+        String report = underWay.remove(peer.name);
+        if (report == null) {
+            return false;
+        }
+        heardTexts.put(peer.name, report);
+        heard.put(peer.name, NodeReportJson.read(report.getBytes(StandardCharsets.UTF_8)));
+        return true;
+    }
+
+    /** Connects to each peer's Traefik: this finds the dead nodes, and tests the hops and the ports for passed names. */
+    boolean testLinks() {
+        List<Object> before = List.of(dead, ports, machine.state.hops);
+        Map<NodeName, Instant> nextDead = new TreeMap<>();
+        Set<PassedPortTests.Port> trusting = new HashSet<>(ports.trusting());
+        Set<PassedPortTests.Port> silent = new HashSet<>();
+        Map<NodeEntryPoint, HopTestResult> results = new HashMap<>(machine.state.hops.results());
+        for (Machine peer : fleet.peersOf(machine)) {
+            Endpoint edge = new Endpoint(peer.address, HTTPS);
+            Optional<Instant> broken = fleet.brokenSince(machine, peer);
+            if (broken.isPresent()) {
+                nextDead.put(peer.name, dead.getOrDefault(peer.name, Collections.max(List.of(broken.get(), begun))));
+                silent.add(new PassedPortTests.Port(edge, HTTPS));
+            } else {
+                trusting.add(new PassedPortTests.Port(edge, HTTPS));
+                results.put(new NodeEntryPoint(peer.name, EdgeScheme.HTTPS), new HopTestResult(edge, true, true, true));
+            }
+        }
+        dead = nextDead;
+        ports = new PassedPortTests.Results(trusting, silent);
+        machine.state.hops = new KnownHops("key", Map.of(), results, "", results.keySet(), Map.of());
+        return !before.equals(List.of(dead, ports, machine.state.hops));
+    }
+}

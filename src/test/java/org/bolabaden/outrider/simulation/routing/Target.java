@@ -1,0 +1,33 @@
+package org.bolabaden.outrider.simulation.routing;
+
+import java.util.List;
+
+/** What a visitor asks for. */
+enum Target {
+    FRONT_PAGE,
+    ADMIN_PAGE,
+    DATABASE;
+
+    /** Returns the containers that a visitor whom every guard lets in may reach from that node. */
+    List<Visits.Arrival> ofStaff(Visits visits, Machine entry) {
+        return this == DATABASE ? visits.ofPort(entry) : visits.of(entry, Request.ofStaff(path()));
+    }
+
+    /** Returns the containers that a visitor whom every guard refuses may reach from that node. */
+    List<Visits.Arrival> ofStranger(Visits visits, Machine entry) {
+        return this == DATABASE ? visits.ofPort(entry) : visits.of(entry, Request.ofStranger(path()));
+    }
+
+    /** Returns true if that container asks for these visitors, whether or not it gets them. */
+    boolean isWantedBy(Image image) {
+        return switch (this) {
+            case FRONT_PAGE -> image.label != Image.Label.OUTRIDER_TCP && image != Image.LOGIN_AT_PATH;
+            case ADMIN_PAGE -> image.label != Image.Label.OUTRIDER_TCP;
+            case DATABASE -> image.label == Image.Label.OUTRIDER_TCP;
+        };
+    }
+
+    private String path() {
+        return this == ADMIN_PAGE ? "/admin" : "/";
+    }
+}
