@@ -25,14 +25,14 @@ final class DrainText {
         return time.truncatedTo(ChronoUnit.SECONDS);
     }
 
-    /** Describes the traffic that the drained target still has in HAProxy. */
+    /** Describes the traffic that the drained target still has in the proxies. */
     static String left(Drain drain) {
         List<String> serving = drain.serving().orElse(List.of());
         if (!serving.isEmpty()) {
             return "still gets new sessions: " + String.join(", ", serving);
         }
         if (drain.sessions().isEmpty()) {
-            return "HAProxy does not tell how many sessions are left";
+            return "neither HAProxy nor Traefik tells how many sessions are left";
         }
         String behind = nodes(drain, peer -> peer.up() && !peer.inForce());
         if (!behind.isEmpty()) {
@@ -64,14 +64,14 @@ final class DrainText {
     }
 
     /**
-     * Returns whether the target has no session in HAProxy and can get no new one, on this node and on all peers that
+     * Returns whether the target has no session in the proxies and can get no new one, on this node and on all peers that
      * answer.
      */
     static boolean isEmpty(Drain drain) {
         return drain.sessions().isPresent() && isOut(drain);
     }
 
-    /** Like {@link #isEmpty}, but also true if HAProxy is absent or does not report its sessions. */
+    /** Like {@link #isEmpty}, but also true if no proxy reports its sessions. */
     static boolean isOut(Drain drain) {
         return drain.serving().orElse(List.of()).isEmpty()
                 && sessions(drain) == 0

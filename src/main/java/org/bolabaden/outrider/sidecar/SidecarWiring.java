@@ -49,6 +49,7 @@ import org.bolabaden.outrider.report.notify.send.Notifications;
 import org.bolabaden.outrider.report.otlp.OtlpExport;
 import org.bolabaden.outrider.report.stages.OperatorActions;
 import org.bolabaden.outrider.report.stages.Stages;
+import org.bolabaden.outrider.report.stages.TraefikSessions;
 import org.bolabaden.outrider.report.statuspage.PublicListener;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.cause.CauseSource;
@@ -142,6 +143,7 @@ class SidecarWiring {
                 proxies.haproxy(),
                 proxies.traefik(),
                 proxies.traefikMetrics(),
+                new TraefikSessions(configuration.poller()),
                 outliers(configuration.poller(), checks, proxies, planned, planner::replan, events),
                 new HistoryStage(settings.stateDir(), node, () -> stages().sample(), events, clock),
                 otlp,

@@ -13,6 +13,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.bolabaden.outrider.fleet.traefik.TraefikProcess;
@@ -139,6 +140,39 @@ class DiscoveryIT {
         assertThat(answers(1, host, 20)).containsExactly("drained on node2");
         node(1).sidecar().undrain(backend);
         awaitWithoutLoss(1, host, "drained on node1");
+    }
+
+    @Test
+    void aDrainOnAnotherNodeWaitsForTheRequestThatAContainerStillAnswers() throws IOException, InterruptedException {
+        String host = "held.example.org";
+        try (HoldingBackend container = new HoldingBackend("held on node1", "127.0.0.60", PORT)) {
+            node(1).label("held", rule(host), "127.0.0.60:" + PORT);
+            node(2).run("held", rule(host), "127.0.0.61", PORT);
+            String backend = host + "/127.0.0.1:" + node(1).traefik().port("websecure");
+            node(1).awaitHealthy(host, 2);
+            node(2).awaitHealthy(host, 2);
+            CompletableFuture<String> visit = container.inBackground(() -> node(1).visit(host, "/held", "-m", "120"));
+            await().atMost(Sidecar.PATIENCE).until(container::isHolding);
+
+            node(2).sidecar().drain(backend);
+            await().atMost(Sidecar.PATIENCE)
+                    .untilAsserted(() -> assertThat(node(2).sidecar()
+                                    .get("/api/v1/drains")
+                                    .json()
+                                    .at("/0/peers"))
+                            .anySatisfy(peer -> {
+                                assertThat(peer.path("node").asText()).isEqualTo("node1");
+                                assertThat(peer.path("serving").asBoolean()).isFalse();
+                                assertThat(peer.path("sessions").asInt()).isOne();
+                            }));
+            container.release();
+
+            assertThat(Artefact.runIn(node(2).sidecar().directory(), "drain", backend, "--wait")
+                            .exit())
+                    .isZero();
+            assertThat(visit).succeedsWithin(Sidecar.PATIENCE).isEqualTo("held on node1");
+            node(2).sidecar().undrain(backend);
+        }
     }
 
     @Test

@@ -87,13 +87,18 @@ final class LabelledNode implements AutoCloseable {
     Nginx run(String router, String rule, String address, int port, String... middlewares) {
         Nginx application = new Nginx(router + " on " + name, directory, address, port).start();
         applications.put(router, application);
+        label(router, rule, application.endpoint().toString(), middlewares);
+        return application;
+    }
+
+    /** Adds labels for that rule, which lead to a server at {@code host:port}. */
+    void label(String router, String rule, String server, String... middlewares) {
         routers.put(
                 router,
                 "{rule: \"%s\", entryPoints: [websecure], tls: {}, service: %s, middlewares: [%s]}"
                         .formatted(rule, router, String.join(", ", middlewares)));
-        services.put(router, "{loadBalancer: {servers: [{url: \"http://%s\"}]}}".formatted(application.endpoint()));
+        services.put(router, "{loadBalancer: {servers: [{url: \"http://%s\"}]}}".formatted(server));
         traefik.write(LABELS, labels());
-        return application;
     }
 
     /** More host names for an application, each with a router of its own. */

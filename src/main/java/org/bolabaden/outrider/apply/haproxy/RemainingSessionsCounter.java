@@ -13,14 +13,14 @@ import org.bolabaden.outrider.health.drain.DrainTarget;
 import org.bolabaden.outrider.health.drain.Drains;
 import org.bolabaden.outrider.health.drain.RemainingSessions;
 
-/** Counts the sessions that each drain's backends still have in this node's HAProxy. */
+/** Counts the sessions that each drain's backends still have in this node's proxies. */
 public final class RemainingSessionsCounter {
     private RemainingSessionsCounter() {}
 
     /**
      * Returns the remaining sessions of each drain.
      *
-     * @param busy asks HAProxy; not called while nothing is drained
+     * @param busy asks the proxies; not called while nothing is drained
      */
     public static Map<DrainId, RemainingSessions> of(
             Drains drains, Registry registry, Supplier<Map<BackendId, SessionCount.Busy>> busy) {

@@ -21,7 +21,12 @@ public record SessionCount(RuntimeSocket socket, Optional<MasterSocket> master, 
      * @param sessions the sessions that are open now, in all workers
      * @param serving whether the server can get new sessions
      */
-    public record Busy(long sessions, boolean serving) {}
+    public record Busy(long sessions, boolean serving) {
+        /** Combines two counts of one backend. They are not added, since both may include the same session. */
+        public Busy orMore(Busy other) {
+            return new Busy(Math.max(sessions, other.sessions), serving || other.serving);
+        }
+    }
 
     /**
      * Asks HAProxy for the load of these backends. A backend without a server in HAProxy is left out.

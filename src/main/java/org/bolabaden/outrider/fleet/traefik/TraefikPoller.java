@@ -45,6 +45,7 @@ public final class TraefikPoller implements Stage {
     private final HttpsEntryPointSearch httpsSearch;
     private final Worker worker;
     private final AllRouters allRouters = new AllRouters(this::wakeUp);
+    private final LoadedServices loadedServices = new LoadedServices(this::wakeUp);
     private volatile Planning planner = (snapshot, pending) -> {};
     private Optional<Configuration> readBy = Optional.empty();
     private Deadline nextRead = Deadline.after(BETWEEN_READS.minus(PACE));
@@ -134,6 +135,11 @@ public final class TraefikPoller implements Stage {
         return allRouters;
     }
 
+    /** Returns the reader of all services, for drains. */
+    public LoadedServices loadedServices() {
+        return loadedServices;
+    }
+
     private void wakeUp() {
         worker.wake();
     }
@@ -141,6 +147,7 @@ public final class TraefikPoller implements Stage {
     private Duration turnAndAnswer() {
         Duration pause = turn();
         allRouters.answer(reader.api());
+        loadedServices.answer(reader.api());
         return pause;
     }
 

@@ -5,8 +5,8 @@ import java.util.Optional;
 /**
  * The traffic that a drain's backends still have on one node.
  *
- * @param sessions how many sessions its HAProxy still has open to them; empty if it does not tell
- * @param serving whether they still get new sessions, because no other backend can serve or HAProxy was not told yet
+ * @param sessions how many sessions its proxies still have open to them; empty if they do not tell
+ * @param serving whether they still get new sessions, because no other backend can serve or a proxy was not told yet
  */
 public record RemainingSessions(Optional<Long> sessions, boolean serving) {
     /** Returns a copy with the number of sessions rounded up to one significant digit. */

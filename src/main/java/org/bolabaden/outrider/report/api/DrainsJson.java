@@ -14,7 +14,7 @@ import org.bolabaden.outrider.health.drain.RemainingSessions;
 import org.bolabaden.outrider.report.stages.Stages;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
-/** Drains as JSON, with their open sessions in HAProxy. This is public API: change it only on purpose. */
+/** Drains as JSON, with their open sessions in the proxies. This is public API: change it only on purpose. */
 @RegisterForReflection
 public final class DrainsJson {
     private DrainsJson() {}
@@ -28,8 +28,8 @@ public final class DrainsJson {
      * @param until when the drain expires; absent if it does not
      * @param forced whether it holds even if no other backend can serve
      * @param by the node on which it was made
-     * @param sessions the sessions that HAProxy still has open to the target; absent if HAProxy does not say
-     * @param serving the target's backends that still get new sessions, because no other can serve or HAProxy was not
+     * @param sessions the sessions that HAProxy and Traefik still have open to the target; absent if neither says
+     * @param serving the target's backends that still get new sessions, because no other can serve or a proxy was not
      *     updated yet; absent if the sessions are
      * @param peers the drain's state on the other nodes, if there are any
      * @param warnings why moving a primary for the drain may have lost writes; only in the response to that request
@@ -69,8 +69,8 @@ public final class DrainsJson {
      * @param node the other node
      * @param up whether its sidecar answers
      * @param inForce whether it knows of the drain
-     * @param sessions the sessions that its HAProxy still has open; absent if it does not say
-     * @param serving whether its HAProxy still gives the target new sessions
+     * @param sessions the sessions that its proxies still have open; absent if they do not say
+     * @param serving whether one of its proxies still gives the target new sessions
      */
     public record DrainThere(String node, boolean up, boolean inForce, Optional<Long> sessions, boolean serving) {}
 

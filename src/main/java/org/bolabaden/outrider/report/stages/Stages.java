@@ -90,6 +90,7 @@ public record Stages(
         Optional<HaproxyStage> haproxy,
         RunningTraefik traefik,
         TraefikMetrics traefikMetrics,
+        TraefikSessions traefikSessions,
         OutlierStage outliers,
         HistoryStage history,
         Optional<OtlpExport> otlp,
@@ -131,12 +132,11 @@ public record Stages(
     }
 
     /**
-     * Returns the present sessions of each drained backend. A backend of services.yaml is left out if HAProxy has no
-     * server for it, or does not answer. Blocks for a second at most.
+     * Returns the present sessions of each drained backend. A backend of services.yaml is left out if neither proxy
+     * has a server for it, or answers. Blocks for a second at most.
      */
     public Map<BackendId, SessionCount.Busy> busy() {
         Map<BackendId, SessionCount.Busy> all = new HashMap<>(busyInHaproxy());
-        // Traefik does not count running requests, so discovered backends report 0 sessions.
         discovery.drainedServing().forEach((backend, serving) -> all.put(backend, new SessionCount.Busy(0, serving)));
         // Only its owner knows whether another node's container still gets visitors, and says so in its report.
         drained().stream()
@@ -145,6 +145,9 @@ public record Stages(
                         .flatMap(Service::route)
                         .isPresent())
                 .forEach(backend -> all.putIfAbsent(backend, new SessionCount.Busy(0, false)));
+        if (!drains.inForce().isEmpty()) {
+            traefikSessions.busy(this).forEach((backend, load) -> all.merge(backend, load, SessionCount.Busy::orMore));
+        }
         return all;
     }
 

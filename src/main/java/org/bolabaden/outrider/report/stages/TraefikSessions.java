@@ -1,0 +1,170 @@
+package org.bolabaden.outrider.report.stages;
+
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.apply.haproxy.SessionCount;
+import org.bolabaden.outrider.config.registry.Backend;
+import org.bolabaden.outrider.config.registry.BackendId;
+import org.bolabaden.outrider.config.registry.DiscoveredRoute;
+import org.bolabaden.outrider.config.registry.Section;
+import org.bolabaden.outrider.config.registry.Service;
+import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers;
+import org.bolabaden.outrider.fleet.traefik.TraefikPoller;
+import org.bolabaden.outrider.fleet.traefik.model.ServiceTree;
+import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
+import org.bolabaden.outrider.health.drain.Drain;
+import org.bolabaden.outrider.health.drain.DrainId;
+import org.bolabaden.outrider.health.probe.socket.TcpActivities;
+import org.bolabaden.outrider.health.probe.socket.TcpActivity;
+import org.bolabaden.outrider.health.verdicts.BackendHealth;
+import org.bolabaden.outrider.health.verdicts.Verdict;
+import org.bolabaden.outrider.plan.ServerPlan;
+import org.bolabaden.outrider.plan.ServicePlan;
+import org.bolabaden.outrider.support.names.Endpoint;
+import org.bolabaden.outrider.support.names.HostName;
+import org.jboss.logging.Logger;
+
+/**
+ * Tells what this node's Traefik still sends to drained HTTP backends.
+ *
+ * <p>Traefik's API shows whether a backend gets new requests. Nothing of Traefik counts the running ones: its metrics
+ * count a request when it ends, and never if the visitor leaves during the answer. So they are counted by the
+ * connections to the backend, as {@link TcpActivity} explains.
+ */
+public final class TraefikSessions {
+    private static final Logger LOG = Logger.getLogger(TraefikSessions.class);
+
+    private final TraefikPoller poller;
+
+    /**
+     * A backend to which Traefik may have sent requests.
+     *
+     * @param serving whether it still gets new ones
+     * @param addresses where its requests are counted, each with whether it speaks HTTP/1 without TLS
+     */
+    private record Drained(boolean serving, Map<InetSocketAddress, Boolean> addresses) {}
+
+    /** Asks the Traefik that the poller follows. */
+    public TraefikSessions(TraefikPoller poller) {
+        this.poller = poller;
+    }
+
+    /** Returns the load of each drained backend that Traefik has a service for; none if its API has never answered. */
+    Map<BackendId, SessionCount.Busy> busy(Stages stages) {
+        Map<BackendId, Drained> drained =
+                poller.running().map(traefik -> drained(stages, traefik)).orElse(Map.of());
+        List<TcpActivity> connections = connections(drained.values());
+        Map<BackendId, BackendHealth> health = stages.health().snapshot();
+        Map<BackendId, SessionCount.Busy> busy = new HashMap<>();
+        drained.forEach((id, backend) -> {
+            // A backend that hangs always has a check waiting, and would never count as empty.
+            BackendHealth known = health.get(id);
+            boolean down = known != null && known.verdict().status() == Verdict.Status.DOWN;
+            busy.put(id, new SessionCount.Busy(down ? 0 : running(backend, connections), backend.serving()));
+        });
+        return busy;
+    }
+
+    private Map<BackendId, Drained> drained(Stages stages, TraefikConfig traefik) {
+        Set<BackendId> ids = stages.drained();
+        Set<DrainId> drains =
+                stages.drains().inForce().all().stream().map(Drain::id).collect(Collectors.toSet());
+        Set<Endpoint> stillInUse = stages.services().backends().stream()
+                .filter(backend -> !ids.contains(backend.id()))
+                .map(Backend::address)
+                .collect(Collectors.toSet());
+        Map<BackendId, Drained> drained = new HashMap<>();
+        for (ServicePlan plan : stages.plan().services().values()) {
+            Service service = plan.service();
+            for (ServerPlan server : plan.servers()) {
+                Backend backend = server.backend();
+                if (service.section() != Section.HTTP || !ids.contains(backend.id())) {
+                    continue;
+                }
+                if (service.route().isEmpty()) {
+                    written(service, server, poller.loadedServices().during(drains), stillInUse)
+                            .ifPresent(one -> drained.put(backend.id(), one));
+                } else if (backend.local()) {
+                    drained.put(
+                            backend.id(),
+                            labelled(service.route().get(), stages.discovery().own(), traefik));
+                }
+            }
+        }
+        return drained;
+    }
+
+    /** Describes a backend of services.yaml; empty if Traefik does not show its service. */
+    private static Optional<Drained> written(
+            Service service, ServerPlan server, Optional<ServiceTree> loaded, Set<Endpoint> stillInUse) {
+        String name = service.name().value() + "@file";
+        if (loaded.isPresent() && !loaded.get().services().containsKey(name)) {
+            return Optional.empty();
+        }
+        Backend backend = server.backend();
+        Optional<InetSocketAddress> address = server.address()
+                .or(() -> HostName.literal(backend.address().host()))
+                .map(host -> new InetSocketAddress(host, backend.address().port()));
+        boolean serving = loaded.isEmpty()
+                || loaded.get().firstServers(name).stream()
+                        .anyMatch(url -> backend.url()
+                                        .map(Endpoint::of)
+                                        .orElse(backend.address())
+                                        .equals(Endpoint.of(url))
+                                || (address.isPresent() && address.equals(literal(url))));
+        // A connection does not show for which service it is used, so an address that others share is not counted.
+        boolean shared = backend.url().isPresent() || stillInUse.contains(backend.address());
+        boolean http1 = !backend.tls() && !backend.wire().http2();
+        return Optional.of(new Drained(serving, shared || address.isEmpty() ? Map.of() : Map.of(address.get(), http1)));
+    }
+
+    /** Describes this node's container behind a route. Discovery knows whether it gets new requests. */
+    private static Drained labelled(DiscoveredRoute route, Optional<NodeOffers> own, TraefikConfig traefik) {
+        ServiceTree services = new ServiceTree(traefik.http().services());
+        Map<InetSocketAddress, Boolean> addresses = new HashMap<>();
+        own.stream()
+                .flatMap(offers -> offers.routes().stream())
+                .filter(offered -> offered.host().equals(route.host())
+                        && offered.path().orElse("/").equals(route.path()))
+                .flatMap(offered -> Stream.ofNullable(traefik.http().routers().get(offered.router())))
+                .flatMap(router -> services.servers(router.service()).stream())
+                .forEach(url ->
+                        literal(url).ifPresent(address -> addresses.put(address, "http".equals(url.getScheme()))));
+        return new Drained(false, addresses);
+    }
+
+    // A name in a label may be one that only Traefik's network resolves.
+    private static Optional<InetSocketAddress> literal(URI url) {
+        Endpoint server = Endpoint.of(url);
+        return HostName.literal(server.host()).map(host -> new InetSocketAddress(host, server.port()));
+    }
+
+    private static List<TcpActivity> connections(Collection<Drained> drained) {
+        try {
+            return TcpActivities.to(drained.stream()
+                    .flatMap(backend -> backend.addresses().keySet().stream())
+                    .collect(Collectors.toSet()));
+        } catch (IOException untold) {
+            LOG.debug("the requests that run through Traefik cannot be counted", untold);
+            return List.of();
+        }
+    }
+
+    private static long running(Drained backend, List<TcpActivity> connections) {
+        return connections.stream()
+                .filter(connection -> {
+                    Boolean http1 = backend.addresses().get(connection.server());
+                    return http1 != null && connection.hasRunningRequest(http1);
+                })
+                .count();
+    }
+}
