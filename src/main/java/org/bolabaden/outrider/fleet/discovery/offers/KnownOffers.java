@@ -21,7 +21,7 @@ public record KnownOffers(Path path) {
     private static final String NAME = "discovered.json";
     private static final StateFile<Stored> FILE = StateFile.of(Stored.class, "the nodes' offers");
 
-    /** Each entry of {@code nodes} is what {@link OffersJson} writes, with the key {@code node} before it. */
+    /** Each entry of {@code nodes} is what {@link OffersJson} writes, with the node's name before it. */
     @RegisterForReflection
     private record Stored(JsonNode nodes) implements JsonRecord {
         Map<NodeName, NodeOffers> toOffers() {
