@@ -145,6 +145,12 @@ public record Stages(
                         .flatMap(Service::route)
                         .isPresent())
                 .forEach(backend -> all.putIfAbsent(backend, new SessionCount.Busy(0, false)));
+        // Traefik does not count the connections that it passes through.
+        discovery.routing().planned().passedCopies().forEach((backend, copy) -> {
+            if (copy.drained()) {
+                all.put(backend, new SessionCount.Busy(0, copy.inUse()));
+            }
+        });
         if (!drains.inForce().isEmpty()) {
             traefikSessions.busy(this).forEach((backend, load) -> all.merge(backend, load, SessionCount.Busy::orMore));
         }
