@@ -87,7 +87,7 @@ record FleetOffers(
         return containers.getOrDefault(node, List.of());
     }
 
-    /** Returns the ages of the claims that running containers make, on all nodes. */
+    /** Returns the ages of the claims that compete for their names, on all nodes. */
     Stream<ClaimAge> ages() {
         return Stream.concat(
                 routes.entrySet().stream().flatMap(node -> ClaimAge.all(node.getKey(), node.getValue())),
@@ -95,9 +95,9 @@ record FleetOffers(
                         .flatMap(node -> node.getValue().stream().flatMap(one -> ages(node.getKey(), one))));
     }
 
-    /** A container with {@code outrider.tcp} competes for its name, and for its port. */
+    /** A container with {@code outrider.tcp} competes for its name and for its port, also while it is stopped. */
     private static Stream<ClaimAge> ages(NodeName node, PublishedService container) {
-        if (container.gone().isPresent()) {
+        if (container.gone().isPresent() && container.port() == 0) {
             return Stream.empty();
         }
         String turn = container.copies().takesTurns() ? "" : container.key();

@@ -149,6 +149,22 @@ class LostStateTest {
     }
 
     @Test
+    void aStoppedDatabaseStillCompetesForItsPortByItsAge() {
+        PublishedService stopped =
+                new PublishedService(Section.TCP, "db", 5432, 15432, Optional.of(NOW), Optional.of("shop"), YESTERDAY);
+        OwnReport node1 = new OwnReport(Optional.empty(), List.of(stopped), AgeReport.NONE);
+
+        assertThat(node2.runs(db("blog", AN_HOUR_AGO))
+                        .hears(node1)
+                        .decides(NOW)
+                        .report()
+                        .ages()
+                        .remembered())
+                .extracting(RememberedAge::since)
+                .containsExactly(YESTERDAY);
+    }
+
+    @Test
     void aNodeWithStateIgnoresWhatPeersRemember() throws Exception {
         DecidingNode node1 = new DecidingNode(HERE, directory, AN_HOUR_AGO).runs(db("shop", NOW));
         AgeReport told = new AgeReport(
