@@ -20,14 +20,14 @@ class RoutingSimulationTest {
 
     private static final int ENOUGH_TO_FIND = 60;
 
-    /** The three usual seeds start TCP routers, Outrider's own labels and HTTP routers. */
+    /** The three usual seeds start HTTP routers, passed names and Outrider's own labels. */
     static LongStream seeds() {
         Long only = Long.getLong("outrider.simulation.seed");
         Long count = Long.getLong("outrider.simulation.schedules");
         if (only != null) {
             return LongStream.of(only);
         }
-        return count == null ? LongStream.of(1, 5, 7) : LongStream.rangeClosed(1, count);
+        return count == null ? LongStream.of(7, 16, 173) : LongStream.rangeClosed(1, count);
     }
 
     @ParameterizedTest
@@ -42,8 +42,8 @@ class RoutingSimulationTest {
         "ENDS_LEASES_BEFORE_TRAEFIK_HAS_LOADED, NO_LOOP, 16",
         "DROPS_REMEMBERED_AGES, GUARD_HOLDS, 14",
         "DROPS_REMEMBERED_AGES, OWNER_KEEPS_ITS_NAME, 24",
-        "KEEPS_THE_FIRST_REPORT, SAME_OWNERS, 14",
-        "CHANGES_FACTS_IN_PLACE, KEPT_RESULTS_CHANGE_NOTHING, 1"
+        "KEEPS_THE_FIRST_REPORT, SAME_OWNERS, 5",
+        "CHANGES_FACTS_IN_PLACE, KEPT_RESULTS_CHANGE_NOTHING, 5"
     })
     void aPlantedFaultBreaksItsRule(PlantedFault fault, RoutingRule rule, long from) {
         assertThat(LongStream.range(from, from + ENOUGH_TO_FIND)
