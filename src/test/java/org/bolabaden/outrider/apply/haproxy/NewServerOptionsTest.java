@@ -68,7 +68,7 @@ class NewServerOptionsTest {
         assertThat(new NewServerOptions(servers, false, registered, registered.get("b.example.org:443"), "10.0.0.2")
                         .reach())
                 .isInstanceOf(ServerReach.LikeNeighbours.class)
-                .hasToString("Known[options=ssl verify required ca-file @system-ca sni str(b.example.org)"
+                .hasToString("LikeNeighbours[options=ssl verify required ca-file @system-ca sni str(b.example.org)"
                         + " verifyhost b.example.org]");
     }
 

@@ -31,7 +31,7 @@ public record NewPools(Map<String, Instant> told) {
     private static final String REMEDY = "If the copies have data of their own, let their router's middleware set "
             + Copies.HEADER
             + " to one-at-a-time or this-node-only; if not, to pool (docs/discovery.md, \"The same container"
-            + " on several nodes\"). The label outrider.copies takes the same words, on a node that has discovery.docker.";
+            + " on several nodes\"). The labels outrider.copies and outrider.enable=false work too, on a node that has discovery.docker.";
 
     public NewPools after(List<SharedRoute> routes, Instant now) {
         Set<String> served = routes.stream().map(route -> route.route().host()).collect(Collectors.toSet());
