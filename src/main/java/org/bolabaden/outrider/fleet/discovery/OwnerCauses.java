@@ -37,7 +37,7 @@ record OwnerCauses(NodeName self, DiscoveredState state, Instant now) {
         boolean own = claim.node().equals(self);
         boolean shown =
                 switch (refusal.kind()) {
-                    case CONTESTED -> !state.known().nodes().isDead(claim.node());
+                    case CONTESTED, GUARDED -> !state.known().nodes().isDead(claim.node());
                     case NODE_NAME -> own;
                     case NOT_LISTED -> own && !isPassedOver(claim);
                     case WRITTEN, REPLACED -> false;

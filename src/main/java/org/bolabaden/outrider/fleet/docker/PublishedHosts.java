@@ -47,11 +47,16 @@ public record PublishedHosts(Map<NodeName, List<PublishedService>> offers, List<
 
     /** Returns the claims that lost a host name in a conflict between Traefik's labels and {@code outrider.http}. */
     List<Refusal> contested() {
-        return refusals.stream()
-                .filter(refusal -> refusal.kind() == Refusal.Kind.CONTESTED)
-                .filter(refusal -> refusal.holder().orElseThrow().source()
-                        != refusal.claim().source())
-                .toList();
+        return refusals.stream().filter(PublishedHosts::isBetweenKinds).toList();
+    }
+
+    private static boolean isBetweenKinds(Refusal refusal) {
+        Claim.Source loser = refusal.claim().source();
+        return switch (refusal.kind()) {
+            case CONTESTED -> refusal.holder().orElseThrow().source() != loser;
+            case GUARDED -> loser == Claim.Source.OUTRIDER;
+            case WRITTEN, NOT_LISTED, NODE_NAME, REPLACED -> false;
+        };
     }
 
     /** Returns the containers that were refused their host, for {@code outrider discovered}. */

@@ -2,6 +2,7 @@ package org.bolabaden.outrider.fleet.ownership;
 
 import java.util.Optional;
 import org.bolabaden.outrider.config.registry.EdgeScheme;
+import org.bolabaden.outrider.config.registry.NodeName;
 
 /**
  * A container's claim to a host name that was refused, so that other nodes send it no visitors.
@@ -21,11 +22,23 @@ public record Refusal(Claim claim, Kind kind, Optional<Claim> holder, String rea
         /** The claim's node is dead, and a living node has the host. */
         REPLACED,
         /** Another application had the host first. */
-        CONTESTED
+        CONTESTED,
+        /** A TCP router with an address list, or a router with client certificates, had the host first. */
+        GUARDED
     }
 
     static Refusal of(Claim claim, Kind kind, String reason) {
         return new Refusal(claim, kind, Optional.empty(), reason);
+    }
+
+    /** Refuses a container without a guard the host that another node has for a guarded passed name. */
+    public static Refusal guarded(Claim claim, NodeName holder) {
+        return of(
+                claim,
+                Kind.GUARDED,
+                claim.description() + " has no guard, and " + holder + " had " + claim.host()
+                        + " first, with an address list or client certificates: give one of them another host name, or say in"
+                        + " services.yaml whose it is: " + owner(claim));
     }
 
     static Refusal replaced(Claim dead, Claim heir) {

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Configuration;
@@ -116,7 +117,7 @@ public final class FleetRouting {
         HostOwners owners = owners(choices, offers.all(), nodes);
         LabelledServices labelled = labelled(offers.all(), owners, nodes);
         DiscoveredState state = state(labelled, moves, choices, owners, own, nodes);
-        PassedRouting passed = passed(ownNames, offers.all(), labelled, choices);
+        PassedRouting passed = passed(ownNames, offers.all(), owners, labelled, choices);
         SharedChallenges challenges = challenges(choices);
 
         OwnReport report = report(own, passed, offers);
@@ -127,12 +128,7 @@ public final class FleetRouting {
         SavedRouting saved = saved(offers.all(), report, labelled, pools);
         PlannedRouting planned = new PlannedRouting(
                 names(choices, owners, labelled, passed),
-                steps.of(
-                                Passed.class,
-                                List.of(passed, state),
-                                () -> new Passed(PassedService.all(
-                                        passed.copies(), state.running().registry(), members.self())))
-                        .services(),
+                passedServices(passed, state),
                 ownFiles(choices, moves, challenges, passed),
                 awaitsNodes(moves));
         RoutingMemory next = new RoutingMemory(
@@ -169,10 +165,9 @@ public final class FleetRouting {
         List<Object> expired =
                 List.of(memory.offers.overdue(now), FleetAges.longDead(dead, now), memory.ages.recent(now));
         List<Object> inputs =
-                List.of(members, facts.peers(), own.offers(), passedAges.claims(), containers, dead, expired);
+                List.of(members, facts.peers(), own.offers(), passedAges.offers(), containers, dead, expired);
         return steps.of(Offers.class, inputs, () -> {
-            Optional<NodeOffers> routes =
-                    own.offers().map(said -> said.with(PassedOffers.NONE.with(passedAges.claims())));
+            Optional<NodeOffers> routes = own.offers().map(said -> said.with(passedAges.offers()));
             FleetAges ages = memory.ages.hearing(facts.peers(), memory.offers, members.self(), dead, now);
             FleetOffers all =
                     ages.restored(memory.offers.after(members, facts.peers(), routes, containers, now), members.self());
@@ -247,18 +242,23 @@ public final class FleetRouting {
     }
 
     private PassedRouting passed(
-            Optional<OwnNames> ownNames, FleetOffers offers, LabelledServices labelled, HopChoices choices) {
+            Optional<OwnNames> ownNames,
+            FleetOffers offers,
+            HostOwners owners,
+            LabelledServices labelled,
+            HopChoices choices) {
         Set<DrainTarget> drained =
                 facts.drains().all().stream().map(Drain::target).collect(Collectors.toSet());
         Outages outages = new Outages(
                 drained,
                 facts.links().dead().keySet(),
-                facts.passing().portTests().silent());
+                facts.passing().portTests().silent(),
+                owners.waiting());
         Optional<PassedOffers> dated =
                 Optional.ofNullable(offers.routes().get(members.self())).map(NodeOffers::passed);
         Configuration all = labelled.files();
         return steps.of(PassedRouting.class, List.of(ownNames, dated, all, choices, facts.passing(), outages), () -> {
-            ClaimAges ages = ClaimAges.restored(dated.orElse(PassedOffers.NONE).claims());
+            ClaimAges ages = ClaimAges.restored(dated.orElse(PassedOffers.NONE));
             // A host that a container has won by outrider.http is not passed through, like one of services.yaml.
             boolean taken = ages.claims().stream()
                     .anyMatch(claim -> labelled.hasService(claim.name().host()));
@@ -267,6 +267,12 @@ public final class FleetRouting {
             return PassedRouting.decide(
                     names, ages, PassedNames.fleet(all.registry(), choices, outages), facts.passing(), now);
         });
+    }
+
+    private List<PassedService> passedServices(PassedRouting passed, DiscoveredState state) {
+        Supplier<Passed> named = () ->
+                new Passed(PassedService.all(passed.copies(), state.running().registry(), members.self()));
+        return steps.of(Passed.class, List.of(passed, state), named).services();
     }
 
     private SharedChallenges challenges(HopChoices choices) {

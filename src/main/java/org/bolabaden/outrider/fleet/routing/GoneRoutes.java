@@ -3,12 +3,14 @@ package org.bolabaden.outrider.fleet.routing;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.NodeName;
 import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers;
 import org.bolabaden.outrider.fleet.discovery.offers.OfferHistory;
+import org.bolabaden.outrider.fleet.discovery.passthrough.StoppedName;
 
 /**
- * The times at which the routes went that are still offered. Such a route is forgotten without any news from its node.
+ * The times at which the routes and passed names went that are still offered. Such a route is forgotten without any news from its node.
  *
  * @param times one for each route
  */
@@ -16,8 +18,9 @@ record GoneRoutes(List<Instant> times) {
 
     static GoneRoutes of(Map<NodeName, NodeOffers> offers) {
         return new GoneRoutes(offers.values().stream()
-                .flatMap(node -> node.routes().stream())
-                .flatMap(route -> route.gone().stream())
+                .flatMap(node -> Stream.concat(
+                        node.routes().stream().flatMap(route -> route.gone().stream()),
+                        node.passed().stopped().stream().map(StoppedName::gone)))
                 .toList());
     }
 

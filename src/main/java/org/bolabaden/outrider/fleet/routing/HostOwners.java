@@ -1,6 +1,7 @@
 package org.bolabaden.outrider.fleet.routing;
 
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -8,6 +9,7 @@ import org.bolabaden.outrider.config.registry.NodeName;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers;
 import org.bolabaden.outrider.fleet.discovery.offers.OfferedRoute;
+import org.bolabaden.outrider.fleet.discovery.passthrough.Outages;
 import org.bolabaden.outrider.fleet.discovery.services.RouteClaims;
 import org.bolabaden.outrider.fleet.docker.PublishedHosts;
 import org.bolabaden.outrider.fleet.docker.PublishedService;
@@ -15,14 +17,16 @@ import org.bolabaden.outrider.fleet.ownership.Claim;
 import org.bolabaden.outrider.fleet.ownership.NameOwners;
 import org.bolabaden.outrider.fleet.ownership.NodeStates;
 import org.bolabaden.outrider.fleet.ownership.Ownership;
+import org.bolabaden.outrider.fleet.ownership.Refusal;
 
 /**
  * The owners of all host names that containers ask for, by Traefik's labels or by {@code outrider.http}. Pure, and equal on all nodes
  * that have the same offers.
  *
  * @param routes the route behind each claim by Traefik's labels
+ * @param waiting the open passed names that wait for a stopped owner with a guard, each with that owner's node
  */
-public record HostOwners(Map<Claim, OfferedRoute> routes, Ownership ownership) {
+public record HostOwners(Map<Claim, OfferedRoute> routes, Ownership ownership, Map<Outages.Copy, NodeName> waiting) {
 
     /**
      * Lets the claims of both kinds compete.
@@ -36,8 +40,15 @@ public record HostOwners(Map<Claim, OfferedRoute> routes, Ownership ownership) {
             NodeStates nodes,
             Instant now) {
         Map<Claim, OfferedRoute> routes = RouteClaims.of(offers, now);
-        List<Claim> claims = Stream.concat(routes.keySet().stream(), PublishedHosts.claims(containers))
-                .toList();
-        return new HostOwners(routes, new NameOwners(files, nodes).of(claims));
+        NameOwners owners = new NameOwners(files, nodes);
+        GuardedNames guarded = GuardedNames.of(offers, owners, now);
+        List<Claim> competing = new ArrayList<>();
+        List<Refusal> refused = new ArrayList<>();
+        Stream.concat(routes.keySet().stream(), PublishedHosts.claims(containers))
+                .forEach(claim -> guarded.refusal(claim).ifPresentOrElse(refused::add, () -> competing.add(claim)));
+        Ownership decided = owners.of(competing);
+        refused.removeIf(refusal -> !refusal.claim().runs());
+        refused.addAll(decided.refused());
+        return new HostOwners(routes, new Ownership(decided.served(), refused), guarded.waiting(offers));
     }
 }

@@ -13,6 +13,7 @@ import org.bolabaden.outrider.fleet.discovery.OwnOffers;
 import org.bolabaden.outrider.fleet.discovery.hops.NodeMoves;
 import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers;
 import org.bolabaden.outrider.fleet.discovery.passthrough.ClaimAges;
+import org.bolabaden.outrider.fleet.discovery.passthrough.PassedOffers;
 import org.bolabaden.outrider.fleet.discovery.services.NewPools;
 import org.bolabaden.outrider.fleet.docker.LabelledRouters;
 import org.bolabaden.outrider.fleet.docker.PublishedService;
@@ -67,7 +68,7 @@ public final class RoutingMemory {
         return new RoutingMemory(
                 LabelledRouters.NONE,
                 OwnOffers.restored(own, mark),
-                ClaimAges.restored(own.map(offers -> offers.passed().claims()).orElse(List.of())),
+                ClaimAges.restored(own.map(NodeOffers::passed).orElse(PassedOffers.NONE)),
                 new FleetOffers(routes, containers, members.nodes(), Map.of()),
                 routes.isEmpty() && containers.isEmpty() ? FleetAges.withoutState(now) : FleetAges.KEPT,
                 NodeMoves.NONE,

@@ -15,14 +15,12 @@ record Owners(Target target, List<Instance> containers) {
             return false;
         }
         boolean stopped = haveStopped(since);
-        // "It keeps the name for ten minutes after its container has stopped", if that is its whole host and is not
-        // passed through.
-        if (stopped && (since.isLong || label().isPassedThrough() || image() == Image.LOGIN_AT_PATH)) {
+        // "It keeps the name for ten minutes after its container has stopped", if that is its whole host.
+        if (stopped && (since.isLong || image() == Image.LOGIN_AT_PATH)) {
             return false;
         }
-        // These ten minutes do not hold against a TCP router: "names that are passed through follow the first three"
-        // rules alone.
-        if (stopped && since.ran().anyMatch(one -> one.image() == Image.TCP_OPEN)) {
+        // A passed name that its node has again, by another router, "competes anew".
+        if (stopped && label().isPassedThrough() && areYoungerThanARival(since) && isReplacedOnItsNode(since)) {
             return false;
         }
         // "A container that you start after the owner has stopped gets the name at once", and so does one after its
@@ -38,6 +36,13 @@ record Owners(Target target, List<Instance> containers) {
         return !haveStopped(since)
                 && !mayHaveLostTheirAge(since)
                 && rivals(since).noneMatch(rival -> since.mayBeOld(rival) || isOutrankedBy(rival.image()));
+    }
+
+    private boolean isReplacedOnItsNode(History since) {
+        return since.newcomers()
+                .anyMatch(one -> one.image() != image()
+                        && one.image().label.isPassedThrough()
+                        && containers.stream().anyMatch(owner -> owner.node().equals(one.node())));
     }
 
     private boolean haveStopped(History since) {
@@ -70,12 +75,13 @@ record Owners(Target target, List<Instance> containers) {
     /** Returns true if such a container wins whatever its age: "as one Traefik would" choose, or as a written service does. */
     private boolean isOutrankedBy(Image rival) {
         return switch (label()) {
-            case TCP_ROUTER -> rival.label != Image.Label.TCP_ROUTER;
-            case CLIENT_CERTIFICATE -> rival.label == Image.Label.OUTRIDER_HTTP;
+            case TCP_ROUTER ->
+                rival.label != Image.Label.TCP_ROUTER && (rival.label != Image.Label.OUTRIDER_HTTP || !image().guarded);
+
             case HTTP_ROUTER ->
                 rival.label == Image.Label.CLIENT_CERTIFICATE
                         || (rival == Image.LOGIN_AT_PATH && target == Target.ADMIN_PAGE);
-            case OUTRIDER_HTTP, OUTRIDER_TCP -> false;
+            case CLIENT_CERTIFICATE, OUTRIDER_HTTP, OUTRIDER_TCP -> false;
         };
     }
 

@@ -6,6 +6,8 @@ import java.util.function.BiFunction;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.NodeName;
 import org.bolabaden.outrider.fleet.discovery.passthrough.NameClaim;
+import org.bolabaden.outrider.fleet.discovery.passthrough.SniName;
+import org.bolabaden.outrider.fleet.discovery.passthrough.StoppedName;
 import org.bolabaden.outrider.fleet.ownership.Claim;
 
 /**
@@ -24,8 +26,13 @@ public record ClaimAge(NodeName node, String claim, String wanted, String turn, 
                 offers.routes().stream()
                         .filter(ClaimAge::competes)
                         .map(route -> new ClaimAge(node, route.key(), route.host(), turn(route), route.since())),
-                offers.passed().claims().stream()
-                        .map(name -> new ClaimAge(node, key(name), name.name().host(), "", name.since())));
+                Stream.concat(
+                        offers.passed().claims().stream().map(one -> of(node, one.name(), one.since())),
+                        offers.passed().stopped().stream().map(one -> of(node, one.name(), one.since()))));
+    }
+
+    private static ClaimAge of(NodeName node, SniName name, Instant since) {
+        return new ClaimAge(node, key(name), name.host(), "", since);
     }
 
     /** A stopped container with a guard still holds its name against younger ones. */
@@ -37,8 +44,8 @@ public record ClaimAge(NodeName node, String claim, String wanted, String turn, 
         return route.copies().takesTurns() ? "" : route.application() + route.protection();
     }
 
-    private static String key(NameClaim name) {
-        return name.name().host() + ":" + name.name().port();
+    private static String key(SniName name) {
+        return name.host() + ":" + name.port();
     }
 
     /**
@@ -51,9 +58,13 @@ public record ClaimAge(NodeName node, String claim, String wanted, String turn, 
                 .map(route -> route.since(age.apply(route.key(), route.since())))
                 .toList();
         List<NameClaim> names = offers.passed().claims().stream()
-                .map(name -> name.with(name.standing(), age.apply(key(name), name.since())))
+                .map(name -> name.with(name.standing(), age.apply(key(name.name()), name.since())))
                 .toList();
-        return offers.withRoutes(routes).with(offers.passed().with(names));
+        List<StoppedName> stopped = offers.passed().stopped().stream()
+                .map(one -> new StoppedName(
+                        one.name(), one.kind(), one.priority(), age.apply(key(one.name()), one.since()), one.gone()))
+                .toList();
+        return offers.withRoutes(routes).with(offers.passed().with(names, stopped));
     }
 
     public RememberedAge remembered() {

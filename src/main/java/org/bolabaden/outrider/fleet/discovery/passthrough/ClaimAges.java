@@ -6,25 +6,36 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Since when this node has had a router for each TLS server name. Older twins are preferred, so a name that returns within ten minutes
  * keeps its age. Immutable and pure.
  *
  * @param claims this node's present claims, with their ages
+ * @param stopped the guarded names among those that are missing
  * @param gone since when each remembered name has been missing
  */
-public record ClaimAges(List<NameClaim> claims, Map<SniName, Instant> since, Map<SniName, Instant> gone) {
+public record ClaimAges(
+        List<NameClaim> claims, List<StoppedName> stopped, Map<SniName, Instant> since, Map<SniName, Instant> gone) {
 
     private static final Duration KEPT = Duration.ofMinutes(10);
 
     /** Starts with the claims that an earlier process saved. */
-    public static ClaimAges restored(List<NameClaim> known) {
-        return new ClaimAges(
-                known,
-                known.stream().collect(Collectors.toMap(NameClaim::name, NameClaim::since, (first, _) -> first)),
-                Map.of());
+    public static ClaimAges restored(PassedOffers known) {
+        Map<SniName, Instant> since = new HashMap<>();
+        Map<SniName, Instant> gone = new HashMap<>();
+        for (StoppedName one : known.stopped()) {
+            since.put(one.name(), one.since());
+            gone.put(one.name(), one.gone());
+        }
+        known.claims().forEach(claim -> since.put(claim.name(), claim.since()));
+        return new ClaimAges(known.claims(), known.stopped(), since, gone);
+    }
+
+    /** Returns the names as offers without leases. */
+    public PassedOffers offers() {
+        return PassedOffers.NONE.with(claims, stopped);
     }
 
     /** Takes the names that this node's Traefik has now. */
@@ -41,7 +52,18 @@ public record ClaimAges(List<NameClaim> claims, Map<SniName, Instant> since, Map
             missing.remove(claim.name());
             ages.putIfAbsent(claim.name(), Instant.ofEpochMilli(now.toEpochMilli()));
         }
-        return new ClaimAges(dated(present, ages), ages, missing);
+        Stream<StoppedName> justStopped = claims.stream()
+                .filter(claim -> claim.isGuarded() && claim.standing() != NameClaim.Standing.OWN)
+                .map(claim -> new StoppedName(
+                        claim.name(),
+                        claim.kind(),
+                        claim.priority(),
+                        claim.since(),
+                        Instant.ofEpochMilli(now.toEpochMilli())));
+        List<StoppedName> stillStopped = Stream.concat(stopped.stream(), justStopped)
+                .filter(one -> missing.containsKey(one.name()))
+                .toList();
+        return new ClaimAges(dated(present, ages), stillStopped, ages, missing);
     }
 
     /** Returns these claims of this node with their ages. */

@@ -143,7 +143,10 @@ record NameChoice(SniName name, Optional<NameClaim> own, List<Claimant> others, 
                 .map(first -> first.claim().isShared()
                         ? "the entry point of " + first.node() + " is bound to a private address, and this node's "
                                 + at.name() + " is not"
-                        : first.node() + " keeps it at home; 'outrider discovered' on " + first.node() + " says why");
+                        : fleet.outages()
+                                .whyWaiting(first)
+                                .orElse(first.node() + " keeps it at home; 'outrider discovered' on " + first.node()
+                                        + " says why"));
     }
 
     private Stream<Claimant> shared() {

@@ -52,12 +52,19 @@ public record NameClaim(
 
     /** Returns true if {@code other} may stand in for this claim: this claim has no guard, or both have the same guards. */
     boolean mayBeReplacedBy(NameClaim other) {
-        boolean byAddress = !condition.isEmpty() && Rule.readOrGuess(rule()).usesClientIp();
-        boolean guarded = kind == Kind.CLIENT_CERTIFICATE || !guards.isEmpty() || byAddress;
-        return !guarded
+        return !isGuarded()
                 || (kind == other.kind
                         && guards.equals(other.guards)
-                        && (!byAddress || condition.equals(other.condition)));
+                        && (!isByAddress() || condition.equals(other.condition)));
+    }
+
+    /** Returns true if its routers keep some clients out, by their certificates or their addresses. */
+    public boolean isGuarded() {
+        return kind == Kind.CLIENT_CERTIFICATE || !guards.isEmpty() || isByAddress();
+    }
+
+    private boolean isByAddress() {
+        return !condition.isEmpty() && Rule.readOrGuess(rule()).usesClientIp();
     }
 
     /** Returns this claim as one whose container the other nodes pass over for a twin. */

@@ -1,5 +1,7 @@
 package org.bolabaden.outrider.fleet.discovery.passthrough;
 
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.BackendId;
@@ -14,11 +16,32 @@ import org.bolabaden.outrider.support.names.Endpoint;
  * @param drained the targets of the drains in force
  * @param dead the dead nodes
  * @param silent the owners' entry points that do not answer
+ * @param waiting the open copies that wait for a stopped owner with a guard, each with that owner's node
  */
-public record Outages(Set<DrainTarget> drained, Set<NodeName> dead, Set<PassedPortTests.Port> silent) {
+public record Outages(
+        Set<DrainTarget> drained, Set<NodeName> dead, Set<PassedPortTests.Port> silent, Map<Copy, NodeName> waiting) {
 
     /** The state in which nothing is out. */
-    public static final Outages NONE = new Outages(Set.of(), Set.of(), Set.of());
+    public static final Outages NONE = new Outages(Set.of(), Set.of(), Set.of(), Map.of());
+
+    /** One node's container for a passed name. */
+    public record Copy(NodeName node, SniName name) {}
+
+    /** Returns another node's claim as this node treats it. */
+    NameClaim judged(NodeName node, NameClaim claim) {
+        if (waiting.containsKey(new Copy(node, claim.name()))) {
+            return claim.with(NameClaim.Standing.KEPT, claim.since());
+        }
+        return isDrained(node, claim.name()) ? claim.down() : claim;
+    }
+
+    /** Returns why the claimant gets no connections for now; empty if it does not wait for a stopped owner. */
+    Optional<String> whyWaiting(Claimant rival) {
+        return Optional.ofNullable(
+                        waiting.get(new Copy(rival.node(), rival.claim().name())))
+                .map(owner -> "the container on " + rival.node() + " has no guard, and the guarded one on " + owner
+                        + " keeps the name for ten minutes after it has stopped");
+    }
 
     boolean isDrained(NodeName node, SniName name) {
         return !drained.isEmpty()

@@ -54,10 +54,8 @@ public record PassFleet(
                 .flatMap(peer -> peer.getValue().offers().claims().stream()
                         .filter(claim ->
                                 claim.standing() != NameClaim.Standing.OWN && !isRefused(peer.getKey(), claim.name()))
-                        .map(claim -> new Claimant(
-                                peer.getKey(),
-                                peer.getValue(),
-                                outages.isDrained(peer.getKey(), claim.name()) ? claim.down() : claim)))
+                        .map(claim ->
+                                new Claimant(peer.getKey(), peer.getValue(), outages.judged(peer.getKey(), claim))))
                 .sorted(Claimant.FIRST)
                 .collect(Collectors.groupingBy(claimant -> claimant.claim().name()));
     }

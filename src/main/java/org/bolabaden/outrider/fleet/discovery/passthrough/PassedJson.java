@@ -38,6 +38,12 @@ public final class PassedJson {
     public static void write(PassedOffers offers, ObjectNode into) {
         ArrayNode claims = into.putArray("claims");
         offers.claims().forEach(claim -> write(claim, write(claim.name(), claims)));
+        offers.stopped()
+                .forEach(one -> write(one.name(), into.withArrayProperty("stopped"))
+                        .put("kind", word(one.kind()))
+                        .put("priority", one.priority())
+                        .put("since", one.since().toEpochMilli())
+                        .put("gone", one.gone().toEpochMilli()));
         write(offers.leases(), into);
     }
 
@@ -79,7 +85,18 @@ public final class PassedJson {
 
     public static PassedOffers read(JsonNode from) {
         return new PassedOffers(
-                named(from.path("claims")).map(PassedJson::claim).toList(), leases(from));
+                named(from.path("claims")).map(PassedJson::claim).toList(),
+                named(from.path("stopped")).map(PassedJson::stopped).toList(),
+                leases(from));
+    }
+
+    private static StoppedName stopped(JsonNode from) {
+        return new StoppedName(
+                name(from),
+                constant(from.path("kind"), NameClaim.Kind.values()).orElse(NameClaim.Kind.TCP),
+                from.path("priority").asInt(),
+                Instant.ofEpochMilli(from.path("since").asLong()),
+                Instant.ofEpochMilli(from.path("gone").asLong()));
     }
 
     static Leases leases(JsonNode from) {

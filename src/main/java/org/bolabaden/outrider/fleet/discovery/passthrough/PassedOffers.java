@@ -12,9 +12,15 @@ public final class PassedOffers {
     public static final PassedOffers NONE = new PassedOffers(List.of(), Leases.NONE);
 
     private final List<NameClaim> claims;
+    private final List<StoppedName> stopped;
     private final Leases leases;
 
     PassedOffers(List<NameClaim> claims, Leases leases) {
+        this(claims, List.of(), leases);
+    }
+
+    PassedOffers(List<NameClaim> claims, List<StoppedName> stopped, Leases leases) {
+        this.stopped = List.copyOf(stopped);
         this.claims = List.copyOf(claims);
         this.leases = leases;
     }
@@ -23,9 +29,13 @@ public final class PassedOffers {
         return claims;
     }
 
-    /** Returns these offers with other claims. */
-    public PassedOffers with(List<NameClaim> others) {
-        return new PassedOffers(others, leases);
+    public List<StoppedName> stopped() {
+        return stopped;
+    }
+
+    /** Returns these offers with other names. */
+    public PassedOffers with(List<NameClaim> others, List<StoppedName> othersStopped) {
+        return new PassedOffers(others, othersStopped, leases);
     }
 
     Leases leases() {
@@ -34,16 +44,19 @@ public final class PassedOffers {
 
     @Override
     public boolean equals(Object other) {
-        return other instanceof PassedOffers that && claims.equals(that.claims) && leases.equals(that.leases);
+        return other instanceof PassedOffers that
+                && claims.equals(that.claims)
+                && stopped.equals(that.stopped)
+                && leases.equals(that.leases);
     }
 
     @Override
     public int hashCode() {
-        return Objects.hash(claims, leases);
+        return Objects.hash(claims, stopped, leases);
     }
 
     @Override
     public String toString() {
-        return claims + " " + leases;
+        return claims + " " + stopped + " " + leases;
     }
 }

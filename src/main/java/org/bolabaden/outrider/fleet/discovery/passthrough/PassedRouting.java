@@ -25,11 +25,16 @@ public final class PassedRouting {
     private final PassFacts facts;
 
     private PassedRouting(
-            Optional<OwnNames> local, List<NameClaim> claims, PassFleet fleet, PassFacts facts, Instant now) {
+            Optional<OwnNames> local,
+            List<NameClaim> claims,
+            List<StoppedName> stopped,
+            PassFleet fleet,
+            PassFacts facts,
+            Instant now) {
         Leases stored = facts.stored().leases();
         this.local = local;
         this.facts = facts;
-        this.offers = new PassedOffers(claims, stored);
+        this.offers = new PassedOffers(claims, stopped, stored);
         this.plan = local.map(own -> new PassPlan(own, claims, fleet));
         Optional<PassPlan> acting = facts.purging() ? Optional.empty() : plan;
         this.outcome = acting.map(known -> known.outcome(stored, facts.portTests()));
@@ -56,7 +61,7 @@ public final class PassedRouting {
                                         : claim)
                         .toList())
                 .orElse(ages.claims());
-        return new PassedRouting(local, claims, fleet, facts, now);
+        return new PassedRouting(local, claims, ages.stopped(), fleet, facts, now);
     }
 
     private static boolean isDown(NameClaim claim, OwnNames own, PassFacts facts) {

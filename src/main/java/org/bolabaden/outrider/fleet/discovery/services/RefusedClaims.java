@@ -32,7 +32,7 @@ public record RefusedClaims(NodeName self, List<SharedRoute> routes, List<Refusa
         refused.stream()
                 .filter(refusal -> !refusal.claim().node().equals(self))
                 .filter(refusal -> switch (refusal.kind()) {
-                    case REPLACED, NODE_NAME -> true;
+                    case REPLACED, NODE_NAME, GUARDED -> true;
                     case NOT_LISTED -> !wouldBeOpened(refusal.claim());
                     case WRITTEN, CONTESTED -> false;
                 })

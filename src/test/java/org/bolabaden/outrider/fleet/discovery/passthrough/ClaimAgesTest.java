@@ -15,7 +15,7 @@ class ClaimAgesTest {
     private static final Instant START = Instant.parse("2026-03-01T12:00:00Z");
     private static final List<NameClaim> CLAIMS = List.of(tcpClaim(Standing.SERVING));
 
-    private ClaimAges ages = ClaimAges.restored(List.of());
+    private ClaimAges ages = ClaimAges.restored(PassedOffers.NONE);
 
     private static Instant minute(int minute) {
         return START.plus(Duration.ofMinutes(minute));
@@ -67,7 +67,7 @@ class ClaimAgesTest {
 
     @Test
     void aRestartKeepsTheAgeAndTakesTheRestOfTheClaimFromTraefik() {
-        ClaimAges restarted = ClaimAges.restored(ages.after(CLAIMS, START).claims());
+        ClaimAges restarted = ClaimAges.restored(ages.after(CLAIMS, START).offers());
 
         assertThat(restarted.after(List.of(tcpClaim(Standing.DOWN)), minute(60)).claims())
                 .extracting(NameClaim::standing, NameClaim::since)

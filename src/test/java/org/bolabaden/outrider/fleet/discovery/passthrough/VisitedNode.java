@@ -166,7 +166,7 @@ final class VisitedNode {
                         peers,
                         refused,
                         List.of("10.8.0.1", "10.8.0.9"),
-                        new Outages(Set.of(), Set.of(), silent)));
+                        new Outages(Set.of(), Set.of(), silent, Map.of())));
     }
 
     private PassFleet.Peer peer(NodeName node, List<NameClaim> theirs, Leases asked) {
