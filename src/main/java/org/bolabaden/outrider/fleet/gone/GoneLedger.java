@@ -96,6 +96,11 @@ public record GoneLedger(Map<NodeName, List<MissingName>> missing, List<Forgotte
                 .collect(Collectors.toSet());
     }
 
+    /** Returns true if the node has said that it does not serve the name now. */
+    public boolean lacks(NodeName node, OfferedName name) {
+        return of(node).stream().anyMatch(one -> one.name().equals(name));
+    }
+
     /** Returns the test of whether a node's stopped container keeps its claim to a host beyond the usual ten minutes. */
     public BiPredicate<NodeName, String> waitingHosts() {
         Set<String> waiting = missing.entrySet().stream()

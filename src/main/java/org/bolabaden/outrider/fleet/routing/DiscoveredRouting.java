@@ -78,14 +78,15 @@ public final class DiscoveredRouting {
     /** Returns the events for what has changed since an earlier decision, or since the state was saved. */
     Stream<Event> events(Optional<DiscoveredRouting> before, RoutingMemory remembered) {
         HostContests contested = before.map(last -> last.labelled.contests()).orElse(HostContests.NONE);
-        if (before.filter(last ->
-                        last.state.equals(state) && last.labelled.pools().equals(labelled.pools()))
+        if (before.filter(last -> last.state.equals(state)
+                        && last.labelled.pools().equals(labelled.pools())
+                        && last.memory.gone.ledger().equals(memory.gone.ledger()))
                 .isPresent()) {
             return labelled.contests().since(contested);
         }
         return Stream.of(
                         before.stream().flatMap(last -> state.eventsSince(last.state)),
-                        remembered.pools.events(labelled.beside(state)),
+                        remembered.pools.events(labelled.beside(state, memory.gone.ledger())),
                         labelled.contests().since(contested))
                 .flatMap(Function.identity());
     }
@@ -101,7 +102,7 @@ public final class DiscoveredRouting {
                         labelled.contests().causes(now).stream(),
                         state.causes(now),
                         memory.gone.names().stream().flatMap(gone -> gone.causes(now)),
-                        memory.pools.note(labelled.beside(state), now).stream(),
+                        memory.pools.note(labelled.beside(state, memory.gone.ledger()), now).stream(),
                         labelled.taken().stream().map(port -> port.cause(now)),
                         MoveCauses.of(memory.moves, now))
                 .flatMap(Function.identity())

@@ -149,7 +149,9 @@ public final class FleetRouting {
         GoneDecision gone = gone(state, owners, labelled, passedServices, ledger);
         OwnReport report = report(own, passed, offers, gone.ledger());
         NewPools pools = steps.of(
-                NewPools.class, List.of(state, labelled), () -> memory.pools.after(labelled.beside(state), now));
+                NewPools.class,
+                List.of(state, labelled, gone.ledger()),
+                () -> memory.pools.after(labelled.beside(state, gone.ledger()), now));
         SavedRouting saved = saved(offers.all(), report, labelled, pools, gone.ledger());
         PlannedRouting planned = new PlannedRouting(
                 names(choices, owners, labelled, passed, gone.names()),

@@ -17,6 +17,8 @@ import org.bolabaden.outrider.fleet.docker.KnownContainers;
 import org.bolabaden.outrider.fleet.docker.NodeContainers.NotReached;
 import org.bolabaden.outrider.fleet.docker.PublishedService;
 import org.bolabaden.outrider.fleet.docker.TakenPort;
+import org.bolabaden.outrider.fleet.gone.GoneLedger;
+import org.bolabaden.outrider.fleet.gone.OfferedName;
 import org.bolabaden.outrider.fleet.ownership.NodeStates;
 import org.bolabaden.outrider.fleet.ownership.Ownership;
 import org.bolabaden.outrider.fleet.ownership.UnaskedPool;
@@ -66,8 +68,9 @@ record LabelledServices(
     }
 
     /** Returns these services together with the routes of Traefik's labels, to find new pools in. */
-    NewPools.Present beside(DiscoveredState state) {
-        return NewPools.Present.of(state.shared().routes(), names, pools);
+    NewPools.Present beside(DiscoveredState state, GoneLedger gone) {
+        return NewPools.Present.of(
+                state.shared().routes(), (node, route) -> gone.lacks(node, OfferedName.of(route)), names, pools);
     }
 
     boolean hasService(String host) {

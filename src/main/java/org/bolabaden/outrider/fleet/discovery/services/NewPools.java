@@ -10,9 +10,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BiPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.NodeName;
+import org.bolabaden.outrider.fleet.discovery.offers.OfferedRoute;
 import org.bolabaden.outrider.fleet.ownership.UnaskedPool;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.cause.Condition;
@@ -36,16 +38,27 @@ public record NewPools(Map<String, Instant> told) {
      * @param pools the pools among them, by name
      */
     public record Present(Set<String> names, List<UnaskedPool> pools) {
-        /** Joins the routes of Traefik's labels with the services of Outrider's own. */
-        public static Present of(List<SharedRoute> routes, Set<String> labelled, List<UnaskedPool> labelledPools) {
+        /**
+         * Joins the routes of Traefik's labels with the services of Outrider's own.
+         *
+         * @param missing tells whether a node has said that it lacks the container of its route
+         */
+        public static Present of(
+                List<SharedRoute> routes,
+                BiPredicate<NodeName, OfferedRoute> missing,
+                Set<String> labelled,
+                List<UnaskedPool> labelledPools) {
             Set<String> names = new HashSet<>(labelled);
             Map<String, UnaskedPool> pools = new TreeMap<>();
             for (SharedRoute route : routes) {
                 String host = route.route().host();
                 names.add(host);
-                // A copy that has stopped stays an owner for a while, as after a move, and shares no visitors.
+                // A copy that has ended stays an owner for a while, as after a move, and shares no visitors. The last
+                // route
+                // of a node even counts as present, since its Traefik may only have lost Docker.
                 List<NodeName> running = route.owners().entrySet().stream()
                         .filter(owner -> owner.getValue().gone().isEmpty())
+                        .filter(owner -> !missing.test(owner.getKey(), owner.getValue()))
                         .map(Map.Entry::getKey)
                         .toList();
                 if (running.size() > 1

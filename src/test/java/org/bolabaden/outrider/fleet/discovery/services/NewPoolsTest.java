@@ -23,7 +23,7 @@ class NewPoolsTest {
     }
 
     private static NewPools.Present ofTraefik(List<SharedRoute> routes) {
-        return NewPools.Present.of(routes, Set.of(), List.of());
+        return NewPools.Present.of(routes, (_, _) -> false, Set.of(), List.of());
     }
 
     @Test
@@ -40,6 +40,17 @@ class NewPoolsTest {
 
         assertThat(new NewPools(Map.of()).events(moved)).isEmpty();
         assertThat(new NewPools(Map.of()).note(moved, NOW)).isEmpty();
+    }
+
+    @Test
+    void aCopyWhoseNodeLacksItsContainerMakesNoPoolThoughItsRouteStillCounts() {
+        List<SharedRoute> routes = Offers.shared(
+                Map.of(Offers.HERE, Offers.at("10.8.0.1", LEDGER), Offers.OTHER, Offers.at("10.8.0.2", LEDGER)), NOW);
+
+        NewPools.Present moved =
+                NewPools.Present.of(routes, (node, _) -> node.equals(Offers.HERE), Set.of(), List.of());
+
+        assertThat(moved.pools()).isEmpty();
     }
 
     @Test
