@@ -26,6 +26,10 @@ final class Program {
         return this;
     }
 
+    long pid() {
+        return process.pid();
+    }
+
     boolean isRunning() {
         return process != null && process.isAlive();
     }

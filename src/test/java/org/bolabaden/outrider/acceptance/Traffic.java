@@ -35,6 +35,10 @@ public final class Traffic {
         visitors = new Program(network, host, seen, command).start();
     }
 
+    public long pid() {
+        return visitors.pid();
+    }
+
     /** All requests that began at that moment or later and have ended. */
     public List<Request> since(long moment) {
         try {

@@ -135,12 +135,7 @@ class AroundADeadHost {
             startKeepalived(node(number));
         }
         await().atMost(PATIENCE).until(() -> holds(1));
-        traffic = new Traffic(
-                hosts.network(),
-                DockerHosts.VISITOR,
-                Files.createTempDirectory(hosts.directory(), "visitors"),
-                hosts.internet().root(),
-                new Visits(ROUTER, List.of("https://" + WIKI), FloatingAddress.EVERY, false, 0, ""));
+        traffic = hosts.visit(new Visits(ROUTER, List.of("https://" + WIKI), FloatingAddress.EVERY, false, 0, ""));
         floating = new FloatingAddress(traffic, AroundADeadHost::holds);
         floating.awaitServedBy(1);
 

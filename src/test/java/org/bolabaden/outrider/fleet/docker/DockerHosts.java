@@ -5,6 +5,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.bolabaden.outrider.acceptance.Traffic;
+import org.bolabaden.outrider.acceptance.Visits;
 import org.bolabaden.outrider.blackbox.Debian;
 import org.bolabaden.outrider.blackbox.Namespaces;
 
@@ -97,6 +99,14 @@ final class DockerHosts implements AutoCloseable {
         int end = answer.lastIndexOf('\n');
         return answer.substring(end + 1) + " "
                 + answer.substring(0, Math.max(end, 0)).strip();
+    }
+
+    /** Starts visitors, who get as much of the processors as the containers of a host. */
+    Traffic visit(Visits visits) throws IOException {
+        Traffic traffic = new Traffic(
+                network, VISITOR, Files.createTempDirectory(directory, "visitors"), internet.root(), visits);
+        tool(30, "visitor", String.valueOf(traffic.pid()));
+        return traffic;
     }
 
     Namespaces network() {

@@ -176,11 +176,7 @@ class SmallHosts {
 
     /** Runs the step while 100 requests a second come, none of which may fail. */
     private String underLoad(String title, Supplier<String> step) throws IOException {
-        Traffic traffic = new Traffic(
-                hosts.network(),
-                DockerHosts.VISITOR,
-                Files.createTempDirectory(hosts.directory(), "visitors"),
-                hosts.internet().root(),
+        Traffic traffic = hosts.visit(
                 new Visits(Internet.DOMAIN, List.of("https://" + WIKI), Duration.ofMillis(10), true, 0, ""));
         try {
             await().atMost(PATIENCE).until(() -> traffic.since(0).size() > 500);

@@ -56,18 +56,8 @@ final class VisitedFleet implements AutoCloseable {
         start(node(2), "blog");
         awaitWell();
         await().atMost(PATIENCE).until(() -> redis(node(3), 6379, "SET greeting hello"), said -> said.contains("OK"));
-        traffic = new Traffic(
-                hosts.network(),
-                DockerHosts.VISITOR,
-                Files.createTempDirectory(hosts.directory(), "visitors"),
-                hosts.internet().root(),
-                new Visits(
-                        Internet.DOMAIN,
-                        List.of("https://" + WIKI, "https://" + BLOG),
-                        Duration.ofMillis(10),
-                        false,
-                        0,
-                        ""));
+        traffic = hosts.visit(new Visits(
+                Internet.DOMAIN, List.of("https://" + WIKI, "https://" + BLOG), Duration.ofMillis(10), false, 0, ""));
         await().atMost(PATIENCE).until(() -> requestsSince(0).size() > 500);
     }
 
