@@ -24,7 +24,8 @@ public final class Traffic {
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-XX:+UseSerialGC",
                 "-Xmx128m",
-                "-XX:TieredStopAtLevel=1",
+                // A handshake for each request repays the optimising compiler.
+                "-XX:TieredStopAtLevel=" + (visits.keeping() || visits.every().toMillis() > 10 ? 1 : 4),
                 "--enable-native-access=ALL-UNNAMED",
                 "-cp",
                 System.getProperty("outrider.build.classes", "target/test-classes") + ":" + NativeCrypto.jar(),

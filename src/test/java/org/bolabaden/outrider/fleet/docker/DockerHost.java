@@ -8,7 +8,8 @@ import org.bolabaden.outrider.blackbox.Debian;
 
 /** A host with a Docker of its own, under a name and an address of the manual. */
 final class DockerHost implements VisitedEdge {
-    private static final int PATIENCE = 500;
+    // In seconds. One command upgrades three hosts, with what their visitors leave of the processors.
+    private static final int PATIENCE = 1_500;
 
     private final DockerHosts hosts;
     private final int number;

@@ -4,7 +4,6 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -153,12 +152,7 @@ final class Nodes implements Cluster, AutoCloseable {
             // The next load generator numbers its writes from one again.
             redis(nodes.getFirst(), "DEL writes");
         }
-        traffic = new Traffic(
-                hosts.network(),
-                DockerHosts.VISITOR,
-                Files.createTempDirectory(hosts.directory(), "visitors"),
-                hosts.internet().root(),
-                new Visits(Internet.DOMAIN, List.of("https://" + SITE), time, true, 6379, password()));
+        traffic = hosts.visit(new Visits(Internet.DOMAIN, List.of("https://" + SITE), time, true, 6379, password()));
     }
 
     private String password() {

@@ -75,12 +75,8 @@ class OneCommandAHost {
 
     /** Does that while 500 requests a second come to the first three nodes, none of which may fail. */
     private static String underLoad(String title, Supplier<String> change) throws IOException {
-        Traffic traffic = new Traffic(
-                hosts.network(),
-                DockerHosts.VISITOR,
-                Files.createTempDirectory(hosts.directory(), "visitors"),
-                hosts.internet().root(),
-                new Visits(Internet.DOMAIN, List.of("https://" + WIKI), Duration.ofMillis(2), true, 0, ""));
+        Traffic traffic =
+                hosts.visit(new Visits(Internet.DOMAIN, List.of("https://" + WIKI), Duration.ofMillis(2), true, 0, ""));
         try {
             await().atMost(PATIENCE).until(() -> traffic.since(0).size() > 2_000);
             long began = System.currentTimeMillis();

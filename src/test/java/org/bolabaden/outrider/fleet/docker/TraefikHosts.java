@@ -212,18 +212,13 @@ final class TraefikHosts implements Cluster, AutoCloseable {
     /** From now on that site gets so many requests a second, by all nodes. */
     void visit(String site, int rate) throws IOException {
         stopVisitors();
-        traffic = new Traffic(
-                hosts.network(),
-                DockerHosts.VISITOR,
-                Files.createTempDirectory(hosts.directory(), "visitors"),
-                hosts.internet().root(),
-                new Visits(
-                        Internet.DOMAIN,
-                        List.of("https://" + site),
-                        Duration.ofSeconds(1).dividedBy(rate),
-                        true,
-                        0,
-                        ""));
+        traffic = hosts.visit(new Visits(
+                Internet.DOMAIN,
+                List.of("https://" + site),
+                Duration.ofSeconds(1).dividedBy(rate),
+                true,
+                0,
+                ""));
         await().atMost(PATIENCE).until(() -> traffic.since(0).size() > 2 * rate);
     }
 
