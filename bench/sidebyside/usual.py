@@ -120,8 +120,8 @@ def measure(scratch: str, artefact: str, sizes: list[int], warm_up: int, window:
 
 def _measure_fleet(directory: str, artefact: str, containers: int, warm_up: int, window: int, say: Callable[[str], None]) -> _Measured:
     os.makedirs(directory)
-    # Each name gets a handshake for its certificate, and these are spread out.
-    warm_up += containers // 25
+    # The fleet has settled when each name has had its first handshake and its first request. A slow machine makes six handshakes a second.
+    warm_up += containers // 6
     say(f"usual node, {artefact}: three nodes with {containers:,} containers start")
     with network.Lan(*NODES, PROMETHEUS) as lan, lan.entered(PROMETHEUS), fleet(lan, directory, artefact, containers) as nodes:
         say(f"usual node: {warm_up} s of warm-up, then {window} s")
