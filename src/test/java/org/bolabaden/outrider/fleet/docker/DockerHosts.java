@@ -101,11 +101,13 @@ final class DockerHosts implements AutoCloseable {
                 + answer.substring(0, Math.max(end, 0)).strip();
     }
 
-    /** Starts visitors, who get as much of the processors as the containers of a host. */
+    /** Starts visitors. Those who keep their connections skip requests on a busy machine; the others get the processors first. */
     Traffic visit(Visits visits) throws IOException {
         Traffic traffic = new Traffic(
                 network, VISITOR, Files.createTempDirectory(directory, "visitors"), internet.root(), visits);
-        tool(30, "visitor", String.valueOf(traffic.pid()));
+        if (!visits.keeping()) {
+            tool(30, "favour", String.valueOf(traffic.pid()));
+        }
         return traffic;
     }
 
