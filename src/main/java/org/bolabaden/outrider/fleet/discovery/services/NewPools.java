@@ -54,8 +54,7 @@ public record NewPools(Map<String, Instant> told) {
                 String host = route.route().host();
                 names.add(host);
                 // A copy that has ended stays an owner for a while, as after a move, and shares no visitors. The last
-                // route
-                // of a node even counts as present, since its Traefik may only have lost Docker.
+                // route of a node even counts as present, since its Traefik may only have lost Docker.
                 List<NodeName> running = route.owners().entrySet().stream()
                         .filter(owner -> owner.getValue().gone().isEmpty())
                         .filter(owner -> !missing.test(owner.getKey(), owner.getValue()))
