@@ -1,6 +1,5 @@
 package org.bolabaden.outrider.apply.haproxy;
 
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.net.InetSocketAddress;
@@ -20,6 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.bolabaden.outrider.support.http.ReceivedBytes;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.time.Deadline;
 
@@ -210,9 +210,6 @@ public final class RuntimeSocket {
             // This size holds the statistics of 20,000 servers; a larger answer does not come from HAProxy.
             private static final int LARGEST_ANSWER = 32 << 20;
             private static final int BYTES_PER_DEADLINE = 1 << 20;
-            // The first buffer is small, because most answers are short and there are several a second.
-            private static final int FIRST_CHUNK = 4 << 10;
-            private static final int CHUNK = 64 << 10;
 
             private static SocketAddress target(String text) {
                 Matcher prefixed = PREFIX.matcher(text);
@@ -267,25 +264,20 @@ public final class RuntimeSocket {
 
             private String converse(SelectionKey key, ByteBuffer out, Deadline end) throws IOException {
                 SocketChannel channel = (SocketChannel) key.channel();
-                ByteBuffer in = ByteBuffer.allocate(FIRST_CHUNK);
-                ByteArrayOutputStream answer = new ByteArrayOutputStream();
+                ReceivedBytes answer = new ReceivedBytes();
                 while (answer.size() <= LARGEST_ANSWER) {
                     // Each MiB received extends the deadline: a long table takes time, but a peer that only drips bytes
                     // gains nothing.
-                    await(key.selector(), end.plus(deadline.multipliedBy(answer.size() / BYTES_PER_DEADLINE)));
+                    await(
+                            key.selector(),
+                            end.plus(Duration.ofNanos(deadline.toNanos() * (answer.size() / BYTES_PER_DEADLINE))));
                     if (key.isConnectable() && channel.finishConnect()) {
                         key.interestOps(SelectionKey.OP_WRITE);
                     } else if (key.isWritable()) {
                         key.interestOps(write(channel, out));
-                    } else if (key.isReadable()) {
+                    } else if (key.isReadable() && channel.read(answer.room()) < 0) {
                         // HAProxy closes when it has answered the line.
-                        if (channel.read(in) < 0) {
-                            return answer.toString(StandardCharsets.UTF_8);
-                        }
-                        answer.write(in.array(), 0, in.position());
-                        in = answer.size() > 4 * FIRST_CHUNK && in.capacity() < CHUNK
-                                ? ByteBuffer.allocate(CHUNK)
-                                : in.clear();
+                        return answer.text();
                     }
                 }
                 throw new IOException(name + " sent more than " + (LARGEST_ANSWER >> 20) + " MiB for one answer");

@@ -32,7 +32,8 @@ public record ServerRef(String backend, String server) {
     static boolean isName(String name) {
         for (int at = 0; at < name.length(); at++) {
             char c = name.charAt(at);
-            if (!(c <= 'z' && Character.isLetterOrDigit(c)) && SYMBOLS.indexOf(c) < 0) {
+            boolean letterOrDigit = (c >= 'a' && c <= 'z') || (c >= '0' && c <= '9') || (c >= 'A' && c <= 'Z');
+            if (!letterOrDigit && SYMBOLS.indexOf(c) < 0) {
                 return false;
             }
         }

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import org.bolabaden.outrider.support.observe.LastResult;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A cursor over the rows of a table from HAProxy. Cells are found by their column's name, so new columns of a later
@@ -25,7 +26,12 @@ final class TableRow {
     private Map<String, Integer> columns = Map.of();
     // Equal strings are shared, since names and states repeat from row to row and are kept for long.
     private final Map<String, String> texts = new HashMap<>();
-    // The start of each cell that has been found so far, followed by the start of the next cell.
+    // Most cells equal the one above them, whose text is then used again without a look at the others.
+    private @Nullable String[] above = new String[128];
+    // The present row. An array is read several times as fast as a string in the native executable.
+    private char[] line = new char[256];
+    private int length;
+    // The start in the row of each cell that has been found so far, followed by the start of the next cell.
     private int[] begins = new int[128];
     private int cells;
     private int end = -1;
@@ -64,21 +70,31 @@ final class TableRow {
 
     /** Goes to the next row; false: there is none. */
     boolean next() {
-        begins[0] = end + 1;
-        cells = 0;
-        int lineEnd = table.indexOf('\n', begins[0]);
+        int begin = end + 1;
+        if (begin >= table.length()) {
+            return false;
+        }
+        int lineEnd = table.indexOf('\n', begin);
         end = lineEnd < 0 ? table.length() : lineEnd;
-        return begins[0] < table.length();
+        length = end - begin;
+        if (length > line.length) {
+            line = new char[Math.max(length, 2 * line.length)];
+        }
+        table.getChars(begin, end, line, 0);
+        begins[0] = 0;
+        cells = 0;
+        return true;
     }
 
     private boolean has(int column) {
-        while (cells <= column && begins[cells] <= end) {
+        while (cells <= column && begins[cells] <= length) {
             int at = begins[cells];
-            for (boolean quoted = false; at < end && (quoted || table.charAt(at) != separator); at++) {
-                quoted ^= table.charAt(at) == '"';
+            for (boolean quoted = false; at < length && (quoted || line[at] != separator); at++) {
+                quoted ^= line[at] == '"';
             }
             if (++cells == begins.length) {
                 begins = Arrays.copyOf(begins, 2 * cells);
+                above = Arrays.copyOf(above, 2 * cells);
             }
             begins[cells] = at + 1;
         }
@@ -86,7 +102,16 @@ final class TableRow {
     }
 
     private String cell(int column) {
-        return table.substring(begins[column], begins[column + 1] - 1).replace("\"", "");
+        return new String(line, begins[column], width(column)).replace("\"", "");
+    }
+
+    private int width(int column) {
+        return begins[column + 1] - 1 - begins[column];
+    }
+
+    /** Returns where the cell begins in the whole table. */
+    private int offset(int column) {
+        return end - length + begins[column];
     }
 
     /** Whether the row goes as far as that column. */
@@ -98,7 +123,15 @@ final class TableRow {
     /** The cell of that column; an absent one is empty. */
     String text(String name) {
         Integer column = columns.get(name);
-        return column == null || !has(column) ? "" : shared(cell(column));
+        if (column == null || !has(column) || width(column) == 0) {
+            return "";
+        }
+        String text = above[column];
+        if (text == null || text.length() != width(column) || !table.startsWith(text, offset(column))) {
+            text = shared(cell(column));
+            above[column] = text;
+        }
+        return text;
     }
 
     /** Returns an equal string from an earlier row if there is one, to save memory. */
@@ -109,11 +142,15 @@ final class TableRow {
     /** The cell as a number; an absent one, or one that is no number, is 0. */
     long number(String name) {
         Integer column = columns.get(name);
-        if (column == null || !has(column) || begins[column + 1] - 1 == begins[column]) {
+        if (column == null || !has(column) || width(column) == 0) {
             return 0;
         }
+        char first = line[begins[column]];
+        if (width(column) == 1 && first >= '0' && first <= '9') {
+            return first - '0';
+        }
         try {
-            return Long.parseLong(table, begins[column], begins[column + 1] - 1, 10);
+            return Long.parseLong(table, offset(column), offset(column) + width(column), 10);
         } catch (NumberFormatException notANumber) {
             return 0;
         }

@@ -1,7 +1,6 @@
 package org.bolabaden.outrider.fleet.traefik;
 
 import java.io.ByteArrayInputStream;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.HttpURLConnection;
@@ -14,6 +13,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.zip.GZIPInputStream;
 import javax.net.ssl.HttpsURLConnection;
+import org.bolabaden.outrider.support.http.ReceivedBytes;
 import org.bolabaden.outrider.support.time.Deadline;
 import org.bolabaden.outrider.support.tls.HostRoots;
 
@@ -24,7 +24,6 @@ final class TraefikHttp {
     // The largest answer holds some 150,000 lines of metrics: more than a thousand services with all their codes and
     // methods.
     private static final int MOST = 32 << 20;
-    private static final int CHUNK = 4_096;
 
     private TraefikHttp() {}
 
@@ -119,10 +118,8 @@ final class TraefikHttp {
 
     private static byte[] read(InputStream in) throws IOException {
         Deadline end = Deadline.after(WHOLE);
-        ByteArrayOutputStream page = new ByteArrayOutputStream();
-        byte[] chunk = new byte[CHUNK];
-        for (int read = in.read(chunk); read >= 0; read = in.read(chunk)) {
-            page.write(chunk, 0, read);
+        ReceivedBytes page = new ReceivedBytes();
+        while (readSome(in, page.room())) {
             if (page.size() > MOST) {
                 throw new IOException("the answer is larger than " + MOST + " bytes");
             }
@@ -130,6 +127,13 @@ final class TraefikHttp {
                 throw new IOException("the answer takes too long");
             }
         }
-        return page.toByteArray();
+        return page.bytes();
+    }
+
+    /** Returns false at the end of the stream. */
+    private static boolean readSome(InputStream in, ByteBuffer room) throws IOException {
+        int read = in.read(room.array(), room.position(), room.remaining());
+        room.position(room.position() + Math.max(0, read));
+        return read >= 0;
     }
 }
