@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * The state of the running HAProxy, read from one worker on one connection.
@@ -108,6 +109,12 @@ public record ActualState(
     long sessions(ServerRef ref) {
         ProxyStats row = serverStats.get(ref);
         return row == null ? 0 : row.sessions();
+    }
+
+    /** Returns the servers of each backend that has any, in HAProxy's order. */
+    Map<String, List<ServerState>> byBackend() {
+        return servers.values().stream()
+                .collect(Collectors.groupingBy(server -> server.ref().backend()));
     }
 
     /** The backends by name, with or without servers, in HAProxy's order. */

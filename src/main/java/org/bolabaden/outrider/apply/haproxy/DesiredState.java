@@ -100,10 +100,11 @@ record DesiredState(List<Pool> pools) {
      */
     static DesiredState of(
             Plan plan, ServerMapping binding, ActualState actual, Predicate<ServerRef> backups, ProxyChecks checks) {
+        Map<String, List<ServerState>> members = actual.byBackend();
         Translation translation =
-                new Translation(binding, actual, backups, checks, binding.surplus(actual), actual.backends());
+                new Translation(binding, actual, backups, checks, binding.surplus(actual), actual.backends(), members);
         return new DesiredState(Stream.concat(translation.pools(plan), HopBackends.pools(plan, actual))
-                .map(pool -> LastServers.kept(pool, actual))
+                .map(pool -> LastServers.kept(pool, actual, members))
                 .toList());
     }
 
@@ -121,7 +122,8 @@ record DesiredState(List<Pool> pools) {
             Predicate<ServerRef> backups,
             ProxyChecks checks,
             Map<String, List<ServerRef>> surplus,
-            Set<String> present) {
+            Set<String> present,
+            Map<String, List<ServerState>> members) {
 
         Stream<Pool> pools(Plan plan) {
             // A service without backends is skipped: emptying its pool would turn a slip in the editor into an outage.
@@ -207,8 +209,11 @@ record DesiredState(List<Pool> pools) {
 
         /** Returns the pool of this node's servers, if HAProxy has a separate backend for them. */
         private Optional<Pool> localPool(ServicePlan service, String companion) {
+            if (!present.contains(companion)) {
+                return Optional.empty();
+            }
             List<Server> servers = service.servers().stream()
-                    .filter(server -> server.backend().local() && present.contains(companion))
+                    .filter(server -> server.backend().local())
                     .map(local -> server(
                             local, new ServerRef(companion, local.backend().id().serverName()), true))
                     .toList();
@@ -217,10 +222,9 @@ record DesiredState(List<Pool> pools) {
                     ? Optional.empty()
                     : Optional.of(new Pool(
                             servers,
-                            actual.servers().keySet().stream()
-                                    .filter(ref -> ref.backend().equals(companion)
-                                            && ServerMapping.isOurs(ref.server())
-                                            && !kept.contains(ref))
+                            members.getOrDefault(companion, List.of()).stream()
+                                    .map(ServerState::ref)
+                                    .filter(ref -> !kept.contains(ref) && ServerMapping.isOurs(ref.server()))
                                     .toList(),
                             service.exclusive(),
                             false));

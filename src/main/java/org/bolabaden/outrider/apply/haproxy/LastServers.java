@@ -2,6 +2,7 @@ package org.bolabaden.outrider.apply.haproxy;
 
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.bolabaden.outrider.apply.haproxy.DesiredState.Pool;
 import org.bolabaden.outrider.apply.haproxy.DesiredState.Server;
@@ -18,8 +19,12 @@ import org.bolabaden.outrider.plan.ServerPlan.Caveat;
 final class LastServers {
     private LastServers() {}
 
-    /** Returns the pool, with its last serving servers left as they are if no other server would serve. */
-    static Pool kept(Pool pool, ActualState actual) {
+    /**
+     * Returns the pool, with its last serving servers left as they are if no other server would serve.
+     *
+     * @param members HAProxy's servers by their backends
+     */
+    static Pool kept(Pool pool, ActualState actual, Map<String, List<ServerState>> members) {
         if (pool.exclusive() || pool.servers().stream().anyMatch(server -> serves(server, pool, actual))) {
             return pool;
         }
@@ -27,9 +32,9 @@ final class LastServers {
         pool.servers().forEach(server -> ruled.add(server.ref()));
         Set<String> backends = new HashSet<>();
         ruled.forEach(server -> backends.add(server.backend()));
-        boolean othersServe = actual.servers().values().stream()
-                .anyMatch(server ->
-                        backends.contains(server.ref().backend()) && !ruled.contains(server.ref()) && server.serving());
+        boolean othersServe = backends.stream()
+                .flatMap(backend -> members.getOrDefault(backend, List.of()).stream())
+                .anyMatch(server -> !ruled.contains(server.ref()) && server.serving());
         return othersServe ? pool : held(pool, actual);
     }
 

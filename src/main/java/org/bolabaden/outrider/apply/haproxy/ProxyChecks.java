@@ -40,6 +40,11 @@ final class ProxyChecks {
         return asking.contains(backend);
     }
 
+    /** Returns the backends for which {@link #ask} is true now. */
+    Set<String> asking() {
+        return new HashSet<>(asking);
+    }
+
     /** Returns true if HAProxy's check of the server only connects, so that a passed check of ours proves as much. */
     boolean onlyConnect(ServerState server) {
         String backend = server.ref().backend();

@@ -1,7 +1,6 @@
 package org.bolabaden.outrider.apply.haproxy;
 
 import java.io.IOException;
-import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -15,12 +14,8 @@ import org.bolabaden.outrider.apply.haproxy.Command.CountSessions;
 import org.bolabaden.outrider.apply.haproxy.Command.HealthUp;
 import org.bolabaden.outrider.apply.haproxy.Command.SetFullWeight;
 import org.bolabaden.outrider.apply.haproxy.Command.SetWeight;
-import org.bolabaden.outrider.config.registry.BackendId;
-import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.plan.Plan;
-import org.bolabaden.outrider.plan.ServicePlan;
 import org.bolabaden.outrider.support.observe.EventSink;
-import org.bolabaden.outrider.support.observe.LastResult;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -49,11 +44,10 @@ final class StateSync {
     private final OwnServerChanges changed;
     // The backup servers that we added. The table of states does not show them, and statistics are read only at times.
     private final Set<ServerRef> addedBackups = new HashSet<>();
-    private final LastResult<ServerMapping> lastMapping = new LastResult<>();
-    private ServerMapping mapping = ServerMapping.NONE;
+    private final PlanTranslator translator = new PlanTranslator(checks);
     private @Nullable ActualState actual;
     private @Nullable Plan proven;
-    private Map<ServerRef, DesiredState.Server> asProven = Map.of();
+    private DesiredState asProven = new DesiredState(List.of());
     private long delivered;
     private boolean refused;
     private boolean upgraded;
@@ -89,7 +83,7 @@ final class StateSync {
 
     /** Returns the mapping of the registry's backends to HAProxy's servers from the last sync. */
     ServerMapping binding() {
-        return mapping;
+        return translator.mapping();
     }
 
     /** Reads HAProxy's whole state again. */
@@ -164,7 +158,7 @@ final class StateSync {
             }
             if (todo.isEmpty() || round == ROUNDS) {
                 proven = todo.isEmpty() ? plan : null;
-                asProven = desired.byRef();
+                asProven = desired;
                 return new Outcome(sent, todo.isEmpty(), refused);
             }
             if (round > 0) {
@@ -181,26 +175,9 @@ final class StateSync {
     }
 
     private DesiredState desired(Plan plan, ActualState state) {
-        mapping = lastMapping.of(
-                List.of(
-                        plan.sequence(),
-                        plan,
-                        state.servers(),
-                        state.backendStats().keySet()),
-                () -> bind(plan, state));
-        warnings.observe(plan, mapping, delivered);
-        return DesiredState.of(plan, mapping, state, ref -> state.backup(ref) || addedBackups.contains(ref), checks);
-    }
-
-    private ServerMapping bind(Plan plan, ActualState state) {
-        List<Service> services = new ArrayList<>();
-        Map<BackendId, Optional<InetAddress>> addresses = new HashMap<>();
-        for (ServicePlan service : plan.services().values()) {
-            services.add(service.service());
-            service.servers().forEach(server -> addresses.put(server.backend().id(), server.address()));
-        }
-        return ServerMatcher.bind(
-                services, backend -> addresses.getOrDefault(backend.id(), Optional.empty()), state, mapping);
+        DesiredState desired = translator.desired(plan, state, addedBackups);
+        warnings.observe(plan, binding(), delivered);
+        return desired;
     }
 
     private List<Command> todo(Plan plan, DesiredState desired, ActualState state) {
@@ -210,7 +187,7 @@ final class StateSync {
         ObservedLimits limits = new ObservedLimits(
                 fixedWeights, ref -> conflicts.mayOverrule(ref, now), checks::onlyConnect, changed, removed::isDrained);
         List<Command> difference = ServerDiff.difference(desired, state, limits);
-        List<Command> todo = new ArrayList<>(additions.completed(difference, plan, mapping, state, delivered));
+        List<Command> todo = new ArrayList<>(additions.completed(difference, plan, binding(), state, delivered));
         Set<ServerRef> absent = new HashSet<>();
         todo.stream()
                 .filter(command -> command instanceof AddServer && rejected.holds(command))
@@ -221,11 +198,15 @@ final class StateSync {
     }
 
     private void drift(Plan plan, DesiredState desired, ActualState state, List<Command> todo) {
-        if (!plan.equals(proven)) {
+        if (todo.isEmpty() || !plan.equals(proven)) {
             return;
         }
+        Map<ServerRef, DesiredState.Server> before = asProven.byRef();
+        Map<ServerRef, DesiredState.Server> now = desired.byRef();
         List<Command> drifted = todo.stream()
-                .filter(command -> command.setting() && !rejected.known(command) && !follows(command, desired))
+                .filter(command -> command.setting()
+                        && !rejected.known(command)
+                        && !follows(command, before.get(command.server()), now.get(command.server())))
                 .filter(command -> !removed.isDrained(command.server()))
                 .toList();
         if (!drifted.isEmpty()) {
@@ -238,9 +219,8 @@ final class StateSync {
      * Returns true if the command sets a weight whose desired value has changed under the same plan, because HAProxy
      * found other servers up or down. Such a command is not reported as drift.
      */
-    private boolean follows(Command command, DesiredState desired) {
-        DesiredState.Server before = asProven.get(command.server());
-        DesiredState.Server now = desired.byRef().get(command.server());
+    private static boolean follows(
+            Command command, DesiredState.@Nullable Server before, DesiredState.@Nullable Server now) {
         return (command instanceof SetWeight || command instanceof SetFullWeight)
                 && before != null
                 && now != null
