@@ -37,7 +37,8 @@ record DryRun(
         Map<Template, String> texts = new HashMap<>();
         for (Template template : templates) {
             try {
-                TemplateModel model = completing.complete(template, models.apply(template), false);
+                TemplateModel model = completing.complete(
+                        template, models.apply(template), FileContent.read(template.output()), false);
                 texts.put(template, renderer.render(template.input(), model));
             } catch (TemplateException mistake) {
                 problems.put(template, List.of(String.valueOf(mistake.getMessage())));

@@ -1,5 +1,6 @@
 package org.bolabaden.outrider.apply.render;
 
+import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,14 +25,23 @@ final class LastRenderings {
     private final Renderer renderer;
     private final Map<Template, Last> last = new HashMap<>();
     private final Map<Template, Texts> texts = new HashMap<>();
+    private final Map<Template, Optional<FileContent>> files = new HashMap<>();
 
-    /** The last rendering of a template. Its text is not kept, since the output file has it. */
+    /** The last rendering of a template. Its text is that of the output file. */
     private record Last(TemplateModel model, String fingerprint, String structure) {}
 
     private record Texts(ServiceTexts whole, ServiceTexts structure) {}
 
     LastRenderings(Renderer renderer) {
         this.renderer = renderer;
+    }
+
+    /** Reads the template's output. An unchanged file keeps its object, so that its hash is not computed again. */
+    Optional<FileContent> onDisk(Template template) throws IOException {
+        return files.merge(
+                template,
+                FileContent.read(template.output()),
+                (before, now) -> FileContent.areSame(before, now) ? before : now);
     }
 
     /**
@@ -86,5 +96,6 @@ final class LastRenderings {
     void retain(List<Template> templates) {
         last.keySet().retainAll(templates);
         texts.keySet().retainAll(templates);
+        files.keySet().retainAll(templates);
     }
 }

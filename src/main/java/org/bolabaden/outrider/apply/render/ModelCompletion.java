@@ -1,6 +1,5 @@
 package org.bolabaden.outrider.apply.render;
 
-import java.io.IOException;
 import java.util.Optional;
 import org.bolabaden.outrider.apply.render.check.PreviousOutput;
 import org.bolabaden.outrider.apply.render.model.TemplateModel;
@@ -15,8 +14,7 @@ import org.bolabaden.outrider.support.files.FileContent;
  * also recognises edits that touch only those parts.
  */
 record ModelCompletion(OutputStore store, CandidateChecks checking) {
-    TemplateModel complete(Template template, TemplateModel model, boolean force) throws IOException {
-        Optional<FileContent> disk = FileContent.read(template.output());
+    TemplateModel complete(Template template, TemplateModel model, Optional<FileContent> disk, boolean force) {
         return checking.complete(
                 template,
                 model,

@@ -209,10 +209,10 @@ public final class Outputs implements AutoCloseable {
             return Optional.empty();
         }
         try {
-            Optional<FileContent> file = FileContent.read(output);
+            Optional<FileContent> file = renderings.onDisk(template);
             OutputRecord known = store.record(output);
             OutputRecord record = completing.withUsersEdit(template, known, file);
-            TemplateModel whole = completing.complete(template, model, mode == Mode.FORCE);
+            TemplateModel whole = completing.complete(template, model, file, mode == Mode.FORCE);
             RenderedOutput rendered = renderings.of(template, whole, record, file);
             OutputAction action =
                     OutputAction.of(rendered, record, file, mode == Mode.FORCE, disk -> checking.lost(rendered, disk));
