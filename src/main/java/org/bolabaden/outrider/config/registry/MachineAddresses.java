@@ -1,5 +1,6 @@
 package org.bolabaden.outrider.config.registry;
 
+import java.net.Inet6Address;
 import java.net.InetAddress;
 import java.net.NetworkInterface;
 import java.net.SocketException;
@@ -47,6 +48,8 @@ public final class MachineAddresses {
 
     /** Removes the interface suffix from a link-local address. */
     private static InetAddress plain(InetAddress address) {
-        return InetAddress.ofLiteral(address.getHostAddress().replaceFirst("%.*", ""));
+        return address instanceof Inet6Address
+                ? InetAddress.ofLiteral(address.getHostAddress().replaceFirst("%.*", ""))
+                : address;
     }
 }

@@ -5,8 +5,10 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -35,6 +37,9 @@ public final class NodeLookup {
     private final Set<String> hosts;
     private final Predicate<String> ownAddress;
     private final NodeName self;
+    // Thousands of backends name the same few hosts.
+    private final Map<String, NodeName> nodesByHost = new ConcurrentHashMap<>();
+    private final Map<String, String> addressesByHost = new ConcurrentHashMap<>();
 
     /**
      * Creates a lookup for the registry's nodes.
@@ -60,9 +65,12 @@ public final class NodeLookup {
 
     /** The node that a host names. */
     public NodeName nodeOf(String host) {
-        return named(host)
-                .map(Node::name)
-                .orElseGet(() -> isThisMachine(host) || isSame(host, self.value()) ? self : new NodeName(host));
+        return nodesByHost.computeIfAbsent(
+                host,
+                _ -> named(host)
+                        .map(Node::name)
+                        .orElseGet(
+                                () -> isThisMachine(host) || isSame(host, self.value()) ? self : new NodeName(host)));
     }
 
     /** Returns the node whose proxy a URL's host leads to. */
@@ -83,7 +91,9 @@ public final class NodeLookup {
 
     /** Where a connection to the host really goes: the address of the node that it names, else the host itself. */
     public String addressOf(String host) {
-        return named(host).flatMap(Node::address).orElseGet(() -> isEverywhere(host) ? loopback(host) : host);
+        return addressesByHost.computeIfAbsent(
+                host,
+                _ -> named(host).flatMap(Node::address).orElseGet(() -> isEverywhere(host) ? loopback(host) : host));
     }
 
     /**
