@@ -41,14 +41,15 @@ public record EventSilences(
 
     /** Returns why the events of all the service's backends are muted; empty if they are not. */
     public Optional<String> reason(Service service) {
-        return service.dependsOn().stream()
-                .filter(this::down)
-                .findFirst()
-                .map(parent -> "depends on " + parent + ", which is down")
-                .or(() -> maintenance(service.maintenance()))
-                .or(() -> Optional.of(service.name())
-                        .filter(ended::contains)
-                        .map(name -> name + " was removed or forgotten"));
+        for (ServiceName parent : service.dependsOn()) {
+            if (down(parent)) {
+                return Optional.of("depends on " + parent + ", which is down");
+            }
+        }
+        Optional<String> window = maintenance(service.maintenance());
+        return window.isEmpty() && ended.contains(service.name())
+                ? Optional.of(service.name() + " was removed or forgotten")
+                : window;
     }
 
     /** Why the backend's events are muted; empty: they are not. */

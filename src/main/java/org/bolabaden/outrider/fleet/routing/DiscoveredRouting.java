@@ -17,6 +17,7 @@ import org.bolabaden.outrider.fleet.discovery.hops.MoveCauses;
 import org.bolabaden.outrider.fleet.discovery.hops.SharedChallenges;
 import org.bolabaden.outrider.fleet.discovery.offers.LocalOnlyRouter;
 import org.bolabaden.outrider.fleet.discovery.passthrough.PassedRouting;
+import org.bolabaden.outrider.fleet.discovery.services.NewPools;
 import org.bolabaden.outrider.fleet.docker.Container;
 import org.bolabaden.outrider.fleet.docker.HeardContainers;
 import org.bolabaden.outrider.fleet.docker.HostContests;
@@ -32,6 +33,7 @@ public final class DiscoveredRouting {
     private final FleetFacts facts;
     private final DiscoveredState state;
     private final LabelledServices labelled;
+    private final NewPools.Present served;
     private final PassedRouting passed;
     private final SharedChallenges challenges;
     private final SavedRouting saved;
@@ -41,6 +43,7 @@ public final class DiscoveredRouting {
             FleetFacts facts,
             DiscoveredState state,
             LabelledServices labelled,
+            NewPools.Present served,
             PassedRouting passed,
             SharedChallenges challenges,
             SavedRouting saved,
@@ -48,6 +51,7 @@ public final class DiscoveredRouting {
         this.facts = facts;
         this.state = state;
         this.labelled = labelled;
+        this.served = served;
         this.passed = passed;
         this.challenges = challenges;
         this.saved = saved;
@@ -86,7 +90,7 @@ public final class DiscoveredRouting {
         }
         return Stream.of(
                         before.stream().flatMap(last -> state.eventsSince(last.state)),
-                        remembered.pools.events(labelled.beside(state, memory.gone.ledger())),
+                        remembered.pools.events(served),
                         labelled.contests().since(contested))
                 .flatMap(Function.identity());
     }
@@ -102,7 +106,7 @@ public final class DiscoveredRouting {
                         labelled.contests().causes(now).stream(),
                         state.causes(now),
                         memory.gone.names().stream().flatMap(gone -> gone.causes(now)),
-                        memory.pools.note(labelled.beside(state, memory.gone.ledger()), now).stream(),
+                        memory.pools.note(served, now).stream(),
                         labelled.taken().stream().map(port -> port.cause(now)),
                         MoveCauses.of(memory.moves, now))
                 .flatMap(Function.identity())

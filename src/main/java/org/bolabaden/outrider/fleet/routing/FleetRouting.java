@@ -148,10 +148,11 @@ public final class FleetRouting {
         List<PassedService> passedServices = passedServices(passed, state);
         GoneDecision gone = gone(state, owners, labelled, passedServices, ledger);
         OwnReport report = report(own, passed, offers, gone.ledger());
-        NewPools pools = steps.of(
-                NewPools.class,
+        NewPools.Present served = steps.of(
+                NewPools.Present.class,
                 List.of(state, labelled, gone.ledger()),
-                () -> memory.pools.after(labelled.beside(state, gone.ledger()), now));
+                () -> labelled.beside(state, gone.ledger()));
+        NewPools pools = steps.of(NewPools.class, List.of(served), () -> memory.pools.after(served, now));
         SavedRouting saved = saved(offers.all(), report, labelled, pools, gone.ledger());
         PlannedRouting planned = new PlannedRouting(
                 names(choices, owners, labelled, passed, gone.names()),
@@ -173,7 +174,8 @@ public final class FleetRouting {
                 Optional.of(state),
                 steps.kept(),
                 memory.gone.after(gone, members, now));
-        DiscoveredRouting details = new DiscoveredRouting(facts, state, labelled, passed, challenges, saved, next);
+        DiscoveredRouting details =
+                new DiscoveredRouting(facts, state, labelled, served, passed, challenges, saved, next);
         return new Routing(state.running(), planned, report, Optional.of(details), next);
     }
 

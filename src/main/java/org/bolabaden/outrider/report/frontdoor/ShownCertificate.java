@@ -2,8 +2,6 @@ package org.bolabaden.outrider.report.frontdoor;
 
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Collections;
-import java.util.List;
 import org.bolabaden.outrider.fleet.certificates.NameSet;
 
 /** A certificate that this node's proxy presented in a handshake. */
@@ -23,7 +21,8 @@ public record ShownCertificate(NameSet names, Instant notBefore, Instant notAfte
 
     /** Returns whether the certificate should have been renewed by now. */
     boolean endsSoon(Instant now) {
+        // Duration.dividedBy is avoided: it uses BigDecimal, and each verdict asks this of every name.
         return isExpired(
-                now.plus(Collections.min(List.of(LONGEST_WARNING, lifetime().dividedBy(WARNING_PART)))));
+                now.plusSeconds(Math.min(LONGEST_WARNING.toSeconds(), lifetime().toSeconds() / WARNING_PART)));
     }
 }

@@ -49,10 +49,12 @@ final class NameCauses {
                                 .add(name)));
         for (OfService service : facts.services()) {
             for (OfBackend backend : service.backends()) {
-                faultsOf(service.name())
-                        .filter(name -> backend.isTrouble() && explains(name, backend))
-                        .findFirst()
-                        .ifPresent(name -> explained.put(backend, name));
+                if (backend.isTrouble()) {
+                    faultsOf(service.name())
+                            .filter(name -> explains(name, backend))
+                            .findFirst()
+                            .ifPresent(name -> explained.put(backend, name));
+                }
             }
         }
     }

@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -115,17 +116,14 @@ final class PresentFacts {
     }
 
     private int micros(ServicePlan service) {
-        return (int) (service.servers().stream()
-                        .filter(ServerPlan::serving)
-                        .flatMap(server ->
-                                Optional.ofNullable(health.get(server.backend().id()))
-                                        .flatMap(BackendHealth::last)
-                                        .stream())
-                        .filter(ProbeResult::passed)
-                        .mapToLong(result -> result.timings().total())
-                        .average()
-                        .orElse(0)
-                / 1_000);
+        LongSummaryStatistics nanos = new LongSummaryStatistics();
+        for (ServerPlan server : service.servers()) {
+            Optional.ofNullable(server.serving() ? health.get(server.backend().id()) : null)
+                    .flatMap(BackendHealth::last)
+                    .filter(ProbeResult::passed)
+                    .ifPresent(result -> nanos.accept(result.timings().total()));
+        }
+        return (int) (nanos.getAverage() / 1_000);
     }
 
     private List<Facts.OfNode> nodes() {
