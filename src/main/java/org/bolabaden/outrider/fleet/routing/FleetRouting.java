@@ -2,26 +2,19 @@ package org.bolabaden.outrider.fleet.routing;
 
 import java.net.InetAddress;
 import java.time.Instant;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.Set;
-import java.util.TreeMap;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.DiscoverySettings;
-import org.bolabaden.outrider.config.registry.EntryPoints;
 import org.bolabaden.outrider.config.registry.NodeName;
 import org.bolabaden.outrider.config.registry.NodeSettings;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.fleet.discovery.DiscoveredState;
 import org.bolabaden.outrider.fleet.discovery.OwnOffers;
-import org.bolabaden.outrider.fleet.discovery.OwnersFile;
 import org.bolabaden.outrider.fleet.discovery.PassedNames;
 import org.bolabaden.outrider.fleet.discovery.TraefikReading;
 import org.bolabaden.outrider.fleet.discovery.hops.EdgeAdvice;
@@ -31,9 +24,6 @@ import org.bolabaden.outrider.fleet.discovery.hops.NodeMoves;
 import org.bolabaden.outrider.fleet.discovery.hops.SharedChallenges;
 import org.bolabaden.outrider.fleet.discovery.links.KnownHops;
 import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers;
-import org.bolabaden.outrider.fleet.discovery.offers.PeerEdges;
-import org.bolabaden.outrider.fleet.discovery.own.RefusedRouters;
-import org.bolabaden.outrider.fleet.discovery.own.UnloadedFiles;
 import org.bolabaden.outrider.fleet.discovery.passthrough.ClaimAges;
 import org.bolabaden.outrider.fleet.discovery.passthrough.Outages;
 import org.bolabaden.outrider.fleet.discovery.passthrough.OwnNames;
@@ -42,9 +32,7 @@ import org.bolabaden.outrider.fleet.discovery.passthrough.PassedRouting;
 import org.bolabaden.outrider.fleet.discovery.services.NewPools;
 import org.bolabaden.outrider.fleet.discovery.services.SharedRoutes;
 import org.bolabaden.outrider.fleet.discovery.services.SharedServices;
-import org.bolabaden.outrider.fleet.docker.Container;
 import org.bolabaden.outrider.fleet.docker.ContainerStates;
-import org.bolabaden.outrider.fleet.docker.DroppedRouters;
 import org.bolabaden.outrider.fleet.docker.KnownContainers;
 import org.bolabaden.outrider.fleet.docker.LabelledRouters;
 import org.bolabaden.outrider.fleet.docker.NodeContainers;
@@ -54,12 +42,8 @@ import org.bolabaden.outrider.fleet.gone.GoneLedger;
 import org.bolabaden.outrider.fleet.gone.GoneNames;
 import org.bolabaden.outrider.fleet.gone.MissingName;
 import org.bolabaden.outrider.fleet.ownership.NodeStates;
-import org.bolabaden.outrider.fleet.traefik.OwnFiles;
-import org.bolabaden.outrider.fleet.traefik.UserFile;
-import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 import org.bolabaden.outrider.health.drain.Drain;
 import org.bolabaden.outrider.health.drain.DrainTarget;
-import org.bolabaden.outrider.support.cause.NameFault;
 
 /**
  * Decides who serves each name. {@link #decide} is pure: nodes with the same facts choose the same owners.
@@ -74,7 +58,7 @@ import org.bolabaden.outrider.support.cause.NameFault;
  *   <li>The winners become services: first those of Outrider's labels, then those of Traefik's.
  *   <li>The names that cannot end their TLS here are passed through.
  *   <li>The names whose container or node is gone are judged: down, replaced, removed or forgotten.
- *   <li>The table of names, and the small files for the proxies, follow from all that.
+ *   <li>The table of names, and the small files for the proxies, follow from all that ({@link RoutingResults}).
  * </ol>
  */
 public final class FleetRouting {
@@ -92,10 +76,6 @@ public final class FleetRouting {
     private record Offers(FleetOffers all, FleetAges ages) {}
 
     private record Passed(List<PassedService> services) {}
-
-    private record Awaited(boolean any) {}
-
-    private record LabelFaults(List<NameFault> all) {}
 
     private FleetRouting(FleetFacts facts, RoutingMemory memory) {
         this.facts = facts;
@@ -147,18 +127,19 @@ public final class FleetRouting {
 
         List<PassedService> passedServices = passedServices(passed, state);
         GoneDecision gone = gone(state, owners, labelled, passedServices, ledger);
-        OwnReport report = report(own, passed, offers, gone.ledger());
+        RoutingResults results = new RoutingResults(facts, files, members, steps);
+        OwnReport report = results.report(own, passed, offers.all(), offers.ages(), gone.ledger());
         NewPools.Present served = steps.of(
                 NewPools.Present.class,
                 List.of(state, labelled, gone.ledger()),
                 () -> labelled.beside(state, gone.ledger()));
         NewPools pools = steps.of(NewPools.class, List.of(served), () -> memory.pools.after(served, now));
-        SavedRouting saved = saved(offers.all(), report, labelled, pools, gone.ledger());
+        SavedRouting saved = results.saved(offers.all(), report, labelled, pools, gone.ledger());
         PlannedRouting planned = new PlannedRouting(
-                names(choices, owners, labelled, passed, gone.names()),
+                results.names(choices, owners, labelled, passed, gone.names()),
                 passedServices,
-                ownFiles(choices, moves, challenges, passed),
-                awaitsNodes(moves),
+                results.ownFiles(choices, moves, challenges, passed),
+                results.awaitsNodes(moves),
                 facts.recovering(),
                 gone.names());
         RoutingMemory next = new RoutingMemory(
@@ -170,7 +151,7 @@ public final class FleetRouting {
                 moves,
                 labelled.known().ports(),
                 pools,
-                memory.faults.after(labelFaults(choices), now),
+                memory.faults.after(results.labelFaults(choices), now),
                 Optional.of(state),
                 steps.kept(),
                 memory.gone.after(gone, members, now));
@@ -369,92 +350,5 @@ public final class FleetRouting {
                 SharedChallenges.class,
                 List.of(files, traefik, choices),
                 () -> SharedChallenges.of(files.settings(), traefik, choices));
-    }
-
-    private OwnReport report(OwnOffers own, PassedRouting passed, Offers offers, GoneLedger gone) {
-        AgeReport ages = offers.ages().report(now);
-        // The peers keep this node's last offers meanwhile. New ones would lack the leases that it has granted.
-        Optional<NodeOffers> routes = facts.recovering() ? Optional.empty() : own.offers();
-        return steps.of(
-                OwnReport.class,
-                List.of(routes, passed.offers(), offers, ages, gone),
-                () -> new OwnReport(
-                        routes.map(said -> offers.ages().restored(said.with(passed.offers()))),
-                        offers.all().containersOf(members.self()),
-                        ages,
-                        gone.report(members.self())));
-    }
-
-    private SavedRouting saved(
-            FleetOffers offers, OwnReport report, LabelledServices labelled, NewPools pools, GoneLedger gone) {
-        OwnersFile owners =
-                new OwnersFile(Optional.of(members.self()), facts.links().dead(), pools.told());
-        return steps.of(SavedRouting.class, List.of(offers, report, labelled, owners, gone), () -> {
-            Map<NodeName, NodeOffers> routes = new TreeMap<>(offers.routes());
-            report.offers().ifPresent(own -> routes.put(members.self(), own));
-            return new SavedRouting(routes, labelled.known(), owners, gone);
-        });
-    }
-
-    private NameTable names(
-            HopChoices choices, HostOwners owners, LabelledServices labelled, PassedRouting passed, GoneNames gone) {
-        Optional<TraefikConfig> traefik = facts.own().traefik().map(TraefikReading::config);
-        return steps.of(
-                NameTable.class,
-                List.of(files, traefik, choices, owners, labelled, passed.names(), gone),
-                () -> NameTable.of(Stream.concat(
-                        NameTable.written(files.registry()),
-                        new GoneRequests(gone, choices.offers())
-                                .among(new FleetRequests(choices, owners, labelled, passed.names()).all(traefik)))));
-    }
-
-    /** Returns why names that this node's labels and files ask for have no working router in its Traefik. */
-    private List<NameFault> labelFaults(HopChoices choices) {
-        Optional<TraefikConfig> traefik = facts.own().traefik().map(TraefikReading::config);
-        EntryPoints visitors = choices.own().map(NodeOffers::entryPoints).orElse(EntryPoints.UNKNOWN);
-        List<Container> running =
-                facts.own().docker().map(NodeContainers::running).orElse(List.of());
-        List<UserFile> provided =
-                facts.own().traefik().map(TraefikReading::files).orElse(List.of());
-        Function<String, List<String>> labelled = prefix -> running.stream()
-                .filter(container -> container.hasLabelBelow(prefix))
-                .map(Container::place)
-                .toList();
-        Supplier<LabelFaults> found = () -> new LabelFaults(traefik.stream()
-                .flatMap(config -> Stream.of(
-                        new DroppedRouters(members.self(), running, config).all(),
-                        new RefusedRouters(members.self(), config, visitors, labelled).all(),
-                        new UnloadedFiles(members.self(), provided, config).all()))
-                .flatMap(List::stream)
-                .toList());
-        return steps.of(LabelFaults.class, List.of(members, traefik, visitors, running, provided), found)
-                .all();
-    }
-
-    private OwnFiles ownFiles(HopChoices choices, NodeMoves moves, SharedChallenges challenges, PassedRouting passed) {
-        if (facts.recovering()) {
-            return OwnFiles.NONE;
-        }
-        String authorities = facts.own().authorities();
-        OptionalInt relayPort = facts.own().relayPort();
-        return steps.of(
-                OwnFiles.class,
-                List.of(files, choices, moves.hops(), challenges, relayPort, passed, authorities),
-                () -> new OwnRouterFiles(files.settings())
-                        .hop(choices.with(moves.hops()))
-                        .challenges(challenges, relayPort)
-                        .passed(passed)
-                        .with(NodeAuthorities.wantedCopy(files.settings(), moves.hops(), authorities)));
-    }
-
-    private boolean awaitsNodes(NodeMoves moves) {
-        return steps.of(Awaited.class, List.of(files, moves, facts.peers().offers()), () -> {
-                    Set<NodeName> answered = new HashSet<>(moves.offers().keySet());
-                    answered.addAll(facts.peers().offers().keySet());
-                    Set<String> names = PeerEdges.names(files.settings(), files.registry(), moves.offers());
-                    return new Awaited(!answered.containsAll(members.peers())
-                            || !moves.hops().resolved().keySet().containsAll(names));
-                })
-                .any();
     }
 }

@@ -1,0 +1,137 @@
+package org.bolabaden.outrider.fleet.routing;
+
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.Configuration;
+import org.bolabaden.outrider.config.registry.EntryPoints;
+import org.bolabaden.outrider.config.registry.NodeName;
+import org.bolabaden.outrider.fleet.discovery.OwnOffers;
+import org.bolabaden.outrider.fleet.discovery.OwnersFile;
+import org.bolabaden.outrider.fleet.discovery.TraefikReading;
+import org.bolabaden.outrider.fleet.discovery.hops.HopChoices;
+import org.bolabaden.outrider.fleet.discovery.hops.NodeAuthorities;
+import org.bolabaden.outrider.fleet.discovery.hops.NodeMoves;
+import org.bolabaden.outrider.fleet.discovery.hops.SharedChallenges;
+import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers;
+import org.bolabaden.outrider.fleet.discovery.offers.PeerEdges;
+import org.bolabaden.outrider.fleet.discovery.own.RefusedRouters;
+import org.bolabaden.outrider.fleet.discovery.own.UnloadedFiles;
+import org.bolabaden.outrider.fleet.discovery.passthrough.PassedRouting;
+import org.bolabaden.outrider.fleet.discovery.services.NewPools;
+import org.bolabaden.outrider.fleet.docker.Container;
+import org.bolabaden.outrider.fleet.docker.DroppedRouters;
+import org.bolabaden.outrider.fleet.docker.NodeContainers;
+import org.bolabaden.outrider.fleet.gone.GoneLedger;
+import org.bolabaden.outrider.fleet.gone.GoneNames;
+import org.bolabaden.outrider.fleet.traefik.OwnFiles;
+import org.bolabaden.outrider.fleet.traefik.UserFile;
+import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
+import org.bolabaden.outrider.support.cause.NameFault;
+
+/**
+ * The last steps of a decision, which choose nothing. They put what {@link FleetRouting} has decided into the forms that
+ * the peers, the disk, the proxies and the operator get. Pure.
+ *
+ * @param files the user's configuration, with the settings that this node's labels add
+ */
+record RoutingResults(FleetFacts facts, Configuration files, Members members, StepResults steps) {
+
+    private record Awaited(boolean any) {}
+
+    private record LabelFaults(List<NameFault> all) {}
+
+    OwnReport report(OwnOffers own, PassedRouting passed, FleetOffers offers, FleetAges ages, GoneLedger gone) {
+        AgeReport told = ages.report(facts.now());
+        // The peers keep this node's last offers meanwhile. New ones would lack the leases that it has granted.
+        Optional<NodeOffers> routes = facts.recovering() ? Optional.empty() : own.offers();
+        return steps.of(
+                OwnReport.class,
+                List.of(routes, passed.offers(), offers, ages, told, gone),
+                () -> new OwnReport(
+                        routes.map(said -> ages.restored(said.with(passed.offers()))),
+                        offers.containersOf(members.self()),
+                        told,
+                        gone.report(members.self())));
+    }
+
+    SavedRouting saved(
+            FleetOffers offers, OwnReport report, LabelledServices labelled, NewPools pools, GoneLedger gone) {
+        OwnersFile owners =
+                new OwnersFile(Optional.of(members.self()), facts.links().dead(), pools.told());
+        return steps.of(SavedRouting.class, List.of(offers, report, labelled, owners, gone), () -> {
+            Map<NodeName, NodeOffers> routes = new TreeMap<>(offers.routes());
+            report.offers().ifPresent(own -> routes.put(members.self(), own));
+            return new SavedRouting(routes, labelled.known(), owners, gone);
+        });
+    }
+
+    NameTable names(
+            HopChoices choices, HostOwners owners, LabelledServices labelled, PassedRouting passed, GoneNames gone) {
+        Optional<TraefikConfig> traefik = facts.own().traefik().map(TraefikReading::config);
+        return steps.of(
+                NameTable.class,
+                List.of(files, traefik, choices, owners, labelled, passed.names(), gone),
+                () -> NameTable.of(Stream.concat(
+                        NameTable.written(files.registry()),
+                        new GoneRequests(gone, choices.offers())
+                                .among(new FleetRequests(choices, owners, labelled, passed.names()).all(traefik)))));
+    }
+
+    /** Returns why names that this node's labels and files ask for have no working router in its Traefik. */
+    List<NameFault> labelFaults(HopChoices choices) {
+        Optional<TraefikConfig> traefik = facts.own().traefik().map(TraefikReading::config);
+        EntryPoints visitors = choices.own().map(NodeOffers::entryPoints).orElse(EntryPoints.UNKNOWN);
+        List<Container> running =
+                facts.own().docker().map(NodeContainers::running).orElse(List.of());
+        List<UserFile> provided =
+                facts.own().traefik().map(TraefikReading::files).orElse(List.of());
+        Function<String, List<String>> labelled = prefix -> running.stream()
+                .filter(container -> container.hasLabelBelow(prefix))
+                .map(Container::place)
+                .toList();
+        Supplier<LabelFaults> found = () -> new LabelFaults(traefik.stream()
+                .flatMap(config -> Stream.of(
+                        new DroppedRouters(members.self(), running, config).all(),
+                        new RefusedRouters(members.self(), config, visitors, labelled).all(),
+                        new UnloadedFiles(members.self(), provided, config).all()))
+                .flatMap(List::stream)
+                .toList());
+        return steps.of(LabelFaults.class, List.of(members, traefik, visitors, running, provided), found)
+                .all();
+    }
+
+    OwnFiles ownFiles(HopChoices choices, NodeMoves moves, SharedChallenges challenges, PassedRouting passed) {
+        if (facts.recovering()) {
+            return OwnFiles.NONE;
+        }
+        String authorities = facts.own().authorities();
+        OptionalInt relayPort = facts.own().relayPort();
+        return steps.of(
+                OwnFiles.class,
+                List.of(files, choices, moves.hops(), challenges, relayPort, passed, authorities),
+                () -> new OwnRouterFiles(files.settings())
+                        .hop(choices.with(moves.hops()))
+                        .challenges(challenges, relayPort)
+                        .passed(passed)
+                        .with(NodeAuthorities.wantedCopy(files.settings(), moves.hops(), authorities)));
+    }
+
+    boolean awaitsNodes(NodeMoves moves) {
+        return steps.of(Awaited.class, List.of(files, moves, facts.peers().offers()), () -> {
+                    Set<NodeName> answered = new HashSet<>(moves.offers().keySet());
+                    answered.addAll(facts.peers().offers().keySet());
+                    Set<String> names = PeerEdges.names(files.settings(), files.registry(), moves.offers());
+                    return new Awaited(!answered.containsAll(members.peers())
+                            || !moves.hops().resolved().keySet().containsAll(names));
+                })
+                .any();
+    }
+}
