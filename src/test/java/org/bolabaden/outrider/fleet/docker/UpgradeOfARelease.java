@@ -18,7 +18,8 @@ import org.junit.jupiter.api.Test;
 class UpgradeOfARelease {
     private static final String OWN_FILES = """
             cd /etc/bolabaden
-            sha256sum node.env watcher.yaml services.yaml secrets/*_* traefik/default.pem /var/lib/bolabaden/traefik/acme.json
+            sha256sum node.env services.yaml secrets/*_* traefik/default.pem /var/lib/bolabaden/traefik/acme.json
+            grep -v '^  tcp_bind: ' watcher.yaml
             grep -c '^# Ours' traefik/traefik.yml
             """;
 
@@ -71,6 +72,10 @@ class UpgradeOfARelease {
             outcome.neverFailed(Nodes.SITE);
             assertThat(outcome.lostWrites()).as("acknowledged writes lost").isZero();
             assertThat(three).map(node -> node.sh(OWN_FILES)).isEqualTo(before);
+            assertThat(three)
+                    .as("the one line that an upgrade changes")
+                    .allSatisfy(node -> assertThat(node.sh("grep '^  tcp_bind: ' /etc/bolabaden/watcher.yaml"))
+                            .isEqualTo("  tcp_bind: [\"%s\", \"172.17.0.1\"]\n", node.address()));
             assertThat(three)
                     .allSatisfy(node -> assertThat(node.sh("outrider version; docker ps"))
                             .doesNotContain("0.1.0", "docker-filter"));
