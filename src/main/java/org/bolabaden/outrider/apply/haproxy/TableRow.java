@@ -147,7 +147,7 @@ final class TableRow {
         }
         char first = line[begins[column]];
         if (width(column) == 1 && first >= '0' && first <= '9') {
-            return first - '0';
+            return (long) first - '0';
         }
         try {
             return Long.parseLong(table, offset(column), offset(column) + width(column), 10);
