@@ -132,7 +132,7 @@ final class TraefikHttp {
 
     /** Returns false at the end of the stream. */
     private static boolean readSome(InputStream in, ByteBuffer room) throws IOException {
-        int read = in.read(room.array(), room.position(), room.remaining());
+        int read = in.read(room.array(), room.arrayOffset() + room.position(), room.remaining());
         room.position(room.position() + Math.max(0, read));
         return read >= 0;
     }

@@ -15,14 +15,14 @@ public final class ReceivedBytes {
     private static final int FIRST_BLOCK = 2 << 10;
     private static final int LARGEST_BLOCK = 32 << 10;
 
-    private final List<byte[]> full = new ArrayList<>();
+    private final List<ByteBuffer> full = new ArrayList<>();
     private int inFull;
     private ByteBuffer last = ByteBuffer.allocate(FIRST_BLOCK);
 
     /** Returns the buffer into which the next bytes are to be put. It has an array, and room for at least one byte. */
     public ByteBuffer room() {
         if (!last.hasRemaining()) {
-            full.add(last.array());
+            full.add(last);
             inFull += last.capacity();
             last = ByteBuffer.allocate(Math.min(inFull, LARGEST_BLOCK));
         }
@@ -36,12 +36,15 @@ public final class ReceivedBytes {
     /** Returns a copy of all that was received. */
     public byte[] bytes() {
         ByteBuffer whole = ByteBuffer.allocate(size());
-        full.forEach(whole::put);
-        return whole.put(last.array(), 0, last.position()).array();
+        full.forEach(block -> whole.put(block.duplicate().flip()));
+        whole.put(last.duplicate().flip());
+        return whole.array();
     }
 
     /** Returns all that was received, read as UTF-8. */
     public String text() {
-        return new String(full.isEmpty() ? last.array() : bytes(), 0, size(), StandardCharsets.UTF_8);
+        return full.isEmpty()
+                ? new String(last.array(), last.arrayOffset(), size(), StandardCharsets.UTF_8)
+                : new String(bytes(), StandardCharsets.UTF_8);
     }
 }
