@@ -28,7 +28,7 @@ final class TableRow {
     private final Map<String, String> texts = new HashMap<>();
     // Most cells equal the one above them, whose text is then used again without a look at the others.
     private @Nullable String[] above = new String[128];
-    // The present row. An array is read several times as fast as a string in the native executable.
+    // The present row. Reading a string costs two calls for each letter in the native executable.
     private char[] line = new char[256];
     private int length;
     // The start in the row of each cell that has been found so far, followed by the start of the next cell.
