@@ -17,6 +17,7 @@ import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
 import org.bolabaden.outrider.config.registry.load.LoadedRegistry;
 import org.bolabaden.outrider.config.registry.running.RegistryStage;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
+import org.bolabaden.outrider.support.observe.Cadence;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
 import org.bolabaden.outrider.support.observe.Heartbeat;
@@ -115,7 +116,7 @@ public final class EditionStage implements Stage {
                 noteReaders();
             }
             fault = Optional.empty();
-            return wanted.getAsBoolean() ? PACE : AFTER_FAULT;
+            return wanted.getAsBoolean() ? Cadence.pause(PACE) : AFTER_FAULT;
         } catch (IOException refused) {
             failed(String.valueOf(refused.getMessage()));
             return AFTER_FAULT;

@@ -5,12 +5,14 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.Stage;
+import org.bolabaden.outrider.support.files.FileEvents;
 import org.bolabaden.outrider.support.observe.Cadence;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
@@ -22,24 +24,25 @@ import org.bolabaden.outrider.support.time.Deadline;
  * Notices changes of the configuration, however they are made: written in place, renamed over, a link that points
  * elsewhere, the whole directory replaced, a new file that an include matches, a file gone.
  *
- * <p>The watcher polls, because inotify, and so the JDK's WatchService, follows a directory and not a path: after a
- * link is swapped or a parent directory is replaced, as git, Syncthing and Kubernetes do, it goes on watching what is
- * no longer configured, and it drops events when its queue is full. A poll of 100 files takes about a millisecond, and
- * runs four times a second.
+ * <p>The watcher compares the files' stamps twice a second, and at once when inotify tells of a change. Inotify alone would not do, since
+ * it follows a directory and not a path: after a link is swapped or a parent directory is replaced, as git, Syncthing and Kubernetes do,
+ * it goes on watching what is no longer configured. A poll of 100 files takes about a millisecond.
  *
  * <p>{@link Patience} decides when a change is reported: by default once no further one was seen for 100 ms, or 500 ms
- * after the first at the latest, so within 0.8 s. A change may be reported although nothing changed in the end; the
+ * after the first at the latest. A change may be reported although nothing changed in the end; the
  * listener compares {@link Registry#version}. When the load changes the set of watched paths, a change is reported once
  * more, because the new files may have changed meanwhile.
  */
 public final class RegistryWatcher implements Stage {
     private static final Duration LONGEST_TURN = Duration.ofMinutes(2);
-    private static final Duration IDLE = Duration.ofMillis(250);
+    private static final Duration FIRST_POLL = Duration.ofMillis(250);
+    private static final Duration IDLE = Duration.ofMillis(500);
     private static final Duration SETTLING = Duration.ofMillis(50);
     private final Supplier<Set<Path>> watched;
     private final Runnable changed;
     private final Supplier<Patience> patience;
     private final Worker worker;
+    private volatile Optional<FileEvents> hints = Optional.empty();
 
     // The stamps of the last poll, used only by the watcher's thread. The map starts empty, so that the first poll
     // reports a change.
@@ -97,6 +100,7 @@ public final class RegistryWatcher implements Stage {
     @Override
     public void start() {
         atStart = present(poll());
+        hints = FileEvents.open();
         worker.start();
     }
 
@@ -108,6 +112,8 @@ public final class RegistryWatcher implements Stage {
     /** Stops watching, and waits up to a second for a listener that is at work. */
     @Override
     public void close() {
+        worker.stop(Duration.ZERO);
+        hints.ifPresent(FileEvents::close);
         worker.close();
     }
 
@@ -115,15 +121,20 @@ public final class RegistryWatcher implements Stage {
         if (!begun) {
             // Skip the first poll, so that the first health checks run sooner.
             begun = true;
-            return IDLE;
+            return FIRST_POLL;
         }
         Map<Path, FileStamp> now = poll();
         boolean differs = differ(known, now);
         known = differs ? settle(now) : now;
         if (differs) {
+            hints.ifPresent(events -> events.follow(known.keySet()));
             changed.run();
         }
-        return Cadence.pause(IDLE);
+        if (hints.isEmpty() || differs) {
+            return differs ? SETTLING : Cadence.pause(IDLE);
+        }
+        hints.get().await(Cadence.pause(IDLE));
+        return Duration.ZERO;
     }
 
     private Map<Path, FileStamp> settle(Map<Path, FileStamp> first) throws InterruptedException {
