@@ -31,7 +31,7 @@ import org.bolabaden.outrider.config.registry.yaml.YamlReader;
 import org.bolabaden.outrider.support.files.DirectoryListing;
 
 /**
- * The directory with the user's configuration files. Each call reads the files again and keeps only their paths. All
+ * The directory with the user's configuration files. Each call reads the files again; of the registry it decodes only what differs from the last good load. All
  * mistakes of all files are reported at once. The class is thread-safe.
  */
 public final class ConfigurationDirectory {
@@ -39,6 +39,7 @@ public final class ConfigurationDirectory {
     private final EnvironmentOverlay environment;
     private final boolean distributed;
     private volatile Set<Path> registryPaths = Set.of();
+    private volatile EarlierLoad lastGood = EarlierLoad.NONE;
 
     /**
      * Creates the object without reading any file.
@@ -112,7 +113,7 @@ public final class ConfigurationDirectory {
      */
     public Registry registryOf(Path source, NodeSettings settings) throws ConfigurationException {
         Problems problems = new Problems();
-        Registry registry = loader(Origin.GENERATION, source, settings, problems)
+        Registry registry = loader(Origin.GENERATION, source, settings, EarlierLoad.NONE, problems)
                 .load(source)
                 .registry();
         problems.throwIfAny();
@@ -127,8 +128,8 @@ public final class ConfigurationDirectory {
     public Optional<Registry> wholeCopy(Path source, NodeSettings settings, Set<String> names, String version)
             throws ConfigurationException {
         Problems problems = new Problems();
-        LoadedRegistry loaded =
-                loader(Origin.GENERATION, source, settings, problems).load(source);
+        LoadedRegistry loaded = loader(Origin.GENERATION, source, settings, EarlierLoad.NONE, problems)
+                .load(source);
         problems.throwIfAny();
         return loaded.contents().keySet().equals(names)
                         && loaded.registry().version().equals(version)
@@ -269,8 +270,20 @@ public final class ConfigurationDirectory {
             registryPaths = source.watched();
             return new LoadedRegistry(Registry.EMPTY, "", Collections.emptySortedMap());
         }
-        RegistryLoader loader = loader(Origin.USER, file.get(), settings, problems);
+        EarlierLoad earlier = lastGood.under(settings.rights());
+        Problems found = new Problems();
+        RegistryLoader loader = loader(Origin.USER, file.get(), settings, earlier, found);
         LoadedRegistry loaded = loader.load(file.get());
+        if (!found.none() && !earlier.files().isEmpty()) {
+            // Only a load of the whole text has the right places and words for a mistake.
+            found = new Problems();
+            loader = loader(Origin.USER, file.get(), settings, EarlierLoad.NONE, found);
+            loaded = loader.load(file.get());
+        }
+        if (found.none()) {
+            lastGood = loader.forNextLoad(loaded.registry());
+        }
+        problems.addAll(found);
         Set<Path> paths = new TreeSet<>(loader.watched());
         paths.addAll(source.watched());
         registryPaths = Set.copyOf(paths);
@@ -284,12 +297,14 @@ public final class ConfigurationDirectory {
                 distributed ? distribution.orElse(DistributionSettings.NONE) : DistributionSettings.NONE);
     }
 
-    private RegistryLoader loader(Origin origin, Path source, NodeSettings settings, Problems problems) {
+    private RegistryLoader loader(
+            Origin origin, Path source, NodeSettings settings, EarlierLoad earlier, Problems problems) {
         return new RegistryLoader(
                 origin,
                 source,
                 new FileContext(directory, KnownKeys::has, Optional.of(new RegistryLimits(settings.rights()))),
                 new RegistryAssembly(settings, problems),
+                earlier,
                 problems);
     }
 

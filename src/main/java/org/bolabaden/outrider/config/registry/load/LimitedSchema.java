@@ -39,6 +39,9 @@ public record LimitedSchema<T>(Schema<T> form, BiFunction<RegistryLimits, T, Opt
         Optional<T> decoded = form.decode(value, where);
         decoded.flatMap(read -> where.file().limits().flatMap(limits -> refusal.apply(limits, read)))
                 .ifPresent(refused -> where.error(value.place(), refused));
+        if (decoded.filter(Path.class::isInstance).isPresent()) {
+            where.file().namesFile().accept(value.place());
+        }
         return decoded;
     }
 

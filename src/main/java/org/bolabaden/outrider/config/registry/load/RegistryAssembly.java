@@ -7,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.BackendId;
 import org.bolabaden.outrider.config.registry.Check;
@@ -99,7 +100,12 @@ final class RegistryAssembly {
         return size > LARGEST;
     }
 
-    Registry build(String version) {
+    /**
+     * Makes the registry of all files that were added.
+     *
+     * @param shared may replace a finished service by an equal one
+     */
+    Registry build(String version, UnaryOperator<Service> shared) {
         places.claim(services);
         DependencyCheck.check(services, problems);
         MachineAddresses machine = MachineAddresses.read();
@@ -115,7 +121,7 @@ final class RegistryAssembly {
                             .ifPresent(made -> {
                                 SiteSchema.verify(made, service.keys(), problems);
                                 places.agree(made, service.name());
-                                built.putIfAbsent(made.name(), made);
+                                built.putIfAbsent(made.name(), shared.apply(made));
                             }));
         }
         Check.Schedule schedule = RegistrySchema.inherited(defaults, Section.HTTP)

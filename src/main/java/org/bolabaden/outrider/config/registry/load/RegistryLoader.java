@@ -4,13 +4,17 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.bolabaden.outrider.config.registry.Registry;
+import org.bolabaden.outrider.config.registry.RegistryLimits;
 import org.bolabaden.outrider.config.registry.yaml.DecodeContext;
 import org.bolabaden.outrider.config.registry.yaml.FileContext;
 import org.bolabaden.outrider.config.registry.yaml.ForeignFile;
@@ -47,12 +51,21 @@ public final class RegistryLoader {
     private final Problems problems;
     private final RegistryAssembly assembly;
     private final FileContext context;
+    private final EarlierLoad earlier;
+    private final Map<Path, ServicesInText> files = new HashMap<>();
     private final IncludeWalk walk = new IncludeWalk();
     private final Set<Path> begun = new HashSet<>();
     private final Set<Path> watched = new TreeSet<>();
     private final TreeMap<String, byte[]> contents = new TreeMap<>();
 
-    RegistryLoader(Origin origin, Path source, FileContext context, RegistryAssembly assembly, Problems problems) {
+    RegistryLoader(
+            Origin origin,
+            Path source,
+            FileContext context,
+            RegistryAssembly assembly,
+            EarlierLoad earlier,
+            Problems problems) {
+        this.earlier = earlier;
         this.origin = origin;
         this.base = Optional.ofNullable(source.getParent()).orElse(Path.of(""));
         this.problems = problems;
@@ -61,12 +74,17 @@ public final class RegistryLoader {
     }
 
     /**
-     * Returns the registry with the bytes that it was read from. The result is valid only if no problem was reported.
+     * Returns the registry with the bytes that it was read from. The result is valid only if no problem was reported. The problems are fit to be shown only if the loader was given no earlier load.
      */
     LoadedRegistry load(Path source) {
         read(source, RegistrySchema.ROOT, new ArrayList<>());
-        Registry registry = assembly.build(ContentHash.of(contents));
+        Registry registry = assembly.build(ContentHash.of(contents), earlier::shared);
         return new LoadedRegistry(registry, base.relativize(source).toString(), contents);
+    }
+
+    /** Returns what the next load can use of this one, which has made that registry. */
+    EarlierLoad forNextLoad(Registry made) {
+        return new EarlierLoad(context.limits().map(RegistryLimits::rights), files, made.services());
     }
 
     /** Every file that was read or looked for, and every directory where a further one could match. */
@@ -95,8 +113,19 @@ public final class RegistryLoader {
 
     private Optional<RawRegistry> decode(SourceFile source, MappingSchema<RawRegistry> form, boolean included) {
         Problems own = new Problems();
-        Optional<Yaml> tree = new YamlReader(own, context.keys()).read(source);
-        Optional<RawRegistry> written = tree.flatMap(read -> form.decode(read, new DecodeContext(own, context)));
+        Optional<ServicesInText.Shortened> text = source.text(own).map(earlier.of(source.path())::shorten);
+        Optional<Yaml> tree = text.flatMap(some -> new YamlReader(own, context.keys()).parse(source, some.text()));
+        NavigableSet<Integer> linesWithFiles = new TreeSet<>();
+        DecodeContext where = new DecodeContext(own, context.telling(place -> linesWithFiles.add(place.line())));
+        Optional<RawRegistry> written = tree.flatMap(read -> form.decode(read, where));
+        if (written.isPresent() && own.none()) {
+            Optional<ServicesInText> all = text.orElseThrow()
+                    .complete(written.get().services(), tree.orElseThrow().size(), linesWithFiles);
+            all.ifPresentOrElse(
+                    services -> files.put(source.path(), services),
+                    () -> problems.add(SourcePosition.startOf(source.path()), "must be read as a whole"));
+            return all.map(services -> new RawRegistry(written.get().keys(), services.services()));
+        }
         if (!own.none()
                 && (included
                         ? ForeignFile.isNoPartOf(form, source, tree)
@@ -116,14 +145,14 @@ public final class RegistryLoader {
     private void include(Path from, Located<String> pattern, List<Path> chain) {
         Path directory = Optional.ofNullable(from.getParent()).orElse(Path.of(""));
         try {
-            List<Path> files = walk.find(directory, pattern.value());
-            if (files.isEmpty() && !IncludePattern.isGlob(pattern.value()) && origin == Origin.USER) {
+            List<Path> found = walk.find(directory, pattern.value());
+            if (found.isEmpty() && !IncludePattern.isGlob(pattern.value()) && origin == Origin.USER) {
                 // The missing file is watched, so that it is noticed when it appears.
                 watched.add(directory.resolve(pattern.value()).normalize());
                 problems.add(
                         pattern, "no such file: " + QuotableText.name(pattern.value()) + ", expected a file or a glob");
             }
-            files.forEach(file -> includeFile(file, pattern, chain));
+            found.forEach(file -> includeFile(file, pattern, chain));
         } catch (IOException failed) {
             problems.add(
                     pattern,

@@ -137,7 +137,7 @@ public final class RegistrySchema {
         Values keys = name.value().contains("*")
                 ? Values.of(SiteSchema.HOSTS, new Located<>(List.of(name), name.place(), name.path()))
                         .under(row.value())
-                : row.value();
+                : row.value().detached();
         return new RawService(
                 new Located<>(new ServiceName(HostPattern.sample(name.value())), name.place(), name.path()),
                 section,

@@ -70,7 +70,7 @@ public final class SourceFile {
     /**
      * Returns the text without a byte order mark. An invalid byte or a control character is reported with its position.
      */
-    Optional<String> text(Problems problems) {
+    public Optional<String> text(Problems problems) {
         SavedText saved = SavedText.of(bytes);
         String text = saved.text();
         if (!saved.isWhole()) {

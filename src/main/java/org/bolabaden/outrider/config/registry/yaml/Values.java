@@ -70,6 +70,11 @@ public class Values {
                 : near;
     }
 
+    /** Returns the same values in little memory, without the YAML that they were decoded from. */
+    public final Values detached() {
+        return new Values(Map.copyOf(values), Set.copyOf(present));
+    }
+
     /** Returns only the values of the given keys. */
     public final Values only(Collection<Key<?>> keys) {
         Set<String> names = keys.stream().map(Key::name).collect(Collectors.toSet());

@@ -10,6 +10,19 @@ public sealed interface Yaml {
     /** Where the value begins. */
     SourcePosition place();
 
+    /** Counts this value and all keys and values in it. */
+    default int size() {
+        return switch (this) {
+            case Sequence list -> 1 + list.items().stream().mapToInt(Yaml::size).sum();
+            case Mapping mapping ->
+                1
+                        + mapping.entries().stream()
+                                .mapToInt(entry -> 1 + entry.value().size())
+                                .sum();
+            case Scalar _, Refused _ -> 1;
+        };
+    }
+
     /** The value for an error message: quoted if it is harmless. */
     default String shown() {
         return switch (this) {

@@ -19,7 +19,7 @@ public record YamlReader(Problems problems, Predicate<String> keys) {
     public static final String FOREIGN_TAG = "a tag, which begins with !,";
 
     /** The limit on values in a file, which is more than the largest registry has with a line for each backend. */
-    private static final int MOST_VALUES = 200_000;
+    public static final int MOST_VALUES = 200_000;
 
     /** Parses the file. Returns empty after reporting why it cannot be parsed, or that it has no value at all. */
     public Optional<Yaml> read(SourceFile file) {
@@ -40,7 +40,8 @@ public record YamlReader(Problems problems, Predicate<String> keys) {
                         || line.strip().equals("---"));
     }
 
-    private Optional<Yaml> parse(SourceFile file, String text) {
+    /** Parses a text in place of the file's own. */
+    public Optional<Yaml> parse(SourceFile file, String text) {
         // Mistakes in values are collected separately, and dropped if the file turns out not to be valid YAML.
         Problems inValues = new Problems();
         try {

@@ -1,0 +1,35 @@
+package org.bolabaden.outrider.config.registry.load;
+
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Optional;
+import org.bolabaden.outrider.config.registry.RegistryRights;
+import org.bolabaden.outrider.config.registry.Service;
+import org.bolabaden.outrider.config.registry.ServiceName;
+
+/**
+ * What one load of the registry leaves for the next, so that an edit costs little more than what it changes.
+ *
+ * @param rights the rights by which the services were decoded
+ * @param files the decoded services of each file
+ * @param services the finished services
+ */
+record EarlierLoad(
+        Optional<RegistryRights> rights, Map<Path, ServicesInText> files, Map<ServiceName, Service> services) {
+    static final EarlierLoad NONE = new EarlierLoad(Optional.empty(), Map.of(), Map.of());
+
+    /** Returns this load if it was made with the same rights, and else none. */
+    EarlierLoad under(RegistryRights now) {
+        return rights.equals(Optional.of(now)) ? this : NONE;
+    }
+
+    ServicesInText of(Path file) {
+        return files.getOrDefault(file, ServicesInText.NONE);
+    }
+
+    /** Returns the earlier object of a service that has not changed, so that all later comparisons succeed by identity. */
+    Service shared(Service service) {
+        Service earlier = services.getOrDefault(service.name(), service);
+        return earlier.equals(service) ? earlier : service;
+    }
+}
