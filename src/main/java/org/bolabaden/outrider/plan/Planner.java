@@ -26,6 +26,7 @@ import org.bolabaden.outrider.health.outliers.Outliers;
 import org.bolabaden.outrider.health.sentinel.Primary;
 import org.bolabaden.outrider.health.verdicts.HealthTracker;
 import org.bolabaden.outrider.health.verdicts.Verdict;
+import org.bolabaden.outrider.support.observe.LastResults;
 
 /**
  * Decides every server's desired state from the registry and the backends' health. {@link #plan} is pure: the same
@@ -38,6 +39,7 @@ public final class Planner {
     private final InstantSource clock;
     // Plans are made one at a time, but not always by the same thread.
     private volatile PlanCarryOver memory = PlanCarryOver.NONE;
+    private final LastResults<ServiceName, PlannedPool> pools = new LastResults<>();
 
     /**
      * The sources of a plan's inputs.
@@ -91,7 +93,7 @@ public final class Planner {
      * @param byTime whether only the passing of time calls for it
      * @param causedAt the {@link System#nanoTime} of the first event that it answers
      */
-    public Made make(boolean byTime, long causedAt) {
+    public synchronized Made make(boolean byTime, long causedAt) {
         Instant lookedAt = clock.instant();
         long sequence = known.nextPlan().getAsLong();
         Routed routed = known.routed().get();
@@ -110,7 +112,8 @@ public final class Planner {
                         known.primaries().get(),
                         drains,
                         memory,
-                        now));
+                        now),
+                pools);
         memory = decision.memory();
         Optional<Instant> again = Stream.of(decision.again(), known.overdue().apply(now))
                 .flatMap(Optional::stream)
@@ -152,6 +155,12 @@ public final class Planner {
      * @param sequence the plan's number
      */
     public static PlanResult plan(long sequence, PlanInput input) {
+        return plan(sequence, input, new LastResults<>());
+    }
+
+    /** Makes the same plan, but plans only those pools anew whose inputs differ from the last call's. */
+    static PlanResult plan(long sequence, PlanInput input, LastResults<ServiceName, PlannedPool> last) {
+        last.begin(List.of(input.rules()));
         Map<ServiceName, ServicePlan> services = new LinkedHashMap<>();
         Map<BackendId, PlanCarryOver.Applied> latency = new HashMap<>();
         Set<ServiceName> panic = new HashSet<>();
@@ -164,18 +173,16 @@ public final class Planner {
                 services.put(name, exclusive(service, input, silences));
                 return;
             }
-            PoolPlan pool = new PoolPlan(service, input);
-            Map<BackendId, Instant> back = RecentlyUndrained.of(service, input, pool.drained());
-            PoolWeights weights = new PoolWeights(input, back, pool.servers());
-            weights.again().ifPresent(again::add);
-            latency.putAll(weights.latency());
+            Supplier<PlannedPool> anew = () -> PlannedPool.of(service, input, muted(service, silences));
+            PlannedPool pool = PlannedPool.inputs(service, input)
+                    .map(inputs -> last.of(name, inputs, anew))
+                    .orElseGet(anew);
+            pool.again().ifPresent(again::add);
+            latency.putAll(pool.latency());
             drained.addAll(pool.drained());
-            undrained.putAll(back);
-            pool.panic().ifPresent(why -> panic.add(name));
-            List<ServerPlan> servers = service.readsOf()
-                    .map(primary -> new ReadPool(primary, input).complete(weights.servers()))
-                    .orElseGet(() -> OneAtATime.of(service, weights.servers()));
-            services.put(name, new ServicePlan(service, servers, pool.panic(), muted(service, silences), false));
+            undrained.putAll(pool.undrained());
+            pool.plan().panic().ifPresent(why -> panic.add(name));
+            services.put(name, pool.plan());
         });
         ActiveMaintenance.nextEdge(input.registry(), input.now()).ifPresent(again::add);
         input.drains().nextEnd(input.now()).ifPresent(again::add);

@@ -41,6 +41,7 @@ public final class PlannerThread implements AutoCloseable {
     private volatile Consumer<ReplanRequest> make = request -> {};
     private volatile Optional<Due> due = Optional.empty();
     private Deadline nextByTime = Deadline.now();
+    private Deadline burstEnd = Deadline.now();
 
     /**
      * When the next plan is due.
@@ -117,7 +118,10 @@ public final class PlannerThread implements AutoCloseable {
         long began = System.nanoTime();
         make.accept(request);
         long took = System.nanoTime() - began;
-        if (took >= COSTLY_NANOS) {
+        // A single change is often followed by one more, such as a new backend's first verdict, which shall not wait.
+        boolean inBurst = !burstEnd.hasPassed();
+        burstEnd = Deadline.after(PACE);
+        if (took >= COSTLY_NANOS && inBurst) {
             Thread.sleep(Duration.ofNanos(Math.min(REST * took, LONGEST_REST_NANOS)));
         }
         return Duration.ZERO;

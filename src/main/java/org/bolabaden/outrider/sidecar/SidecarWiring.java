@@ -355,13 +355,16 @@ class SidecarWiring {
      * Reads the user's files again, and configures every stage with them.
      *
      * @param force accepts the files even if they remove most of the running services
+     * @return whether the configuration has changed
      */
-    synchronized void reload(boolean force) {
-        if (stages.registry().reload(force).isPresent()) {
+    synchronized boolean reload(boolean force) {
+        boolean changed = stages.registry().reload(force).isPresent();
+        if (changed) {
             stages.discovery().decideNow();
             follow();
             notifications.configure(stages.running());
         }
+        return changed;
     }
 
     /** Writes files and loads them under one lock, so that no load sees only some of them. {@code write} returns whether to force the load. */
@@ -392,8 +395,10 @@ class SidecarWiring {
     private void onFilesChanged() {
         stages.distribution().reconsider();
         stages.editions().reconsider();
-        reload(false);
-        stages.outputs().look();
+        if (!reload(false)) {
+            // A template may have changed. A new configuration needs no hint, since its plan has the files rendered.
+            stages.outputs().look();
+        }
     }
 
     private void onVerdict(VerdictChange change) {

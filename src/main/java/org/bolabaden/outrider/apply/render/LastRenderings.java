@@ -8,6 +8,7 @@ import java.util.Optional;
 import org.bolabaden.outrider.apply.render.engine.Renderer;
 import org.bolabaden.outrider.apply.render.engine.ServiceTexts;
 import org.bolabaden.outrider.apply.render.engine.TemplateException;
+import org.bolabaden.outrider.apply.render.model.ServiceModel;
 import org.bolabaden.outrider.apply.render.model.TemplateModel;
 import org.bolabaden.outrider.apply.render.model.TemplateModelBuilder;
 import org.bolabaden.outrider.apply.render.store.OutputRecord;
@@ -15,6 +16,7 @@ import org.bolabaden.outrider.apply.render.store.RenderedOutput;
 import org.bolabaden.outrider.config.registry.NodeSettings.Template;
 import org.bolabaden.outrider.config.registry.Proxy;
 import org.bolabaden.outrider.support.files.FileContent;
+import org.bolabaden.outrider.support.observe.LastResults;
 
 /**
  * Renders the outputs, and renders no more of a built-in template than has changed. An unchanged model, as at most of
@@ -30,7 +32,7 @@ final class LastRenderings {
     /** The last rendering of a template. Its text is that of the output file. */
     private record Last(TemplateModel model, String fingerprint, String structure) {}
 
-    private record Texts(ServiceTexts whole, ServiceTexts structure) {}
+    private record Texts(ServiceTexts whole, ServiceTexts structure, LastResults<String, ServiceModel> structures) {}
 
     LastRenderings(Renderer renderer) {
         this.renderer = renderer;
@@ -66,13 +68,13 @@ final class LastRenderings {
 
     private RenderedOutput render(Template template, TemplateModel model, OutputRecord record)
             throws TemplateException {
-        Texts kept = texts.computeIfAbsent(template, first -> new Texts(new ServiceTexts(), new ServiceTexts()));
+        Texts kept = texts.computeIfAbsent(
+                template, first -> new Texts(new ServiceTexts(), new ServiceTexts(), new LastResults<>()));
         String text = renderer.render(template.input(), model, kept.whole());
         String fingerprint = FileContent.of(text).fingerprint();
         boolean asBefore = record.written().equals(Optional.of(fingerprint));
         Optional<String> known = asBefore ? record.structure() : Optional.empty();
-        String structure =
-                known.or(() -> structure(template, model, kept.structure())).orElse(fingerprint);
+        String structure = known.or(() -> structure(template, model, kept)).orElse(fingerprint);
         return new RenderedOutput(template, text, fingerprint, structure);
     }
 
@@ -80,13 +82,14 @@ final class LastRenderings {
      * Returns a hash of the file's structure: its text without what HAProxy can change at run time, such as weights. It
      * is empty if a user's template cannot be rendered without those parts; then every change counts as structural.
      */
-    private Optional<String> structure(Template template, TemplateModel model, ServiceTexts kept) {
+    private Optional<String> structure(Template template, TemplateModel model, Texts kept) {
+        TemplateModel bare = TemplateModelBuilder.structureOf(model, kept.structures());
         try {
             // For Traefik's built-in file, hash the model instead of rendering it a second time. No reload depends on
             // this hash, only the history and an event.
             String shape = Proxy.of(template) == Proxy.TRAEFIK && CandidateChecks.builtin(template)
-                    ? Integer.toString(TemplateModelBuilder.structureOf(model).hashCode())
-                    : renderer.render(template.input(), TemplateModelBuilder.structureOf(model), kept);
+                    ? Integer.toString(bare.hashCode())
+                    : renderer.render(template.input(), bare, kept.structure());
             return Optional.of(FileContent.of(shape).fingerprint());
         } catch (TemplateException needsStates) {
             return Optional.empty();

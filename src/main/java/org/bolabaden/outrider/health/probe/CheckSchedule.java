@@ -185,7 +185,7 @@ final class CheckSchedule {
     }
 
     private void update(ScheduledCheck known, PreparedCheck plan, long now) {
-        boolean otherCheck = !known.plan.asksTheSame(plan);
+        boolean otherCheck = !known.plan.equals(plan) && !known.plan.asksTheSame(plan);
         boolean idle = known.scheduled();
         if (otherCheck) {
             known.doubted = true;

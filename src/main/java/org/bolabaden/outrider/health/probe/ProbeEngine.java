@@ -20,6 +20,7 @@ import org.bolabaden.outrider.config.registry.ServiceName;
 import org.bolabaden.outrider.config.registry.Stage;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
+import org.bolabaden.outrider.support.observe.LastResults;
 
 /**
  * Checks backends on their schedules, on one thread and one selector: thousands of checks a second cost little more
@@ -40,6 +41,7 @@ public final class ProbeEngine implements Stage {
     private final AtomicLong asked = new AtomicLong();
     private final ProbeLoop loop;
     private final Thread thread;
+    private final LastResults<BackendId, PreparedCheck> lastPrepared = new LastResults<>();
     private List<PreparedCheck> listed = List.of();
     private final Map<ServiceName, List<PreparedCheck>> unlisted = new LinkedHashMap<>();
 
@@ -90,7 +92,13 @@ public final class ProbeEngine implements Stage {
      * @param backends in the registry's order, with unique ids
      */
     public synchronized void replace(List<Backend> backends) {
-        listed = prepared(backends);
+        lastPrepared.begin(List.of());
+        listed = backends.stream()
+                .map(backend -> lastPrepared.of(
+                        backend.id(),
+                        List.of(backend, settings.namesHost().test(backend.id().service())),
+                        () -> PreparedCheck.of(backend, settings)))
+                .toList();
         schedule();
     }
 

@@ -122,8 +122,10 @@ public final class HealthTracker implements ProbeListener, Stage {
             health.computeIfAbsent(backend.id(), id -> BackendHealth.unverified(clock.instant()));
         }
         passing.removeIf(id -> !isAskedAsBefore(id, next));
+        if (!listed.keySet().stream().allMatch(id -> isAskedAsBefore(id, next))) {
+            passed.retainAll(backends.stream().map(Asked::of).collect(Collectors.toSet()));
+        }
         listed = next;
-        passed.retainAll(backends.stream().map(Asked::of).collect(Collectors.toSet()));
         health.keySet().retainAll(next.keySet());
         statusChanges.incrementAndGet();
         watch.retain(next.keySet(), clock.instant());

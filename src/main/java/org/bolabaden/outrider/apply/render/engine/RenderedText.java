@@ -2,6 +2,7 @@ package org.bolabaden.outrider.apply.render.engine;
 
 import io.quarkus.qute.ResultNode;
 import io.quarkus.qute.TemplateNode.Origin;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -60,12 +61,7 @@ final class RenderedText extends ResultNode {
     }
 
     private static long utf8(String text) {
-        long bytes = 0;
-        for (int i = 0; i < text.length(); i++) {
-            char c = text.charAt(i);
-            bytes += c < 0x80 ? 1 : c < 0x800 || Character.isSurrogate(c) ? 2 : 3;
-        }
-        return bytes;
+        return text.getBytes(StandardCharsets.UTF_8).length;
     }
 
     @Override

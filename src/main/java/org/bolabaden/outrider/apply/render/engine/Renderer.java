@@ -73,11 +73,7 @@ public final class Renderer {
             return render(input, model);
         }
         kept.begin(model);
-        try {
-            return render(input, model, Optional.of(kept));
-        } finally {
-            kept.end();
-        }
+        return render(input, model, Optional.of(kept));
     }
 
     private String render(String input, TemplateModel model, Optional<ServiceTexts> kept) throws TemplateException {

@@ -1,13 +1,13 @@
 package org.bolabaden.outrider.apply.render.model;
 
 import io.quarkus.runtime.annotations.RegisterForReflection;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -122,31 +122,6 @@ public record TemplateModel(
                 model.hop);
     }
 
-    /** Returns an equal model that has the earlier one's objects for all services that have not changed. */
-    TemplateModel sharing(TemplateModel earlier) {
-        return new TemplateModel(
-                version,
-                registry,
-                node,
-                haproxy,
-                traefik,
-                shared(http, earlier.http),
-                shared(tcp, earlier.tcp),
-                edgeRouters,
-                hop);
-    }
-
-    private static List<ServiceModel> shared(List<ServiceModel> services, List<ServiceModel> earlier) {
-        Map<String, ServiceModel> byName = HashMap.newHashMap(earlier.size());
-        earlier.forEach(service -> byName.put(service.name(), service));
-        return services.stream()
-                .map(service -> {
-                    ServiceModel before = byName.getOrDefault(service.name(), service);
-                    return before.equals(service) ? before : service;
-                })
-                .toList();
-    }
-
     /** Returns the model without the listener of the PROXY hop. */
     public static TemplateModel withoutHop(TemplateModel model) {
         return new TemplateModel(
@@ -165,15 +140,15 @@ public record TemplateModel(
      * Returns the model without anything that HAProxy takes over its runtime socket: states, weights, addresses, and the servers
      * that can be added at run time. While a file rendered from it stays the same, no reload is needed.
      */
-    TemplateModel structure() {
+    TemplateModel structure(UnaryOperator<ServiceModel> ofService) {
         return new TemplateModel(
                 version,
                 "",
                 node,
                 haproxy,
                 traefik,
-                http.stream().map(ServiceModel::structure).toList(),
-                tcp.stream().map(ServiceModel::structure).toList(),
+                http.stream().map(ofService).toList(),
+                tcp.stream().map(ofService).toList(),
                 List.of(),
                 hop.structure());
     }

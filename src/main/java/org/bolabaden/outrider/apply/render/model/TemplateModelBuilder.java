@@ -19,6 +19,7 @@ import org.bolabaden.outrider.config.registry.NodeSettings.Template;
 import org.bolabaden.outrider.config.registry.Proxy;
 import org.bolabaden.outrider.config.registry.Section;
 import org.bolabaden.outrider.config.registry.Service;
+import org.bolabaden.outrider.config.registry.ServiceName;
 import org.bolabaden.outrider.config.registry.Site;
 import org.bolabaden.outrider.config.registry.StatusRanges;
 import org.bolabaden.outrider.config.registry.TraefikVersion;
@@ -28,6 +29,7 @@ import org.bolabaden.outrider.plan.ServicePlan;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.names.HostName;
 import org.bolabaden.outrider.support.observe.LastResult;
+import org.bolabaden.outrider.support.observe.LastResults;
 import org.bolabaden.outrider.support.observe.Version;
 
 /** Makes the templates' {@link TemplateModel} of a plan. */
@@ -40,9 +42,25 @@ public final class TemplateModelBuilder {
 
     private final TraefikRules rules;
     private final Map<Path, LoginFile> logins;
+    private final LastServices last;
+
+    /** The models of the services in the last plan. */
+    private record LastServices(
+            LastResults<ServiceName, SiteModel> sites, LastResults<ServiceName, ServiceModel> models) {
+        LastServices() {
+            this(new LastResults<>(), new LastResults<>());
+        }
+    }
 
     private TemplateModelBuilder(
-            NodeSettings settings, TraefikRouters routers, TraefikRules rules, Map<Path, LoginFile> logins) {
+            NodeSettings settings,
+            TraefikRouters routers,
+            TraefikRules rules,
+            Map<Path, LoginFile> logins,
+            LastServices last) {
+        this.last = last;
+        last.sites().begin(List.of(settings, logins));
+        last.models().begin(List.of());
         this.rules = rules;
         this.logins = logins;
         this.routers = routers;
@@ -54,7 +72,13 @@ public final class TemplateModelBuilder {
      * call every public method of the model.
      */
     public static TemplateModel structureOf(TemplateModel model) {
-        return model.structure();
+        return structureOf(model, new LastResults<>());
+    }
+
+    /** Returns the same, with the objects of the last call for the services that have not changed. */
+    public static TemplateModel structureOf(TemplateModel model, LastResults<String, ServiceModel> last) {
+        last.begin(List.of());
+        return model.structure(service -> last.of(service.name(), service, service::structure));
     }
 
     /**
@@ -72,14 +96,7 @@ public final class TemplateModelBuilder {
      */
     public static final class Kept {
         private final LastResult<Map<List<Object>, TemplateModel>> made = new LastResult<>();
-        private final Map<Proxy, TemplateModel> newest = new ConcurrentHashMap<>();
-
-        /** Unchanged services keep their objects, so that the many later comparisons succeed by identity. */
-        private TemplateModel sharing(Proxy proxy, TemplateModel model) {
-            TemplateModel shared = model.sharing(newest.getOrDefault(proxy, model));
-            newest.put(proxy, shared);
-            return shared;
-        }
+        private final Map<Proxy, LastServices> services = new ConcurrentHashMap<>();
     }
 
     public static Function<Template, TemplateModel> of(
@@ -101,9 +118,15 @@ public final class TemplateModelBuilder {
             Map<Path, LoginFile> logins = LoginFile.readAll(services, Proxy.of(template));
             return made.computeIfAbsent(
                     List.of(global, logins),
-                    unmade -> kept.sharing(
-                            Proxy.of(template),
-                            of(Version.number(), registryVersion, settings, plan, global, routers, logins)));
+                    unmade -> of(
+                            Version.number(),
+                            registryVersion,
+                            settings,
+                            plan,
+                            global,
+                            routers,
+                            logins,
+                            kept.services.computeIfAbsent(Proxy.of(template), _ -> new LastServices())));
         };
     }
 
@@ -131,7 +154,7 @@ public final class TemplateModelBuilder {
             Plan plan,
             boolean global,
             TraefikRouters routers) {
-        return of(version, registryVersion, settings, plan, global, routers, Map.of());
+        return of(version, registryVersion, settings, plan, global, routers, Map.of(), new LastServices());
     }
 
     private static TemplateModel of(
@@ -141,14 +164,16 @@ public final class TemplateModelBuilder {
             Plan plan,
             boolean global,
             TraefikRouters routers,
-            Map<Path, LoginFile> logins) {
+            Map<Path, LoginFile> logins,
+            LastServices last) {
         TemplateModelBuilder models = new TemplateModelBuilder(
                 settings,
                 routers,
                 new TraefikRules(plan.services().values().stream()
                         .map(ServicePlan::service)
                         .toList()),
-                logins);
+                logins,
+                last);
         plan.services().values().forEach(service -> models.claimedHosts.addAll(hosts(service.service())));
         List<ServiceModel> http = new ArrayList<>();
         List<ServiceModel> tcp = new ArrayList<>();
@@ -248,18 +273,29 @@ public final class TemplateModelBuilder {
 
     private ServiceModel service(ServicePlan plan) {
         Service service = plan.service();
-        boolean primary = service.primary().isPresent();
-        boolean localFirst = service.hasLocal() && !primary;
-        String directHost = localFirst && service.section() == Section.HTTP && mayBeAskedDirectly(service)
+        String directHost = isLocalFirst(service) && service.section() == Section.HTTP && mayBeAskedDirectly(service)
                 ? directHost(service)
                 : "";
+        SiteModel site = last.sites().of(service.name(), service, () -> SiteModel.of(service, settings, logins));
+        RoutersModel own = new RoutersModels(settings.traefik(), routers, rules).of(service, site, directHost);
+        return last.models()
+                .of(service.name(), List.of(plan, directHost, site, own), () -> service(plan, directHost, site, own));
+    }
+
+    private static boolean isLocalFirst(Service service) {
+        return service.hasLocal() && service.primary().isEmpty();
+    }
+
+    private static ServiceModel service(ServicePlan plan, String directHost, SiteModel site, RoutersModel routers) {
+        Service service = plan.service();
+        boolean primary = service.primary().isPresent();
+        boolean localFirst = isLocalFirst(service);
         List<ServerModel> servers = plan.servers().stream()
                 .map(server -> ServerModels.server(server, localFirst))
                 .toList();
         List<PoolModel> pools = ServerModels.pools(service, servers).stream()
                 .map(pool -> plan.countedApart() ? pool.countedApart() : pool)
                 .toList();
-        SiteModel site = SiteModel.of(service, settings, logins);
         return new ServiceModel(
                 service.name().value(),
                 service.aliases(),
@@ -283,7 +319,7 @@ public final class TemplateModelBuilder {
                 pools.getFirst(),
                 pools.size() < 2 ? null : pools.getLast(),
                 unbound(service),
-                new RoutersModels(settings.traefik(), routers, rules).of(service, site, directHost),
+                routers,
                 site);
     }
 

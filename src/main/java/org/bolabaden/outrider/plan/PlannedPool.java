@@ -1,0 +1,85 @@
+package org.bolabaden.outrider.plan;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.bolabaden.outrider.config.registry.Backend;
+import org.bolabaden.outrider.config.registry.BackendId;
+import org.bolabaden.outrider.config.registry.Service;
+
+/**
+ * The plan of a service without a single primary, and what the next plan needs of it. Pure.
+ *
+ * @param again when a weight could change without anything else changing
+ * @param latency the share that each backend got for its latency
+ * @param drained the backends that take no new sessions because of a drain
+ * @param undrained the backends in slow start after a drain, and when that ended
+ */
+record PlannedPool(
+        ServicePlan plan,
+        Optional<Instant> again,
+        Map<BackendId, PlanCarryOver.Applied> latency,
+        Set<BackendId> drained,
+        Map<BackendId, Instant> undrained) {
+    PlannedPool {
+        // Nearly all of these are empty, and thousands are kept.
+        latency = Map.copyOf(latency);
+        drained = Set.copyOf(drained);
+        undrained = Map.copyOf(undrained);
+    }
+
+    static PlannedPool of(Service service, PlanInput input, Map<BackendId, String> muted) {
+        PoolPlan pool = new PoolPlan(service, input);
+        Map<BackendId, Instant> back = RecentlyUndrained.of(service, input, pool.drained());
+        PoolWeights weights = new PoolWeights(input, back, pool.servers());
+        List<ServerPlan> servers = service.readsOf()
+                .map(primary -> new ReadPool(primary, input).complete(weights.servers()))
+                .orElseGet(() -> OneAtATime.of(service, weights.servers()));
+        return new PlannedPool(
+                new ServicePlan(service, servers, pool.panic(), muted, false),
+                weights.again(),
+                weights.latency(),
+                pool.drained(),
+                back);
+    }
+
+    /**
+     * Returns all that the service's plan rests on besides the rules, so that the plan is made again only if that has changed. Empty
+     * if it also rests on the time or on another service.
+     */
+    static Optional<List<Object>> inputs(Service service, PlanInput input) {
+        if (service.readsOf().isPresent()
+                || !service.dependsOn().isEmpty()
+                || !service.maintenance().isEmpty()
+                || input.rules().latencyWeights().isPresent()) {
+            return Optional.empty();
+        }
+        List<Object> inputs = new ArrayList<>(2 + 3 * service.backends().size());
+        inputs.add(service);
+        inputs.add(input.before().panic().contains(service.name()));
+        for (Backend backend : service.backends()) {
+            Optional<BackendSnapshot> held = input.held(backend);
+            if (held.isEmpty() || changesWithTime(backend, held.get(), input)) {
+                return Optional.empty();
+            }
+            inputs.add(held.get().verdict());
+            inputs.add(held.get().answer());
+            inputs.add(input.drain(service, backend));
+        }
+        return Optional.of(inputs);
+    }
+
+    private static boolean changesWithTime(Backend backend, BackendSnapshot held, PlanInput input) {
+        Optional<Duration> slowStart = input.rules().slowStart();
+        return !ActiveMaintenance.ofNode(input.registry(), backend).isEmpty()
+                || input.before().drained().contains(backend.id())
+                || input.before().undrained().containsKey(backend.id())
+                || (slowStart.isPresent()
+                        && held.recovered().isPresent()
+                        && input.now().isBefore(held.recovered().get().plus(slowStart.get())));
+    }
+}
