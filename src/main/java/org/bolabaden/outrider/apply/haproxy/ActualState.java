@@ -43,7 +43,7 @@ public record ActualState(
      */
     public static ActualState read(RuntimeSocket socket) throws IOException {
         // In "show stat", type 6 selects backends (2) and servers (4).
-        return of(socket.ask("show info", "show servers state", "show stat -1 6 -1"));
+        return of(socket.tables("show info", "show servers state", "show stat -1 6 -1"));
     }
 
     /**
@@ -60,7 +60,7 @@ public record ActualState(
         List<String> questions = new ArrayList<>(List.of("show info"));
         backends.forEach(name -> questions.addAll(List.of("show servers state " + name, ProxyStats.servers(name))));
         try {
-            ActualState some = of(socket.ask(questions.toArray(String[]::new)));
+            ActualState some = of(socket.tables(questions.toArray(String[]::new)));
             // Fall back to reading all backends if statistics are missing. HAProxy omits them when it is asked for one
             // backend by name and a frontend has the same name.
             return some.serverStats.keySet().containsAll(wanted) ? some : read(socket);
@@ -70,7 +70,7 @@ public record ActualState(
     }
 
     /** Parses the answer to {@code show info}, followed by pairs of a table of states and a table of statistics. */
-    private static ActualState of(List<String> answers) throws UnreadableReplyException {
+    private static ActualState of(List<List<String>> answers) throws UnreadableReplyException {
         Map<ServerRef, ServerState> states = new LinkedHashMap<>();
         Map<ServerRef, ProxyStats> servers = new HashMap<>();
         Map<String, ProxyStats> backends = new HashMap<>();
@@ -84,7 +84,7 @@ public record ActualState(
             }
             ServerState.parse(answers.get(at)).forEach(row -> states.put(row.ref(), row));
         }
-        return new ActualState(WorkerInfo.parse(answers.getFirst()), states, servers, backends);
+        return new ActualState(WorkerInfo.parse(String.join("\n", answers.getFirst())), states, servers, backends);
     }
 
     /** Returns a copy in which the servers of these backends are replaced by newer rows from the same worker. */

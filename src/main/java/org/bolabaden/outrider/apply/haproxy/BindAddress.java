@@ -34,7 +34,7 @@ record BindAddress(String host, boolean ipv6, int port) {
     static List<BindAddress> parse(String configuration) {
         List<BindAddress> binds = new ArrayList<>();
         Set<BindAddress> shared = new HashSet<>();
-        configuration.lines().filter(line -> line.contains("bind")).forEach(line -> {
+        linesWith("bind", configuration).forEach(line -> {
             Matcher bind = BIND.matcher(line);
             if (bind.matches()) {
                 List<String> words = List.of(bind.group(1).strip().split("\\s+"));
@@ -93,5 +93,16 @@ record BindAddress(String host, boolean ipv6, int port) {
     @Override
     public String toString() {
         return (host.indexOf(':') >= 0 ? "[" + host + "]" : host) + ":" + port;
+    }
+
+    /** Returns the lines that have the word, without making a string of each of the others. */
+    private static List<String> linesWith(String word, String text) {
+        List<String> lines = new ArrayList<>();
+        for (int at = text.indexOf(word); at >= 0; ) {
+            int end = text.indexOf('\n', at) < 0 ? text.length() : text.indexOf('\n', at);
+            text.substring(text.lastIndexOf('\n', at) + 1, end).lines().forEach(lines::add);
+            at = text.indexOf(word, end);
+        }
+        return lines;
     }
 }

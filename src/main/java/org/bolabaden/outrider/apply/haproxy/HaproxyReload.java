@@ -210,7 +210,7 @@ public final class HaproxyReload implements Reload {
         try {
             // In "show stat", type 3 selects frontends (1) and backends (2).
             Set<String> running =
-                    ProxyNames.running(runtime.ask("show stat -1 3 -1").getFirst());
+                    ProxyNames.running(runtime.tables("show stat -1 3 -1").getFirst());
             return defined.stream().filter(name -> !running.contains(name)).toList();
         } catch (IOException notRunning) {
             // HAProxy is not running, so report no proxy as missing: it reads the file when it starts. RuntimeApplier

@@ -69,9 +69,9 @@ public final class HaproxyRequests {
         }
         try {
             // In "show stat", type 2 selects backends.
-            List<String> answers = socket.ask("show info", "show stat -1 2 -1");
+            List<List<String>> answers = socket.tables("show info", "show stat -1 2 -1");
             long now = System.nanoTime();
-            see(WorkerInfo.parse(answers.getFirst()), ProxyStats.parse(answers.getLast()), now);
+            see(WorkerInfo.parse(String.join("\n", answers.getFirst())), ProxyStats.parse(answers.getLast()), now);
         } catch (IOException silent) {
             // The applier's last reading stands, and the applier reports a HAProxy that does not answer.
         }

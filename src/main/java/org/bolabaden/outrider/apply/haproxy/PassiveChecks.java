@@ -32,7 +32,7 @@ public final class PassiveChecks implements Stage {
     private static final Duration LONGEST_TURN = Duration.ofMinutes(1);
     private static final Duration LAST_READING = Duration.ofSeconds(2);
 
-    private final RuntimeSocket socket;
+    private final CounterReader reader;
     private final RuntimeApplier applier;
     private final BiConsumer<BackendId, PassiveCheckSignal> suspected;
     private final PassiveCheckLimit limit = new PassiveCheckLimit();
@@ -51,7 +51,7 @@ public final class PassiveChecks implements Stage {
             RuntimeApplier applier,
             BiConsumer<BackendId, PassiveCheckSignal> suspected,
             EventSink events) {
-        this.socket = socket;
+        this.reader = new CounterReader(socket);
         this.applier = applier;
         this.suspected = suspected;
         this.worker = new Worker(
@@ -85,7 +85,7 @@ public final class PassiveChecks implements Stage {
             return;
         }
         Map<String, ServerCounters> earlier = before;
-        before = ServerCounters.parse(socket.ask(ServerCounters.QUESTION).getFirst());
+        before = reader.read(bound.keySet());
         before.forEach((server, counters) -> {
             ServerCounters then = earlier.get(server);
             BackendId backend = bound.get(server);

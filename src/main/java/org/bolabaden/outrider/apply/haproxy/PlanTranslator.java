@@ -2,6 +2,7 @@ package org.bolabaden.outrider.apply.haproxy;
 
 import java.net.InetAddress;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -47,11 +48,29 @@ final class PlanTranslator {
                 backups.add(server);
             }
         });
-        mapping = lastMapping.of(
-                List.of(plan.sequence(), plan, state.servers(), algorithms.keySet()), () -> bind(plan, state));
+        mapping = lastMapping.of(List.of(listed(plan), places(state), algorithms.keySet()), () -> bind(plan, state));
         return lastDesired.of(
                 List.of(plan.sequence(), plan, mapping, state.servers(), algorithms, backups, checks.asking()),
                 () -> DesiredState.of(plan, mapping, state, backups::contains, checks));
+    }
+
+    /** Returns what the mapping takes from a plan: the services, and their backends' addresses. A verdict changes neither. */
+    private static List<Object> listed(Plan plan) {
+        List<Object> listed = new ArrayList<>();
+        for (ServicePlan service : plan.services().values()) {
+            listed.add(service.service());
+            service.servers().forEach(server -> listed.add(server.address()));
+        }
+        return listed;
+    }
+
+    /** Returns what the mapping takes from HAProxy's servers: their names, and where they connect to. */
+    private static List<Object> places(ActualState state) {
+        List<Object> places = new ArrayList<>(4 * state.servers().size());
+        state.servers()
+                .forEach((ref, server) ->
+                        Collections.addAll(places, ref, server.address(), server.port(), server.fqdn()));
+        return places;
     }
 
     private ServerMapping bind(Plan plan, ActualState state) {

@@ -67,7 +67,7 @@ final class ProxyNames {
     }
 
     /** Returns the proxies that a worker runs, from its answer to {@code show stat -1 3 -1}. */
-    static SortedSet<String> running(String answer) throws UnreadableReplyException {
+    static SortedSet<String> running(List<String> answer) throws UnreadableReplyException {
         SortedSet<String> names = new TreeSet<>(ORDER);
         TableRow row = TableRow.before(answer, ',', "pxname", "type");
         while (row.next()) {

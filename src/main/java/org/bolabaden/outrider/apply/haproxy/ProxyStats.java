@@ -47,6 +47,10 @@ public record ProxyStats(
 
     /** Reads the rows of servers and backends. */
     static List<ProxyStats> parse(String answer) throws UnreadableReplyException {
+        return parse(answer.lines().toList());
+    }
+
+    static List<ProxyStats> parse(List<String> answer) throws UnreadableReplyException {
         List<ProxyStats> rows = new ArrayList<>();
         Map<String, String> printable = new HashMap<>();
         TableRow row = TableRow.before(answer, ',', "pxname", "svname", "bck", "stot", "type", "status", "weight");

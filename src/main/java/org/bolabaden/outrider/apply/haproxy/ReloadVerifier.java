@@ -21,6 +21,7 @@ final class ReloadVerifier {
     private final Optional<MasterSocket> master;
     private final BooleanSupplier stopped;
     private final Ticker ticks;
+    private final long began;
     private final Optional<WorkerInfo> workerBefore;
     private final Optional<MasterProcesses> processesBefore;
 
@@ -32,6 +33,7 @@ final class ReloadVerifier {
     ReloadVerifier(
             Optional<RuntimeSocket> runtime, Optional<MasterSocket> master, BooleanSupplier stopped, Ticker ticks) {
         this.ticks = ticks;
+        this.began = ticks.nanos();
         this.runtime = runtime;
         this.master = master;
         this.stopped = stopped;
@@ -145,7 +147,7 @@ final class ReloadVerifier {
         long lookAt = ticks.nanos();
         while (!applier.followed(pid)) {
             if (ticks.nanos() - lookAt >= 0) {
-                applier.look();
+                applier.lookFor(pid);
                 lookAt = ticks.nanos() + LOOK_NANOS;
             }
             if (!pause(end)) {
@@ -160,7 +162,8 @@ final class ReloadVerifier {
         if (ticks.nanos() - end >= 0 || ended()) {
             return false;
         }
-        ticks.rest(POLL_NANOS);
+        // A reload that takes seconds is not slowed down further by five hundred questions in each.
+        ticks.rest(Math.clamp((ticks.nanos() - began) / 50, POLL_NANOS, LOOK_NANOS));
         return true;
     }
 

@@ -55,6 +55,8 @@ public final class RuntimeApplier implements Stage {
     private final Worker worker;
     private final AtomicReference<@Nullable PendingPlan> waiting = new AtomicReference<>();
     private final AtomicBoolean looking = new AtomicBoolean();
+    // The worker that a reload waits for; a reading is not repeated for one that follows the plan already.
+    private volatile long awaited = NO_WORKER;
     /** The last reading of HAProxy; null if there was none, or HAProxy is gone. */
     private volatile @Nullable HaproxyStats read;
 
@@ -217,6 +219,12 @@ public final class RuntimeApplier implements Stage {
 
     /** Makes the applier read HAProxy at once, as is needed after a reload. Never blocks. */
     public void look() {
+        lookFor(NO_WORKER);
+    }
+
+    /** Makes the applier read HAProxy at once, unless a reading under way proves that this worker follows the plan. Never blocks. */
+    void lookFor(long pid) {
+        awaited = pid;
         looking.set(true);
         wake();
     }
@@ -258,13 +266,17 @@ public final class RuntimeApplier implements Stage {
         }
         if (next != null && mayWait(now)) {
             apply();
-        } else if (looking.getAndSet(false) || !up || now - fullPassAt >= 0) {
+        } else if (isAskedToLook() || !up || now - fullPassAt >= 0) {
             fullPass();
         } else if (now - pidCheckAt >= 0 && anotherWorker()) {
             fullPass();
         } else if (next != null) {
             apply();
         }
+    }
+
+    private boolean isAskedToLook() {
+        return looking.getAndSet(false) && (awaited == NO_WORKER || awaited != followedBy);
     }
 
     private @Nullable PendingPlan upToDate(@Nullable PendingPlan submission) {
@@ -282,6 +294,7 @@ public final class RuntimeApplier implements Stage {
     }
 
     private void fullPass() throws IOException {
+        long began = ticks.nanos();
         ActualState found = stateSync.refresh();
         readAt = ticks.nanos();
         if (!met) {
@@ -298,11 +311,17 @@ public final class RuntimeApplier implements Stage {
         if (replay) {
             stateSync.invalidate();
         }
-        apply();
+        boolean untouched = apply();
+        if (replay && untouched && ticks.nanos() - began > REPLAYS * REPLAY) {
+            // No command was sent that could be lost, and this pass over many servers has outlasted the replays.
+            replaysLeft = 0;
+            fullPassAt = ticks.inStep(pauses * FULL_PASS) + ticks.nanos();
+        }
         found(found.worker());
     }
 
-    private void apply() throws IOException {
+    /** Makes HAProxy match the plan, and returns true if it did so without a command. */
+    private boolean apply() throws IOException {
         PendingPlan wanted = current;
         stateSync.delivered(delivered);
         StateSync.Outcome outcome = wanted == null ? null : stateSync.converge(wanted.plan());
@@ -313,7 +332,7 @@ public final class RuntimeApplier implements Stage {
         if (wanted == null || outcome == null) {
             proof = new AppliedPlan(workerPid, 0);
             followedBy = workerPid;
-            return;
+            return false;
         }
         tried = true;
         compared = true;
@@ -328,6 +347,7 @@ public final class RuntimeApplier implements Stage {
             listener.applied(
                     wanted.plan().sequence(), Duration.ofNanos(ticks.nanos() - wanted.causedAt()), outcome.commands());
         }
+        return shown && outcome.commands() == 0 && !outcome.refused();
     }
 
     private void publish(ServerMapping next) {

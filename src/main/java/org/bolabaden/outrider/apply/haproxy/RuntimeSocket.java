@@ -19,9 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.bolabaden.outrider.support.http.ReceivedBytes;
 import org.bolabaden.outrider.support.names.Endpoint;
-import org.bolabaden.outrider.support.time.Deadline;
 
 /**
  * The client of HAProxy's runtime API. Each exchange has its own connection, so nothing is left over from the previous
@@ -75,13 +73,27 @@ public final class RuntimeSocket {
      * @throws IOException if HAProxy does not answer every question completely and in time
      */
     public List<String> ask(String... questions) throws IOException {
-        String answer = exchange.say(String.join(";", questions));
-        List<String> answers = split(answer);
-        boolean whole = answer.endsWith("\n\n") || answer.equals("\n");
+        return tables(questions).stream()
+                .map(lines -> lines.isEmpty() ? "" : String.join("\n", lines) + "\n")
+                .toList();
+    }
+
+    /** Asks like {@link #ask}, and returns each answer as its lines. This is the form for large tables. */
+    List<List<String>> tables(String... questions) throws IOException {
+        List<String> lines = exchange.lines(String.join(";", questions));
+        List<List<String>> answers = new ArrayList<>();
+        int begin = 0;
+        for (int at = 0; at < lines.size() - 1; at++) {
+            if (lines.get(at).isEmpty()) {
+                answers.add(lines.subList(begin, at));
+                begin = at + 1;
+            }
+        }
+        boolean whole = begin == lines.size() - 1 && lines.getLast().isEmpty();
         // A worker that dies closes in the middle of an answer, and half a table would be taken for all there is.
         if (answers.size() != questions.length || !whole) {
             throw new UnreadableReplyException(
-                    questions.length + " answers to '" + String.join(";", questions) + "'", answer);
+                    questions.length + " answers to '" + String.join(";", questions) + "'", String.join("\n", lines));
         }
         return answers;
     }
@@ -186,6 +198,11 @@ public final class RuntimeSocket {
          */
         String say(String line) throws IOException;
 
+        /** Sends the line, and returns the answer as {@link ReceivedLines#lines} does. */
+        default List<String> lines(String line) throws IOException {
+            return ReceivedLines.split(say(line));
+        }
+
         /**
          * Returns an exchange that opens a new connection for each line.
          *
@@ -211,6 +228,11 @@ public final class RuntimeSocket {
             private static final int LARGEST_ANSWER = 32 << 20;
             private static final int BYTES_PER_DEADLINE = 1 << 20;
 
+            // The wait for an answer goes in steps of this many nanoseconds. A step that takes more than twice as long
+            // shows that this process
+            // stood still, as in a full collection, and that time is not held against HAProxy.
+            private static final long LONGEST_WAIT = 100_000_000;
+
             private static SocketAddress target(String text) {
                 Matcher prefixed = PREFIX.matcher(text);
                 String bare = prefixed.matches() ? prefixed.group(2) : text;
@@ -230,7 +252,11 @@ public final class RuntimeSocket {
 
             @Override
             public String say(String line) throws IOException {
-                Deadline end = Deadline.after(deadline);
+                return String.join("\n", lines(line));
+            }
+
+            @Override
+            public List<String> lines(String line) throws IOException {
                 // A host's name is looked up anew each time, because a container's address changes.
                 SocketAddress to = target instanceof InetSocketAddress host
                         ? new InetSocketAddress(host.getHostString(), host.getPort())
@@ -242,7 +268,7 @@ public final class RuntimeSocket {
                     channel.configureBlocking(false);
                     ByteBuffer out = ByteBuffer.wrap((line + "\n").getBytes(StandardCharsets.US_ASCII));
                     int first = channel.connect(to) ? write(channel, out) : SelectionKey.OP_CONNECT;
-                    return converse(channel.register(selector, first), out, end);
+                    return converse(channel.register(selector, first), out);
                 } catch (SocketException refused) {
                     throw new IOException(name + ": " + refused.getMessage(), refused);
                 } catch (UnresolvedAddressException unknown) {
@@ -262,33 +288,39 @@ public final class RuntimeSocket {
                 return SelectionKey.OP_READ;
             }
 
-            private String converse(SelectionKey key, ByteBuffer out, Deadline end) throws IOException {
+            private List<String> converse(SelectionKey key, ByteBuffer out) throws IOException {
                 SocketChannel channel = (SocketChannel) key.channel();
-                ReceivedBytes answer = new ReceivedBytes();
+                ReceivedLines answer = new ReceivedLines();
+                long waited = 0;
+                long lookedAt = System.nanoTime();
                 while (answer.size() <= LARGEST_ANSWER) {
                     // Each MiB received extends the deadline: a long table takes time, but a peer that only drips bytes
                     // gains nothing.
-                    await(
-                            key.selector(),
-                            end.plus(Duration.ofNanos(deadline.toNanos() * (answer.size() / BYTES_PER_DEADLINE))));
+                    await(key.selector(), deadline.toNanos() * (1 + answer.size() / BYTES_PER_DEADLINE) - waited);
+                    long now = System.nanoTime();
+                    waited += Math.min(now - lookedAt, 2 * LONGEST_WAIT);
+                    lookedAt = now;
+                    if (key.selector().selectedKeys().isEmpty()) {
+                        continue;
+                    }
                     if (key.isConnectable() && channel.finishConnect()) {
                         key.interestOps(SelectionKey.OP_WRITE);
                     } else if (key.isWritable()) {
                         key.interestOps(write(channel, out));
                     } else if (key.isReadable() && channel.read(answer.room()) < 0) {
                         // HAProxy closes when it has answered the line.
-                        return answer.text();
+                        return answer.lines();
                     }
                 }
                 throw new IOException(name + " sent more than " + (LARGEST_ANSWER >> 20) + " MiB for one answer");
             }
 
-            private void await(Selector selector, Deadline end) throws IOException {
-                if (end.hasPassed()) {
+            private void await(Selector selector, long leftNanos) throws IOException {
+                if (leftNanos <= 0) {
                     throw new SocketTimeoutException(name + " did not answer within " + deadline.toMillis() + " ms");
                 }
                 selector.selectedKeys().clear();
-                selector.select(Math.max(1, end.remaining().toMillis()));
+                selector.select(Math.ceilDiv(Math.min(leftNanos, LONGEST_WAIT), 1_000_000));
                 if (Thread.currentThread().isInterrupted()) {
                     throw new InterruptedIOException("interrupted while waiting for " + name);
                 }

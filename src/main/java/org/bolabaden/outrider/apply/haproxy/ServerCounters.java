@@ -1,6 +1,7 @@
 package org.bolabaden.outrider.apply.haproxy;
 
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import org.bolabaden.outrider.config.registry.HopNames;
 import org.bolabaden.outrider.support.observe.ResponseCounts;
@@ -31,7 +32,7 @@ record ServerCounters(
     static final String QUESTION = "show stat -1 4 -1";
 
     /** Reads the answer to {@link #QUESTION}, by {@code backend/server}. */
-    static Map<String, ServerCounters> parse(String answer) throws UnreadableReplyException {
+    static Map<String, ServerCounters> parse(List<String> answer) throws UnreadableReplyException {
         TableRow row = TableRow.before(
                 answer, ',', "pxname", "svname", "scur", "stot", "bin", "bout", "econ", "eresp", "wretr");
         Map<String, ServerCounters> counters = new HashMap<>();
@@ -43,7 +44,7 @@ record ServerCounters(
         return counters;
     }
 
-    private static ServerCounters of(TableRow row) {
+    static ServerCounters of(TableRow row) {
         String status = row.text("status");
         return new ServerCounters(
                 row.number("scur"),

@@ -35,7 +35,7 @@ public record ServerState(
         int checkBits,
         int agentBits,
         int checkPort) {
-    private static final String VERSION = "1\n";
+    private static final String VERSION = "1";
     private static final int FORCED_MAINT = 1;
     private static final int INHERITED_MAINT = 2;
     private static final int FORCED_DRAIN = 8;
@@ -121,12 +121,16 @@ public record ServerState(
 
     /** Parses the answer to {@code show servers state}, for all backends or for one. */
     static List<ServerState> parse(String answer) throws UnreadableReplyException {
-        if (!answer.startsWith(VERSION)) {
-            throw new UnreadableReplyException("version 1 of 'show servers state'", answer);
+        return parse(answer.lines().toList());
+    }
+
+    static List<ServerState> parse(List<String> answer) throws UnreadableReplyException {
+        if (answer.isEmpty() || !answer.getFirst().equals(VERSION)) {
+            throw new UnreadableReplyException("version 1 of 'show servers state'", String.join("\n", answer));
         }
         List<ServerState> servers = new ArrayList<>();
         TableRow row = TableRow.before(
-                answer.substring(VERSION.length()),
+                answer.subList(1, answer.size()),
                 ' ',
                 "be_name",
                 "srv_name",

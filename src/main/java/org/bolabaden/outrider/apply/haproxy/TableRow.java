@@ -2,6 +2,7 @@ package org.bolabaden.outrider.apply.haproxy;
 
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -21,7 +22,7 @@ final class TableRow {
     // the columns change only with HAProxy's version.
     private static final Map<Character, LastResult<Map<String, Integer>>> COLUMNS = new ConcurrentHashMap<>();
 
-    private final String table;
+    private final Iterator<String> rows;
     private final char separator;
     private Map<String, Integer> columns = Map.of();
     // Equal strings are shared, since names and states repeat from row to row and are kept for long.
@@ -29,15 +30,15 @@ final class TableRow {
     // Most cells equal the one above them, whose text is then used again without a look at the others.
     private @Nullable String[] above = new String[128];
     // The present row. Reading a string costs two calls for each letter in the native executable.
+    private String row = "";
     private char[] line = new char[256];
     private int length;
     // The start in the row of each cell that has been found so far, followed by the start of the next cell.
     private int[] begins = new int[128];
     private int cells;
-    private int end = -1;
 
-    private TableRow(String table, char separator) {
-        this.table = table;
+    private TableRow(List<String> table, char separator) {
+        this.rows = table.iterator();
         this.separator = separator;
     }
 
@@ -47,14 +48,15 @@ final class TableRow {
      * @param separator between cells; those of CSV may be quoted and hold commas
      * @throws UnreadableReplyException when it is another text, or lacks one of these columns
      */
-    static TableRow before(String table, char separator, String... needed) throws UnreadableReplyException {
+    static TableRow before(List<String> table, char separator, String... needed) throws UnreadableReplyException {
         TableRow row = new TableRow(table, separator);
-        if (table.startsWith("# ") && row.next()) {
-            row.columns = COLUMNS.computeIfAbsent(separator, _ -> new LastResult<>())
-                    .of(List.of(table.substring(0, row.end)), row::readColumns);
+        if (row.next() && row.row.startsWith("# ")) {
+            row.columns =
+                    COLUMNS.computeIfAbsent(separator, _ -> new LastResult<>()).of(List.of(row.row), row::readColumns);
         }
         if (!row.columns.keySet().containsAll(List.of(needed))) {
-            throw new UnreadableReplyException("a table with the columns " + String.join(", ", needed), table);
+            throw new UnreadableReplyException(
+                    "a table with the columns " + String.join(", ", needed), String.join("\n", table));
         }
         return row;
     }
@@ -70,17 +72,15 @@ final class TableRow {
 
     /** Goes to the next row; false: there is none. */
     boolean next() {
-        int begin = end + 1;
-        if (begin >= table.length()) {
+        if (!rows.hasNext()) {
             return false;
         }
-        int lineEnd = table.indexOf('\n', begin);
-        end = lineEnd < 0 ? table.length() : lineEnd;
-        length = end - begin;
+        row = rows.next();
+        length = row.length();
         if (length > line.length) {
             line = new char[Math.max(length, 2 * line.length)];
         }
-        table.getChars(begin, end, line, 0);
+        row.getChars(0, length, line, 0);
         begins[0] = 0;
         cells = 0;
         return true;
@@ -109,11 +109,6 @@ final class TableRow {
         return begins[column + 1] - 1 - begins[column];
     }
 
-    /** Returns where the cell begins in the whole table. */
-    private int offset(int column) {
-        return end - length + begins[column];
-    }
-
     /** Whether the row goes as far as that column. */
     boolean has(String name) {
         Integer column = columns.get(name);
@@ -127,7 +122,7 @@ final class TableRow {
             return "";
         }
         String text = above[column];
-        if (text == null || text.length() != width(column) || !table.startsWith(text, offset(column))) {
+        if (text == null || text.length() != width(column) || !row.startsWith(text, begins[column])) {
             text = shared(cell(column));
             above[column] = text;
         }
@@ -150,7 +145,7 @@ final class TableRow {
             return (long) first - '0';
         }
         try {
-            return Long.parseLong(table, offset(column), offset(column) + width(column), 10);
+            return Long.parseLong(row, begins[column], begins[column] + width(column), 10);
         } catch (NumberFormatException notANumber) {
             return 0;
         }

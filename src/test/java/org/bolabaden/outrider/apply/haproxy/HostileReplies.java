@@ -34,8 +34,9 @@ public final class HostileReplies {
                 Target.refusing(
                                 "haproxy-traffic",
                                 UnreadableReplyException.class,
-                                input -> Reading.of(
-                                        !ServerCounters.parse(text(input)).isEmpty()))
+                                input -> Reading.of(!ServerCounters.parse(
+                                                text(input).lines().toList())
+                                        .isEmpty()))
                         .by(new LinesGrammar(1, ",")),
                 Target.refusing("haproxy-names", UnreadableReplyException.class, HostileReplies::names)
                         .by(new LinesGrammar(1, ",")),
@@ -69,7 +70,7 @@ public final class HostileReplies {
     }
 
     private static Reading names(byte[] input) throws UnreadableReplyException {
-        Set<String> running = ProxyNames.running(text(input));
+        Set<String> running = ProxyNames.running(text(input).lines().toList());
         List<String> missing = ProxyNames.defined("frontend a\nbackend redis-main\n").stream()
                 .filter(name -> !running.contains(name))
                 .toList();

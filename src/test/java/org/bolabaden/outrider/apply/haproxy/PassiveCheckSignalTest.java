@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.bolabaden.outrider.config.registry.BackendId;
@@ -73,12 +74,13 @@ class PassiveCheckSignalTest {
                 web,short
                 """;
 
-        assertThat(ServerCounters.parse(answer)).isEqualTo(Map.of("web/a:1", BEFORE));
+        assertThat(ServerCounters.parse(answer.lines().toList())).isEqualTo(Map.of("web/a:1", BEFORE));
     }
 
     @Test
     void anAnswerThatIsNotHaproxysIsRefused() {
-        assertThatThrownBy(() -> ServerCounters.parse("Unknown command")).isInstanceOf(UnreadableReplyException.class);
+        assertThatThrownBy(() -> ServerCounters.parse(List.of("Unknown command")))
+                .isInstanceOf(UnreadableReplyException.class);
     }
 
     @Test

@@ -11,7 +11,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.IntStream;
 import org.awaitility.Awaitility;
 import org.bolabaden.outrider.config.registry.BackendId;
 import org.bolabaden.outrider.config.registry.EdgeScheme;
@@ -112,8 +114,37 @@ class PassiveChecksTest {
         assertThat(counters().get(WEB + "/owner").responseErrors()).isZero();
     }
 
+    @ParameterizedTest
+    @EnumSource
+    void ofManyServersOnlyThoseWithTrafficAreReadAgain(HaproxyVersion version) throws Exception {
+        EchoServer echo = opened(new EchoServer("echo"));
+        String[] quiet = IntStream.rangeClosed(0, CounterReader.FEW_SERVERS)
+                .mapToObj(number -> "server s" + number + " 127.0.0.1:1")
+                .toArray(String[]::new);
+        haproxy = opened(HaproxyProcess.of(version)
+                .frontend("in", WEB)
+                .backend("quiet", quiet)
+                .backend(WEB, "server echo 127.0.0.1:" + echo.port())
+                .start());
+        CounterReader reader = new CounterReader(new RuntimeSocket(haproxy.socket(), Duration.ofSeconds(30)));
+        Set<String> servers = counters().keySet();
+        ServerCounters first = reader.read(servers).get("quiet/s0");
+
+        try (Socket client = new Socket(InetAddress.getLoopbackAddress(), haproxy.port("in"))) {
+            client.getOutputStream().write("GET / HTTP/1.0\r\n\r\n".getBytes(US_ASCII));
+            assertThat(new String(client.getInputStream().readAllBytes(), US_ASCII))
+                    .contains("200");
+        }
+
+        Awaitility.await().untilAsserted(() -> assertThat(reader.read(servers)).isEqualTo(counters()));
+        assertThat(reader.read(servers).get(WEB + "/echo").sessionsTotal()).isOne();
+        assertThat(reader.read(servers).get("quiet/s0")).isSameAs(first);
+    }
+
     private Map<String, ServerCounters> counters() throws IOException {
-        return ServerCounters.parse(PatientSocket.ask(haproxy.socket(), ServerCounters.QUESTION));
+        return ServerCounters.parse(PatientSocket.ask(haproxy.socket(), ServerCounters.QUESTION)
+                .lines()
+                .toList());
     }
 
     private void watch(HaproxyVersion version, int port) {

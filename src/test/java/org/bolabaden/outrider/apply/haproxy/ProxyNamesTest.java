@@ -49,7 +49,7 @@ class ProxyNamesTest {
             # pxname,svname,type,
             in,FRONTEND,0,
             redis-main,BACKEND,1,
-            """);
+            """.lines().toList());
 
         assertThat(running).isEqualTo(ProxyNames.defined("frontend in\nbackend redis-main\n"));
     }

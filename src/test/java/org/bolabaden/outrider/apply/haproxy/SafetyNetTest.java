@@ -91,7 +91,7 @@ class SafetyNetTest {
 
     private static String status(RenderedHaproxy haproxy, String service) throws IOException {
         String answer = haproxy.runtime().ask(ProxyStats.servers(service)).getFirst();
-        TableRow server = TableRow.before(answer, ',', "status", "check_status");
+        TableRow server = TableRow.before(answer.lines().toList(), ',', "status", "check_status");
         assertThat(server.next()).isTrue();
         return server.text("status") + " " + server.text("check_status");
     }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.management.ThreadMXBean;
 import java.lang.management.ManagementFactory;
+import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -11,7 +12,8 @@ import org.junit.jupiter.api.Test;
 class TableRowTest {
     @Test
     void cellsAreFoundByTheirColumnsInAnyOrder() throws UnreadableReplyException {
-        TableRow row = TableRow.before("# name,said,count,\nweb,\"one, two\",42,\nshort\ndb,,x,", ',', "name", "count");
+        TableRow row = TableRow.before(
+                List.of("# name,said,count,", "web,\"one, two\",42,", "short", "db,,x,"), ',', "name", "count");
 
         assertThat(row.next()).isTrue();
         assertThat(row.number("count")).isEqualTo(42);
@@ -35,7 +37,7 @@ class TableRowTest {
         for (int server = 0; server < 30_000; server++) {
             table.append("s%d,n%d:80,0,7,UP,100%s,2\n".formatted(server / 3, server % 3, ",0".repeat(200)));
         }
-        String answer = table.toString();
+        List<String> answer = table.toString().lines().toList();
         ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
         long before = threads.getCurrentThreadAllocatedBytes();
 

@@ -1,0 +1,69 @@
+package org.bolabaden.outrider.apply.haproxy;
+
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Reads the counters of HAProxy's servers. With many servers, it first reads those of the backends, and then only the servers of the
+ * backends whose counters have moved: a backend's counters are the sums of its servers'. Confined to one thread.
+ */
+final class CounterReader {
+    /** Up to this many servers, one question for all is cheaper than two. */
+    static final int FEW_SERVERS = 200;
+
+    // With more moved backends than this, all servers are read in one table, which also keeps the question short.
+    private static final int MOST_BACKENDS = 100;
+
+    private final RuntimeSocket socket;
+    private Map<String, Backend> backends = Map.of();
+    private Set<String> servers = Set.of();
+    private Map<String, ServerCounters> last = Map.of();
+
+    private record Backend(long id, ServerCounters sums) {}
+
+    CounterReader(RuntimeSocket socket) {
+        this.socket = socket;
+    }
+
+    /**
+     * Returns the counters by {@code backend/server}.
+     *
+     * @param wanted the servers that the result must have, if HAProxy has them
+     */
+    Map<String, ServerCounters> read(Set<String> wanted) throws IOException {
+        Map<String, Backend> before = wanted.equals(servers) ? backends : Map.of();
+        // If an exchange fails, the next reading is a whole one.
+        backends = Map.of();
+        Map<String, Backend> now = wanted.size() > FEW_SERVERS ? readBackends() : Map.of();
+        String[] ofMoved = now.entrySet().stream()
+                .filter(backend -> !backend.getValue().equals(before.get(backend.getKey())))
+                .limit(MOST_BACKENDS + 1L)
+                .map(backend -> "show stat " + backend.getValue().id() + " 4 -1")
+                .toArray(String[]::new);
+        if (before.isEmpty() || ofMoved.length > MOST_BACKENDS) {
+            last = ServerCounters.parse(socket.tables(ServerCounters.QUESTION).getFirst());
+        } else if (ofMoved.length > 0) {
+            Map<String, ServerCounters> all = new HashMap<>(last);
+            for (List<String> table : socket.tables(ofMoved)) {
+                all.putAll(ServerCounters.parse(table));
+            }
+            last = all;
+        }
+        backends = now;
+        servers = wanted;
+        return last;
+    }
+
+    private Map<String, Backend> readBackends() throws IOException {
+        // In "show stat", type 2 selects backends.
+        TableRow row = TableRow.before(socket.tables("show stat -1 2 -1").getFirst(), ',', "pxname", "iid", "stot");
+        Map<String, Backend> now = new HashMap<>();
+        while (row.next()) {
+            now.put(row.text("pxname"), new Backend(row.number("iid"), ServerCounters.of(row)));
+        }
+        return now;
+    }
+}
