@@ -4,6 +4,7 @@ import contextlib
 import http.client
 import json
 import os
+import signal
 import subprocess
 import tempfile
 import time
@@ -19,7 +20,8 @@ HOW = (
     f"Each service has {NODES} HTTP backends, checked every 2 s; a registry may have 6,000 such services. Times are in seconds, and "
     f"those of commands include their own start. Changes, routes and drains are the median of {CHANGES} trials, and the rest is of one "
     "run. A *change* adds a service, and lasts until Traefik's file has it, or until HAProxy answers for it after `haproxy -c` and a "
-    "reload. *Servers lost* are those missing from Traefik's file or from HAProxy's rotation at the worst moment of a restart of "
+    "reload. HAProxy's *own check and reload* are those two steps without Outrider's, beside the same checks. "
+    "*Servers lost* are those missing from Traefik's file or from HAProxy's rotation at the worst moment of a restart of "
     "Outrider."
 )
 
@@ -51,6 +53,9 @@ class TraefiksFile:
     def start(self) -> dict[str, float]:
         return {}
 
+    def reload(self) -> dict[str, float]:
+        return {}
+
     def has(self, name: str) -> bool:
         return f'"{name}"' in _text(self.output)
 
@@ -74,9 +79,20 @@ class RunningHaproxy:
     def start(self) -> dict[str, float]:
         own = _seconds(lambda: subprocess.run(["haproxy", "-c", "-f", self.output], check=True, capture_output=True))
         command = ["haproxy", "-W", "-db", "-S", f"{self.sockets}/m", "-f", self.output]
-        process = self.stack.enter_context(running(command, f"{self.output}.log"))
-        await_that("HAProxy answers", lambda: self.has("s0.bench"), 120, process)
+        self.master = self.stack.enter_context(running(command, f"{self.output}.log"))
+        await_that("HAProxy answers", lambda: self.has("s0.bench"), 120, self.master)
         return {"HAProxy's own `haproxy -c`": own}
+
+    def reload(self) -> dict[str, float]:
+        """HAProxy's share of a change: it checks its file and reloads, beside the same health checks."""
+        before = self.runtime.worker()
+
+        def check_and_reload() -> None:
+            subprocess.run(["haproxy", "-c", "-f", self.output], check=True, capture_output=True)
+            self.master.send_signal(signal.SIGUSR2)
+            await_that("a new worker answers", lambda: self.runtime.worker() not in (0, before) or bool(time.sleep(0.05)), 120, self.master)
+
+        return {"HAProxy's own check and reload": _seconds(check_and_reload)}
 
     def has(self, name: str) -> bool:
         with contextlib.closing(http.client.HTTPConnection("127.0.0.1", self.port, timeout=30)) as connection:
@@ -161,6 +177,8 @@ class Run:
             times["then until the file is there"] = self.until("the file is there", lambda: os.path.exists(self.edge.output), process)
             times |= self.edge.start()
             times["change"] = figures.median([self.change(f"new{i}.bench", process) for i in range(CHANGES)])
+            self.until("the file is live", self.is_live, process)
+            times |= self.edge.reload()
             self.until("the file is live", self.is_live, process)
             for route in ROUTES:
                 times[route] = figures.median([_seconds(lambda: self.api.get(route)) for _ in range(CHANGES)])

@@ -75,14 +75,17 @@ public record ActualState(
         Map<ServerRef, ProxyStats> servers = new HashMap<>();
         Map<String, ProxyStats> backends = new HashMap<>();
         for (int at = 1; at < answers.size(); at += 2) {
+            ServerState.parse(answers.get(at)).forEach(row -> states.put(row.ref(), row));
             for (ProxyStats row : ProxyStats.parse(answers.get(at + 1))) {
                 if (row.whole()) {
                     backends.put(row.proxy(), row);
                 } else {
-                    servers.put(new ServerRef(row.proxy(), row.server()), row);
+                    ServerRef ref = new ServerRef(row.proxy(), row.server());
+                    ServerState state = states.get(ref);
+                    // With one object for a name, each later lookup succeeds by identity.
+                    servers.put(state == null ? ref : state.ref(), row);
                 }
             }
-            ServerState.parse(answers.get(at)).forEach(row -> states.put(row.ref(), row));
         }
         return new ActualState(WorkerInfo.parse(String.join("\n", answers.getFirst())), states, servers, backends);
     }

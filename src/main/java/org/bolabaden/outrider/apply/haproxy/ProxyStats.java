@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import org.bolabaden.outrider.support.observe.PrintableText;
 
 /**
@@ -54,6 +55,8 @@ public record ProxyStats(
         List<ProxyStats> rows = new ArrayList<>();
         Map<String, String> printable = new HashMap<>();
         TableRow row = TableRow.before(answer, ',', "pxname", "svname", "bck", "stot", "type", "status", "weight");
+        // Most servers of a large registry have no traffic, and share one object for that.
+        Map<TrafficTotals, TrafficTotals> totals = new HashMap<>();
         while (row.next()) {
             long type = row.number("type");
             boolean named = ServerRef.isName(row.text("pxname")) && ServerRef.isName(row.text("svname"));
@@ -67,7 +70,7 @@ public record ProxyStats(
                         row.text("algo"),
                         type == SERVER_ROW && row.number("bck") == 1,
                         row.number("weight"),
-                        TrafficTotals.of(row)));
+                        totals.computeIfAbsent(TrafficTotals.of(row), Function.identity())));
             }
         }
         return rows;

@@ -2,7 +2,9 @@ package org.bolabaden.outrider.apply.haproxy;
 
 import java.net.InetAddress;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.bolabaden.outrider.plan.ServerPlan.Admin;
 import org.bolabaden.outrider.support.names.HostName;
@@ -129,6 +131,8 @@ public record ServerState(
             throw new UnreadableReplyException("version 1 of 'show servers state'", String.join("\n", answer));
         }
         List<ServerState> servers = new ArrayList<>();
+        // Thousands of servers have the same few addresses.
+        Map<String, Optional<InetAddress>> addresses = new HashMap<>();
         TableRow row = TableRow.before(
                 answer.subList(1, answer.size()),
                 ' ',
@@ -140,16 +144,16 @@ public record ServerState(
                 "srv_uweight");
         while (row.next()) {
             if (ServerRef.isName(row.text("be_name")) && ServerRef.isName(row.text("srv_name"))) {
-                servers.add(of(row));
+                servers.add(of(row, addresses.computeIfAbsent(row.text("srv_addr"), HostName::literal)));
             }
         }
         return servers;
     }
 
-    private static ServerState of(TableRow row) {
+    private static ServerState of(TableRow row, Optional<InetAddress> address) {
         return new ServerState(
                 new ServerRef(row.text("be_name"), row.text("srv_name")),
-                HostName.literal(row.text("srv_addr")),
+                address,
                 (int) row.number("srv_port"),
                 (int) row.number("srv_op_state"),
                 (int) row.number("srv_admin_state"),

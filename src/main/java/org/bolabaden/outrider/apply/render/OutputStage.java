@@ -114,7 +114,9 @@ public final class OutputStage implements Stage, CauseSource {
         locked(() -> {
             long now = System.nanoTime();
             boolean configured = !next.sameConfiguration(wanted) || !next.samePrimaries(wanted);
-            pace = pace.wanted(configured, next.undecided(), now).awaiting(next.awaitsNodes());
+            pace = pace.wanted(configured, next.undecided(), now)
+                    .awaiting(next.awaitsNodes())
+                    .among(next.plan().services().size());
             wanted = next;
         });
     }

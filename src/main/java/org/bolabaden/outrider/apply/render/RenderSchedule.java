@@ -16,9 +16,16 @@ import java.time.Duration;
  * @param first true if nothing was rendered since the start, so that the files still hold the last known state
  * @param awaitsNodes true if the routes of some other node are not known yet, so that files rendered now would lack
  *     them
+ * @param services how many services the plan has
  */
 public record RenderSchedule(
-        long lastRun, long configuredAt, long verdictAt, boolean undecided, boolean first, boolean awaitsNodes) {
+        long lastRun,
+        long configuredAt,
+        long verdictAt,
+        boolean undecided,
+        boolean first,
+        boolean awaitsNodes,
+        int services) {
     /** The time value that means that no change is waiting. */
     public static final long NEVER = 0;
 
@@ -27,6 +34,12 @@ public record RenderSchedule(
      * the backend hangs.
      */
     static final Duration FOR_FIRST_CHECKS = Duration.ofMillis(300);
+
+    /**
+     * What each service adds to that wait. Among thousands, a verdict takes longer to reach a plan, and a file that missed it would be
+     * rendered and checked a second time.
+     */
+    private static final Duration FOR_EACH_SERVICE = Duration.ofNanos(200_000);
 
     /**
      * How long the first rendering waits for first checks, which take a whole interval for many backends. Until then
@@ -48,12 +61,12 @@ public record RenderSchedule(
 
     /** Creates a schedule that waits for no other node. */
     public RenderSchedule(long lastRun, long configuredAt, long verdictAt, boolean undecided, boolean first) {
-        this(lastRun, configuredAt, verdictAt, undecided, first, false);
+        this(lastRun, configuredAt, verdictAt, undecided, first, false, 0);
     }
 
     /** Returns a copy that makes a rendering due, as if the settings had changed at {@code now}. */
     RenderSchedule at(long now) {
-        return new RenderSchedule(lastRun, now, verdictAt, undecided, first, awaitsNodes);
+        return new RenderSchedule(lastRun, now, verdictAt, undecided, first, awaitsNodes, services);
     }
 
     /**
@@ -69,17 +82,23 @@ public record RenderSchedule(
                 verdictAt == NEVER ? now : verdictAt,
                 awaits,
                 first,
-                awaitsNodes);
+                awaitsNodes,
+                services);
     }
 
     /** Returns the schedule with a note of whether the routes of some other node are still unknown. */
     RenderSchedule awaiting(boolean nodes) {
-        return new RenderSchedule(lastRun, configuredAt, verdictAt, undecided, first, nodes);
+        return new RenderSchedule(lastRun, configuredAt, verdictAt, undecided, first, nodes, services);
+    }
+
+    /** Returns the schedule for a plan of so many services. */
+    RenderSchedule among(int count) {
+        return new RenderSchedule(lastRun, configuredAt, verdictAt, undecided, first, awaitsNodes, count);
     }
 
     /** Returns a copy that records a rendering begun at {@code now}, with no changes left waiting. */
     public RenderSchedule ran(long now) {
-        return new RenderSchedule(now, NEVER, NEVER, undecided, false, awaitsNodes);
+        return new RenderSchedule(now, NEVER, NEVER, undecided, false, awaitsNodes, services);
     }
 
     /** Returns when the next rendering is due, in nanoseconds on the clock of the other methods' arguments. */
@@ -92,7 +111,8 @@ public record RenderSchedule(
         }
         long due = lastRun + COMPARING.toNanos();
         if (configuredAt != NEVER) {
-            due = Math.min(due, undecided ? configuredAt + FOR_FIRST_CHECKS.toNanos() : configuredAt);
+            long wait = FOR_FIRST_CHECKS.toNanos() + services * FOR_EACH_SERVICE.toNanos();
+            due = Math.min(due, undecided ? configuredAt + wait : configuredAt);
         }
         if (verdictAt != NEVER) {
             due = Math.min(due, Math.max(verdictAt + COLLECTING.toNanos(), lastRun + BETWEEN_REWRITES.toNanos()));

@@ -94,4 +94,16 @@ class RenderScheduleTest {
         assertThat(millis(new RenderSchedule(START - 5_000_000_000L, NEVER, START, false, false).due()))
                 .isEqualTo(100);
     }
+
+    @Test
+    void amongThousandsOfServicesAChangeWaitsLongerForFirstChecksAndNoLongerWithoutThem() {
+        assertThat(millis(new RenderSchedule(START, START, NEVER, true, false)
+                        .among(5_000)
+                        .due()))
+                .isEqualTo(1_300);
+        assertThat(millis(new RenderSchedule(START, START, NEVER, false, false)
+                        .among(5_000)
+                        .due()))
+                .isZero();
+    }
 }

@@ -30,7 +30,7 @@ final class TraefikSchema {
                     "a URL of metrics",
                     "http:// with a host and perhaps a port and a path, such as http://127.0.0.1:8080/metrics,"
                             + " without user, query or fragment"),
-            "The URL of Traefik's metrics, read every 10 s. Default: not read.");
+            "The URL of Traefik's metrics, read every 2 to 10 s. Default: not read.");
     private static final Key<Boolean> PASSIVE = Scalars.flag(
             "passive_checks",
             false,
