@@ -42,6 +42,13 @@ start_restored_node() { # TARGET FILE
         on "$1" bash "$INCOMING/helm-free-deploy/restore.sh" "$INCOMING/backup.tar.gz" "${NEW_OPTIONS[@]}" </dev/null
 }
 
+# The restored node has none of the user's containers, so the fleet takes their sites for removed.
+say_what_was_down() { # NAME
+    if [ ! -s "$WORK/failed" ]; then return; fi
+    say "status no longer lists a site whose only container was on $1. Before the restore it said:"
+    sed 's/^/    /' "$WORK/failed"
+}
+
 restore_node() { # FILE TARGET
     local name images
     read_backup "$1"
@@ -57,6 +64,7 @@ restore_node() { # FILE TARGET
     say_how_to_add "$images" "start it on the files of $1"
     if [ "$DRY" = yes ]; then return; fi
 
+    if outrider status --failed >"$WORK/failed" 2>&1 </dev/null; then : >"$WORK/failed"; fi
     prepare_host "$2" "$images" --move
     begin_syncs "--await=+$name=${NEW[NODE_ADDRESS]}" "${LIVING[@]}"
     start_restored_node "$2" "$1" &>"$WORK/start" || start_failed
@@ -64,6 +72,7 @@ restore_node() { # FILE TARGET
     if has_profile redis; then sync_sentinels "+$name=${NEW[NODE_ADDRESS]}" "${LIVING[@]}"; fi
     [ "$FAILED" -eq 0 ] || exit 1
     say "$name is restored at ${NEW[NODE_ADDRESS]}; start your own containers there again"
+    say_what_was_down "$name"
     if [ "${BACKUP[DNS]}" = none ]; then say "in DNS, put this host's public address in place of the lost one's"; fi
     pass_on_traefik_reports "${LIVING[@]}"
     pass_on_traefik_report "$name" "$WORK/start"

@@ -62,7 +62,8 @@ class LongKeptFleet {
                 () -> assertThat(second.tries("outrider peers").exit()).isOne());
         second.sh("echo '# Written after the backup' >>/etc/bolabaden/services.yaml");
 
-        assertThat(second.sh(restore)).contains("node1.example.org is restored at 10.99.0.13");
+        assertThat(second.sh(restore))
+                .contains("node1.example.org is restored at 10.99.0.13", "Before the restore it said:");
 
         assertAgree("10.99.0.13", "10.99.0.11", second, spare);
         assertThat(spare.sh("cat /etc/bolabaden/{services.yaml,compose.override.yaml}"))

@@ -47,15 +47,18 @@ final class AskedService {
                 .findFirst();
     }
 
-    /** Returns the end of a message that tells what asks for the host in vain; empty text if nothing does. */
+    /** Returns the end of a message that tells what asks for the host in vain, or that no container does. */
     private static String refusals(String asked, Stages stages) {
-        return stages.plan().routing().names().forHost(asked.replaceFirst("[:/].*", "")).stream()
+        String refusals = stages.plan().routing().names().forHost(asked.replaceFirst("[:/].*", "")).stream()
                 .flatMap(
                         row -> row.refusal().map(why -> "; " + row.description() + " asks for it, but " + why).stream())
                 .distinct()
                 .limit(MOST_REFUSALS)
                 .map(text -> PrintableText.line(text, LONGEST_REFUSAL))
                 .collect(Collectors.joining());
+        return refusals.isEmpty() && stages.settings().discovery().isPresent()
+                ? "; Outrider knows no container that asks for it either"
+                : refusals;
     }
 
     /**

@@ -229,7 +229,9 @@ final class NodeCauses {
                 "Outrider on " + name + " does not answer",
                 "its proxies may follow no change",
                 node.why(),
-                withDns(node, "Start it there, or open its api.listen to this node."),
+                withDns(
+                        node,
+                        "If that host runs and can be reached, start Outrider there, or open its api.listen to this node."),
                 node.since(),
                 Cause.About.ofNode(node.name()),
                 List.of());

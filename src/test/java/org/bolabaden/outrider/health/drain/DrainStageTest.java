@@ -150,7 +150,7 @@ class DrainStageTest {
 
         assertThatThrownBy(() -> stage.add(NODE1, HALF_AN_HOUR, oneUp()))
                 .isInstanceOf(DrainRefusedException.class)
-                .hasMessage("cannot drain node1: no other backend is healthy for site; with force it is drained"
+                .hasMessage("cannot drain node1: no other backend is healthy for site; with --force it is drained"
                         + " anyway");
         assertThat(stage.inForce().isEmpty()).isTrue();
 
