@@ -133,8 +133,10 @@ public final class RegistryWatcher implements Stage {
         if (hints.isEmpty() || differs) {
             return differs ? SETTLING : Cadence.pause(IDLE);
         }
+        // A log in a directory of includes must not cause a poll for each of its lines.
+        Deadline earliest = Deadline.after(SETTLING);
         hints.get().await(Cadence.pause(IDLE));
-        return Duration.ZERO;
+        return earliest.remaining();
     }
 
     private Map<Path, FileStamp> settle(Map<Path, FileStamp> first) throws InterruptedException {

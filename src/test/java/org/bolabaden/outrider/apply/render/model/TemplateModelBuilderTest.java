@@ -9,11 +9,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.TreeMap;
+import java.util.function.BiFunction;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.Balance;
 import org.bolabaden.outrider.config.registry.NodeName;
 import org.bolabaden.outrider.config.registry.NodeSettings;
+import org.bolabaden.outrider.config.registry.NodeSettings.Template;
 import org.bolabaden.outrider.config.registry.PrimarySource;
 import org.bolabaden.outrider.config.registry.Section;
 import org.bolabaden.outrider.config.registry.Service;
@@ -98,15 +101,25 @@ class TemplateModelBuilderTest {
     @Test
     void onlyAnUnchangedServiceKeepsItsObjectInTheNextModel() {
         ServicePlan same = http("same.example.org", List.of(), server(NODE, true, Admin.READY, 100));
-        TemplateModel before =
-                model(NODE, same, http("app.example.org", List.of(), server(NODE, true, Admin.READY, 100)));
-        TemplateModel next =
-                model(NODE, same, http("app.example.org", List.of(), server(NODE, true, Admin.MAINT, 100)));
+        TemplateModelBuilder.Kept kept = new TemplateModelBuilder.Kept();
+        Template template = new Template("builtin:haproxy-http", Path.of("haproxy.cfg"), List.of(), List.of());
+        BiFunction<Admin, TemplateModelBuilder.Kept, TemplateModel> model = (admin, known) -> {
+            ServicePlan app = http("app.example.org", List.of(), server(NODE, true, admin, 100));
+            Plan plan = new Plan(
+                    1,
+                    new TreeMap<>(
+                            Map.of(app.service().name(), app, same.service().name(), same)));
+            return TemplateModelBuilder.of(settings(NODE), "abc", plan, TraefikBeside.NOBODY, known)
+                    .apply(template);
+        };
+        TemplateModel before = model.apply(Admin.READY, kept);
 
-        TemplateModel shared = next.sharing(before);
+        TemplateModel next = model.apply(Admin.MAINT, kept);
 
-        assertThat(shared).isEqualTo(next).isNotEqualTo(before);
-        assertThat(shared.http().getFirst()).isSameAs(before.http().getFirst());
+        assertThat(next)
+                .isEqualTo(model.apply(Admin.MAINT, new TemplateModelBuilder.Kept()))
+                .isNotEqualTo(before);
+        assertThat(next.http().getLast()).isSameAs(before.http().getLast());
     }
 
     @Test
@@ -188,8 +201,8 @@ class TemplateModelBuilderTest {
 
     @Test
     void aPrimaryThatMovesIsNoChangeOfTheStructure() {
-        assertThat(primary(Admin.MAINT, Admin.READY).structure())
-                .isEqualTo(primary(Admin.READY, Admin.MAINT).structure());
+        assertThat(TemplateModelBuilder.structureOf(primary(Admin.MAINT, Admin.READY)))
+                .isEqualTo(TemplateModelBuilder.structureOf(primary(Admin.READY, Admin.MAINT)));
     }
 
     @Test
@@ -265,6 +278,8 @@ class TemplateModelBuilderTest {
         TemplateModel alias =
                 model(NODE, http("app.example.org", List.of("a.example.org"), server(NODE, true, Admin.READY, 1)));
 
-        assertThat(one.structure()).isEqualTo(other.structure()).isNotEqualTo(alias.structure());
+        assertThat(TemplateModelBuilder.structureOf(one))
+                .isEqualTo(TemplateModelBuilder.structureOf(other))
+                .isNotEqualTo(TemplateModelBuilder.structureOf(alias));
     }
 }
