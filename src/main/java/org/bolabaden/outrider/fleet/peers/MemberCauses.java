@@ -54,13 +54,17 @@ record MemberCauses(Roster roster, Peers fleet, Instant now) {
                                 "its Outrider calls from " + call.said().source() + ", and gets no key and no registry",
                                 "Add it under nodes: in services.yaml on this node, or stop its Outrider.")
                         : Optional.empty();
-            case LISTED -> lasting ? elsewhere(node, call.said().source()) : Optional.empty();
+            case LISTED -> lasting ? elsewhere(call) : Optional.empty();
         };
     }
 
-    private Optional<Cause> elsewhere(NodeName node, String source) {
-        boolean silent =
-                fleet.of(node).filter(peer -> peer.failures() >= Peer.FALL).isPresent();
+    /** A call from before the node counted as down shows no move: a node with several addresses may have died since. */
+    private Optional<Cause> elsewhere(RecentCalls.Call call) {
+        NodeName node = call.node();
+        String source = call.said().source();
+        boolean silent = fleet.of(node)
+                .filter(peer -> peer.failures() >= Peer.FALL && !call.last().isBefore(peer.since()))
+                .isPresent();
         String listed = roster.listed().getOrDefault(node, source);
         return silent && HostName.isAddress(listed) && !listed.equals(source)
                 ? cause(

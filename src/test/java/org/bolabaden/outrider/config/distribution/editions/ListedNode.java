@@ -49,6 +49,9 @@ final class ListedNode implements EditionPeers {
     /** A node of an earlier release holds no change of the nodes, admits every caller, and polls without a name. */
     boolean earlier;
 
+    /** The address from which its calls leave, if that is not the one at which it listens. */
+    Optional<String> callsFrom = Optional.empty();
+
     private final ListedFleet fleet;
     private final Path etc;
     private final Path state;
@@ -163,7 +166,7 @@ final class ListedNode implements EditionPeers {
 
     private Admission admissionAt(ListedNode asked) {
         Admission admission = asked.membership.admit(
-                PeerCall.read(earlier ? null : membership.header(editions.edition(), true), address));
+                PeerCall.read(earlier ? null : membership.header(editions.edition(), true), callsFrom.orElse(address)));
         return asked.earlier || fleet.has(Planted.EVERY_CALLER_IS_ADMITTED) ? Admission.LISTED : admission;
     }
 

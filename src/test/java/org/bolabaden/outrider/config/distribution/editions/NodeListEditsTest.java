@@ -95,6 +95,20 @@ class NodeListEditsTest {
     }
 
     @Test
+    void aNodeThatCalledFromASecondAddressHasNotMovedWhenItDies() throws Exception {
+        fleetOf(3);
+        fleet.node(2).callsFrom = Optional.of("192.168.0.2");
+        fleet.settle();
+
+        fleet.node(2).kill();
+
+        for (int round = 0; round < 10; round++) {
+            fleet.rounds(1);
+            assertThat(fleet.node(1).causes()).isEmpty();
+        }
+    }
+
+    @Test
     void aNodeThatWasMadeToDropItselfCanCorrectThat() throws Exception {
         fleetOf(3);
         fleet.node(2).save(fleet.without(2, 3));
