@@ -158,7 +158,7 @@ class FirewallTest {
                         .doesNotContain("keeps visitors out");
             }
         } finally {
-            host.sh("nft flush ruleset; iptables-legacy -F; sed -i s/^ENABLED=.*/ENABLED=no/ /etc/ufw/ufw.conf");
+            removeFirewalls();
         }
     }
 
@@ -189,8 +189,17 @@ class FirewallTest {
                 assertThat(notedPorts()).isEmpty();
             }
         } finally {
-            host.sh("nft flush ruleset; sed -i s/^ENABLED=.*/ENABLED=no/ /etc/ufw/ufw.conf");
+            removeFirewalls();
         }
+    }
+
+    /** Also removes the rules that ufw has saved, which it would load again for the next test. */
+    private static void removeFirewalls() {
+        host.sh("""
+            nft flush ruleset; iptables-legacy -F
+            sed -i s/^ENABLED=.*/ENABLED=no/ /etc/ufw/ufw.conf
+            sed -i '/^### tuple ###/,/^$/d' /etc/ufw/user.rules
+            """);
     }
 
     private static String notedPorts() {
