@@ -10,8 +10,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
-import org.bolabaden.outrider.config.registry.CertificatePlaces;
-import org.bolabaden.outrider.config.registry.CertificateSettings;
 import org.bolabaden.outrider.config.registry.Check;
 import org.bolabaden.outrider.config.registry.HostPattern;
 import org.bolabaden.outrider.config.registry.NodeSettings;
@@ -22,7 +20,6 @@ import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.ServiceName;
 import org.bolabaden.outrider.config.registry.Site;
 import org.bolabaden.outrider.config.registry.StatusRanges;
-import org.bolabaden.outrider.config.registry.TraefikVersion;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.plan.ServerPlan.Caveat;
 import org.bolabaden.outrider.plan.ServicePlan;
@@ -34,8 +31,6 @@ import org.bolabaden.outrider.support.observe.Version;
 
 /** Makes the templates' {@link TemplateModel} of a plan. */
 public final class TemplateModelBuilder {
-    private static final TraefikVersion STRATEGIES = new TraefikVersion(3, 4, 0);
-    private static final TraefikVersion PASSIVE_CHECKS = new TraefikVersion(3, 6, 0);
     private final NodeSettings settings;
     private final TraefikRouters routers;
     private final Set<String> claimedHosts = new HashSet<>();
@@ -187,79 +182,12 @@ public final class TemplateModelBuilder {
                 version,
                 registryVersion,
                 settings.node().value(),
-                haproxy(settings, global),
-                traefik(settings, routers, plan),
+                ProxyModels.haproxy(settings, global),
+                ProxyModels.traefik(settings, routers, plan),
                 http,
                 tcp,
                 edges,
                 HopModels.of(plan, settings.traefik()));
-    }
-
-    private static HaproxyModel haproxy(NodeSettings settings, boolean global) {
-        NodeSettings.Haproxy haproxy = settings.haproxy();
-        Optional<String> ofFleet = CertificatePlaces.haproxyDirectory(settings).map(Object::toString);
-        return new HaproxyModel(
-                global,
-                haproxy.socket().map(TemplateModelBuilder::statsSocket).orElse(""),
-                haproxy.masterSocket().orElse(""),
-                haproxy.httpBind(),
-                haproxy.httpsBind(),
-                haproxy.certificate().map(Object::toString).or(() -> ofFleet).orElse(""),
-                haproxy.tcpBind().beforePort(),
-                haproxy.log().map(TemplateModelBuilder::logTarget).orElse(""),
-                Ipv6Model.NONE,
-                KeptModel.NOTHING,
-                haproxy.proxies(),
-                haproxy.trustedProxies().isPresent(),
-                haproxy.trustedProxies().orElse(List.of()),
-                haproxy.certificate().flatMap(own -> ofFleet).orElse(""),
-                CertificateSettings.challengeListener(settings)
-                        .map(Endpoint::toString)
-                        .orElse(""));
-    }
-
-    /**
-     * Returns HAProxy's log target. Standard output and error get bare lines, since the log collector adds the time and
-     * the container.
-     */
-    private static String logTarget(String log) {
-        return log.equals("stdout") || log.equals("stderr") ? log + " format raw" : log;
-    }
-
-    /**
-     * Returns the address for {@code stats socket}. HAProxy would take a bare {@code host:port} for a path, so it gets
-     * a prefix.
-     */
-    private static String statsSocket(String socket) {
-        boolean path = socket.indexOf('/') >= 0 || socket.indexOf(':') < 0;
-        if (path || socket.indexOf('@') >= 0) {
-            return socket;
-        }
-        return (socket.startsWith("[") ? "ipv6@" : "ipv4@") + socket;
-    }
-
-    private static TraefikModel traefik(NodeSettings settings, TraefikRouters routers, Plan plan) {
-        Optional<TraefikVersion> version = settings.traefik().version().or(routers::version);
-        NodeSettings.Traefik traefik = settings.traefik();
-        return new TraefikModel(
-                traefik.httpEntryPoint().orElse(""),
-                traefik.httpsEntryPoint().orElse(""),
-                traefik.certificateResolver().orElse(""),
-                traefik.passiveChecks() && knows(version, PASSIVE_CHECKS),
-                knows(version, STRATEGIES),
-                version.map(Object::toString).orElse(""),
-                routers.catchAll(),
-                CatchAllPriority.of(routers, plan),
-                routers.newRules(),
-                !settings.rights().useLoopback(),
-                TraefikRouters.OFFERED_MIDDLEWARES.stream()
-                        .filter(name -> !routers.takenNames().contains(name))
-                        .toList());
-    }
-
-    /** Returns true if Traefik has a feature of that release. A Traefik of unknown release is taken for 3.6. */
-    private static boolean knows(Optional<TraefikVersion> version, TraefikVersion since) {
-        return version.map(release -> release.isAtLeast(since)).orElse(true);
     }
 
     private static List<String> hosts(Service service) {
