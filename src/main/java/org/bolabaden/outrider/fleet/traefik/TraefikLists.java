@@ -6,6 +6,7 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -53,7 +54,7 @@ public final class TraefikLists {
     private Optional<Set<String>> searches = Optional.empty();
 
     private Optional<Whole> whole = Optional.empty();
-    private Optional<Adapted> adapted = Optional.empty();
+    private final LastResult<TraefikConfig> adapted = new LastResult<>();
 
     private Map<Path, Long> files = Map.of();
     private Deadline filesLoaded = Deadline.now();
@@ -69,16 +70,27 @@ public final class TraefikLists {
             List<JsonNode> routers,
             List<JsonNode> services,
             List<JsonNode> middlewares,
-            Optional<Boolean> oldRules) {}
+            Optional<Boolean> oldRules) {
+        // In one order, a whole reading equals one that was put together provider by provider.
+        Lists {
+            routers = byName(routers);
+            services = byName(services);
+            middlewares = byName(middlewares);
+        }
 
-    private record Adapted(Lists http, ApiAdapter.Lists tcp, TraefikConfig config) {}
+        private static List<JsonNode> byName(List<JsonNode> entries) {
+            return entries.stream()
+                    .sorted(Comparator.comparing(entry -> entry.path("name").asText()))
+                    .toList();
+        }
+    }
 
     private record Parsed(List<TraefikHttp.Answer> pages, List<JsonNode> entries) {}
 
     private record Whole(URI from, Deadline stale, Lists lists) {}
 
     /**
-     * Returns Traefik's present configuration, without Outrider's own routers.
+     * Returns Traefik's present configuration, without Outrider's own routers. It is the same instance while nothing has changed.
      *
      * @param overview the overview that Traefik has just returned
      * @param templates these say where Traefik's files are
@@ -93,18 +105,13 @@ public final class TraefikLists {
                         withoutOurs(list(api, "tcp/routers", "")),
                         list(api, "tcp/services", ""),
                         list(api, "tcp/middlewares", ""));
-        Adapted now = adapted.filter(
-                        last -> last.http().equals(http) && last.tcp().equals(tcp))
-                .orElseGet(() -> new Adapted(
-                        http,
+        return adapted.of(
+                List.of(http, tcp),
+                () -> ApiAdapter.read(
+                        http.entryPoints(),
+                        new ApiAdapter.Lists(http.routers(), http.services(), http.middlewares()),
                         tcp,
-                        ApiAdapter.read(
-                                http.entryPoints(),
-                                new ApiAdapter.Lists(http.routers(), http.services(), http.middlewares()),
-                                tcp,
-                                http.oldRules())));
-        adapted = Optional.of(now);
-        return now.config();
+                        http.oldRules()));
     }
 
     private static List<JsonNode> withoutOurs(List<JsonNode> routers) {

@@ -82,4 +82,33 @@ class TraefikListsTest {
             await().atMost(Duration.ofSeconds(30)).until(seen, List.of("blog@rest", "mine@file", "zz@file")::equals);
         }
     }
+
+    @Test
+    void anUnchangedTraefikIsOneConfigurationWhetherItIsReadWholeOrByProvider() throws Exception {
+        String[] ours = IntStream.range(0, 300)
+                .mapToObj(number -> "app" + number + ":absent")
+                .toArray(String[]::new);
+        try (TraefikProcess traefik = TraefikProcess.traefik()
+                .rest()
+                .file("outrider.yaml", routers(ours))
+                .file("mine.yaml", routers("mine"))
+                .start()) {
+            traefik.awaitRouter(ours[0]);
+            traefik.put(routers("blog"));
+            TraefikApi api = TraefikApi.at(URI.create(traefik.apiUrl()));
+            var templates = List.of(new NodeSettings.Template(
+                    "builtin:traefik-http", traefik.provided().resolve("outrider.yaml"), List.of(), List.of()));
+            await().atMost(Duration.ofSeconds(30))
+                    .until(() -> api.list("http/routers").toString().contains("blog@rest"));
+            TraefikLists lists = new TraefikLists();
+
+            var whole = lists.read(api, api.overview(), templates);
+
+            await().atMost(Duration.ofSeconds(30)).until(() -> {
+                lists.read(api, api.overview(), templates);
+                return !lists.mayHaveChanged(api, templates);
+            });
+            assertThat(lists.read(api, api.overview(), templates)).isSameAs(whole);
+        }
+    }
 }
