@@ -14,7 +14,7 @@ import org.graalvm.nativeimage.RuntimeOptions;
  */
 final class YoungHeap implements Stage {
     private static final long LEAST_BYTES = 3 << 20;
-    private static final long BYTES_PER_SERVICE = 6 << 10;
+    private static final long BYTES_PER_SERVICE = 18 << 10;
     private static final int MOST_PERCENT = 12;
 
     @Override
