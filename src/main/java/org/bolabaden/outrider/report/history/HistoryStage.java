@@ -45,12 +45,17 @@ public final class HistoryStage implements Stage {
     private static final int MOST_UNWRITTEN = 5_000;
     private static final int BACKENDS_PER_INTERVAL = 500;
     private static final int MOST_INTERVALS = 15;
-    // While all is well and no event comes, a sample finds nothing new, so only every fourth sample is taken.
+    // While all is well and no event comes, a sample finds nothing new. So only every fourth is taken, and among many
+    // backends
+    // fewer. The pause stays below the longest gap that the uptime counts.
     private static final int RESTING_INTERVALS = 4;
+    private static final int BACKENDS_PER_RESTING_INTERVAL = 64;
+    private static final int MOST_RESTING_INTERVALS = 3 * RESTING_INTERVALS;
     private static final String OPEN = "open.json";
 
     private final Path directory;
     private final Supplier<Sample> samples;
+    private final Supplier<Map<String, Traffic>> totals;
     private final InstantSource clock;
     private final Worker worker;
     private final StateWriter disk;
@@ -78,23 +83,27 @@ public final class HistoryStage implements Stage {
      * One sample of the node's state.
      *
      * @param micros how long the checks of a service take; 0 if none passes
-     * @param counters the totals of each service
      * @param unproven the backends that no check has found alive, by {@code service/host:port}, each with the time
      *     since which it is down, if it is
      */
     public record Sample(
-            Overview overview,
-            ToIntFunction<String> micros,
-            Map<String, Traffic> counters,
-            Map<String, Optional<Instant>> unproven,
-            int backends) {}
+            Overview overview, ToIntFunction<String> micros, Map<String, Optional<Instant>> unproven, int backends) {}
 
     /**
      * Reads the incidents that were open when the last process ended. The other files are read when they are needed.
+     *
+     * @param totals supplies the requests that each service has had
      */
-    public HistoryStage(Path stateDirectory, String node, Supplier<Sample> samples, EventLog log, InstantSource clock) {
+    public HistoryStage(
+            Path stateDirectory,
+            String node,
+            Supplier<Sample> samples,
+            Supplier<Map<String, Traffic>> totals,
+            EventLog log,
+            InstantSource clock) {
         this.directory = stateDirectory.resolve("history");
         this.samples = samples;
+        this.totals = totals;
         this.clock = clock;
         Trouble damage = new Trouble(log);
         Consumer<String> damaged =
@@ -124,7 +133,8 @@ public final class HistoryStage implements Stage {
         worker.start();
     }
 
-    private Duration turn() {
+    /** Takes a sample if one is due, and returns the pause until the next turn. */
+    Duration turn() {
         if (!begun) {
             begun = true;
             clearUnfinished();
@@ -132,7 +142,13 @@ public final class HistoryStage implements Stage {
             return INTERVAL.dividedBy(2);
         }
         int quiet = quietTurns.incrementAndGet();
-        if (lastHealthySample.isPresent() && quiet > RESTING_INTERVALS && quiet % RESTING_INTERVALS != 0) {
+        if (quiet > RESTING_INTERVALS
+                && lastHealthySample
+                        .filter(last -> quiet % restingIntervals(last) != 0)
+                        .isPresent()) {
+            if (quiet % RESTING_INTERVALS == 0) {
+                countTraffic(totals.get(), clock.instant());
+            }
             skippedUntil = Optional.of(clock.instant());
             return INTERVAL;
         }
@@ -142,6 +158,10 @@ public final class HistoryStage implements Stage {
         // Sample the history less often when there are many backends, so that it stays cheap beside their health
         // checks.
         return INTERVAL.multipliedBy(Math.clamp(sample.backends() / BACKENDS_PER_INTERVAL, 1, MOST_INTERVALS));
+    }
+
+    private static int restingIntervals(Sample sample) {
+        return Math.clamp(sample.backends() / BACKENDS_PER_RESTING_INTERVAL, RESTING_INTERVALS, MOST_RESTING_INTERVALS);
     }
 
     /**
@@ -166,6 +186,7 @@ public final class HistoryStage implements Stage {
             Sample sample = samples.get();
             Instant now = clock.instant();
             take(sample, now);
+            countTraffic(totals.get(), now);
             disk.write(() -> write(
                     now,
                     uptimes.isAnotherDay(now)
@@ -195,7 +216,10 @@ public final class HistoryStage implements Stage {
         sample.unproven().forEach((backend, since) -> since.ifPresent(at -> down.putIfAbsent(backend, at)));
         unwritten.addAll(open.see(sample.overview().causes(), now));
         unwritten.subList(0, Math.max(0, unwritten.size() - MOST_UNWRITTEN)).clear();
-        traffic.see(sample.counters(), now);
+    }
+
+    private synchronized void countTraffic(Map<String, Traffic> counters, Instant now) {
+        traffic.see(counters, now);
     }
 
     private void write(Instant now, boolean all) throws IOException {

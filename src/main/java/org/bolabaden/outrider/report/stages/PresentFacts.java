@@ -107,12 +107,7 @@ final class PresentFacts {
         });
         Map<String, Integer> micros = new HashMap<>();
         plan.services().forEach((name, service) -> micros.put(name.value(), micros(service)));
-        return new HistoryStage.Sample(
-                overview(),
-                name -> micros.getOrDefault(name, 0),
-                stages.requests().traffic(),
-                unproven,
-                health.size());
+        return new HistoryStage.Sample(overview(), name -> micros.getOrDefault(name, 0), unproven, health.size());
     }
 
     private int micros(ServicePlan service) {

@@ -23,6 +23,7 @@ import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.cause.Condition;
 import org.bolabaden.outrider.support.files.DirectoryListing;
 import org.bolabaden.outrider.support.json.JsonRecords;
+import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventJson;
 import org.bolabaden.outrider.support.observe.EventLog;
 import org.bolabaden.outrider.support.observe.Traffic;
@@ -41,13 +42,15 @@ class HistoryStageTest {
     private Instant now = START;
     private Condition condition = Condition.WELL;
     private Traffic counted = Traffic.NONE;
+    private int backends = 1;
+    private int samples;
     private final EventLog log =
             new EventLog(new EventJson("node1"), () -> now, new PrintStream(OutputStream.nullOutputStream()));
     private HistoryStage history;
 
     @BeforeEach
     void start() {
-        history = new HistoryStage(state, "node1", this::sample, log, () -> now);
+        history = new HistoryStage(state, "node1", this::sample, () -> Map.of("www", counted), log, () -> now);
         history.look();
     }
 
@@ -57,6 +60,7 @@ class HistoryStageTest {
     }
 
     private HistoryStage.Sample sample() {
+        samples++;
         Cause down = new Cause(
                 "service",
                 "www",
@@ -76,9 +80,8 @@ class HistoryStageTest {
                         Map.of("www", condition),
                         Map.of()),
                 any -> 1_500,
-                Map.of("www", counted),
                 Map.of(),
-                1);
+                backends);
     }
 
     private void is(Condition so, int seconds) {
@@ -86,6 +89,16 @@ class HistoryStageTest {
         for (int i = 0; i < seconds; i += 2) {
             now = now.plusSeconds(2);
             history.look();
+        }
+    }
+
+    /** Takes the worker's turns at its own pace, beside a visitor who asks once a second. */
+    private void runs(Duration time) {
+        Instant end = now.plus(time);
+        while (now.isBefore(end)) {
+            Duration pause = history.turn();
+            now = now.plus(pause);
+            counted = counted.plus(new Traffic(pause.toSeconds(), 0, 0));
         }
     }
 
@@ -223,5 +236,23 @@ class HistoryStageTest {
                 .filteredOn(file -> file.getFileName().toString().startsWith("20"))
                 .hasSize(365);
         assertThat(files.before(20_370)).hasSize(1_000);
+    }
+
+    @Test
+    void aLargeFleetAtRestIsSeldomSampledAndLosesNeitherUptimeNorTraffic() {
+        backends = 1_000;
+        runs(Duration.ofMinutes(1));
+        samples = 0;
+
+        runs(Duration.ofMinutes(8));
+
+        assertThat(samples).isBetween(15, 20);
+        assertThat(history.traffic("www").orElseThrow().requests()).isBetween(50L, 70L);
+
+        condition = Condition.DOWN;
+        log.emit(Event.warn("backend_down"));
+        runs(Duration.ofMinutes(1));
+
+        assertThat(history.ofService("www").day().orElseThrow()).isBetween(89.0, 91.0);
     }
 }
