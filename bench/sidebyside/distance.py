@@ -24,7 +24,8 @@ HOW = (
     "does not have: HTTP/2 between two HAProxies, of which the owner's writes the PROXY header. A *new* visitor has never asked before, and a "
     f"*returning* one is the same visitor at least {PAUSE:g} s later. A page is one request and then thirty at once. nginx serves the files, "
     "and nghttpd answers the gRPC calls with a recorded message and its trailer. *Handshakes* are the connections that the PROXY hop opened "
-    "for each visitor. Both nodes, the relay and the visitors share the machine's processors."
+    "for each visitor. Each table has new nodes, because the visitors of all three would need more connections than HAProxy keeps. Both nodes, "
+    "the relay and the visitors share the machine's processors."
 )
 
 
@@ -83,22 +84,20 @@ def measure(scratch: str, artefact: str, most_visitors: int, say: Callable[[str]
         return "Left out: it takes root and ip to make network namespaces.\n"
     if not all(map(shutil.which, ["h2load", "nghttpd", str(installed.program("traefik")), str(installed.program("haproxy"))])):
         return "Left out: it takes h2load, nghttpd, and the proxies that `.ci/traefik 3.7.1` and `.ci/haproxy-versions` fetch.\n"
-    directory = os.path.join(scratch, "distance")
-    os.makedirs(directory)
     loads = [replace(load, visitors=min(load.visitors, most_visitors)) for load in LOADS]
+    sizes = {step.size for load in loads for step in load.steps}
     # Visitor 0 only waits for the routes.
-    visitor_count = 1 + len(ROUND_TRIPS) * sum(load.visitors for load in loads)
-    strangers = iter(range(1, visitor_count))
+    visitor_count = 1 + sum(load.visitors for load in loads)
     proxies = f"Traefik {installed.release('traefik')} and HAProxy {installed.release('haproxy')}"
     congestion_control = Path("/proc/sys/net/ipv4/tcp_congestion_control").read_text().strip()
     parts = [f"The proxies of this part are {proxies}. TCP's congestion control is {congestion_control}.\n"]
-    say(f"distance, {artefact}: two nodes are installed")
-    with fleet(directory, artefact, {step.size for load in loads for step in load.steps}, visitor_count) as nodes:
-        for round_trip in ROUND_TRIPS:
-            with nodes.link(round_trip):
-                nodes.await_routes()
-                say(f"distance: {round_trip} ms")
-                parts.append(_table(nodes, round_trip, loads, strangers))
+    for round_trip in ROUND_TRIPS:
+        say(f"distance, {artefact}: two nodes are installed, {round_trip} ms apart")
+        directory = os.path.join(scratch, f"distance{round_trip}")
+        os.makedirs(directory)
+        with fleet(directory, artefact, sizes, visitor_count) as nodes, nodes.link(round_trip):
+            nodes.await_routes()
+            parts.append(_table(nodes, round_trip, loads, iter(range(1, visitor_count))))
     return "\n".join(parts)
 
 
@@ -112,14 +111,17 @@ def _table(nodes: Fleet, round_trip: int, loads: list[Load], strangers: Iterator
         rows.append([f"{load.title} ({load.visitors}, {min(load.together, load.visitors)})", *new[load].cells(), *rounds[-1].cells()])
     routes, others = " / ".join(TITLES.values()), ["PROXY hop to hand-written", "handshakes"]
     head = [f"round trip of {round_trip} ms; median, ms (visitors, at once)", f"new: {routes}", *others, f"returning: {routes}", *others]
-    return f"{figures.table(head, rows)}\n{_remarks(rounds)}\n"
+    return f"{figures.table(head, rows)}\n{_remarks(rounds, nodes.hop_count('srv_icur'))}\n"
 
 
-def _remarks(rounds: list[Round]) -> str:
+def _remarks(rounds: list[Round], kept: int) -> str:
     failures = Counter(failure for one in rounds for failure in one.failures())
     failed = "; ".join(f"{count} ({failure})" for failure, count in failures.items()) or "none"
     past = sum(one.past_haproxy for one in rounds)
-    return f"Failed visits: {failed}. Requests of the PROXY hop that went past HAProxy: {past}. The machine's load was {os.getloadavg()[0]:.0f}."
+    return (
+        f"Failed visits: {failed}. Requests of the PROXY hop that went past HAProxy: {past}. "
+        f"Connections that HAProxy kept at the end: {kept:,}. The machine's load was {os.getloadavg()[0]:.0f}."
+    )
 
 
 def _round(nodes: Fleet, load: Load, crowd: list[int]) -> Round:
