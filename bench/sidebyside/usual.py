@@ -15,6 +15,8 @@ from .processes import cpu_seconds, rss_mib
 from .usualfleet import NODES, PROMETHEUS, UsualNode, fleet
 
 SIZES = [60, 1000]
+# The rarest job of an idle node, the reading of all routers, comes once in this time.
+WINDOW = 300
 SCRAPE_INTERVAL = 15
 # The health check of the service outrider in compose.yaml.
 HEALTH_CHECK, HEALTH_INTERVAL = ("status", "--live"), 10
