@@ -576,11 +576,10 @@
              young ones. The heap holds the largest registry beside a HAProxy; the young share is that of the start, then YoungHeap's.
              The clients of Redis, of mail and of OTLP have buffers and a Random in static fields; jose4j asks which algorithms
              there are. The JDK's cache of names reads how long it keeps them when its policy is initialised: Main says so, at run time.
-             A coarser index of the code's metadata makes the executable smaller; only stack walks read it. So does less padding between methods,
-             and leaving out the file system for ZIP archives.
+             A coarser index of the code's metadata makes the executable smaller; only stack walks read it. So does less padding between methods.
              The old generation is compacted in place, since a copy would double the memory of a large registry.
              The trace of an implicit exception, such as a null pointer, omits the inlined methods, which saves their metadata. -->
-        <quarkus.native.additional-build-args>-Os,-H:+UnlockExperimentalVMOptions,-H:InitialCollectionPolicy=BySpaceAndTime,-H:+CompactingOldGen,-H:CodeInfoIndexGranularity=2048,-H:CodeAlignment=4,-H:-AddAllFileSystemProviders,-H:+ReduceImplicitExceptionStackTraceInformation,-H:-UnlockExperimentalVMOptions,--enable-monitoring=threaddump,-R:MaxHeapSize=320m,-R:MaximumYoungGenerationSizePercent=3,-R:+ExitOnOutOfMemoryError,--initialize-at-run-time=sun.net.InetAddressCachePolicy,--initialize-at-run-time=io.vertx.redis.client,--initialize-at-run-time=io.vertx.ext.mail,--initialize-at-run-time=io.opentelemetry,--initialize-at-run-time=org.jose4j,--initialize-at-run-time=org.bolabaden.outrider.report.otlp</quarkus.native.additional-build-args>
+        <quarkus.native.additional-build-args>-Os,-H:+UnlockExperimentalVMOptions,-H:InitialCollectionPolicy=BySpaceAndTime,-H:+CompactingOldGen,-H:CodeInfoIndexGranularity=2048,-H:CodeAlignment=4,-H:+ReduceImplicitExceptionStackTraceInformation,-H:-UnlockExperimentalVMOptions,--enable-monitoring=threaddump,-R:MaxHeapSize=320m,-R:MaximumYoungGenerationSizePercent=3,-R:+ExitOnOutOfMemoryError,--initialize-at-run-time=sun.net.InetAddressCachePolicy,--initialize-at-run-time=io.vertx.redis.client,--initialize-at-run-time=io.vertx.ext.mail,--initialize-at-run-time=io.opentelemetry,--initialize-at-run-time=org.jose4j,--initialize-at-run-time=org.bolabaden.outrider.report.otlp</quarkus.native.additional-build-args>
       </properties>
     </profile>
     <profile>
