@@ -45,9 +45,8 @@ public final class HistoryStage implements Stage {
     private static final int MOST_UNWRITTEN = 5_000;
     private static final int BACKENDS_PER_INTERVAL = 500;
     private static final int MOST_INTERVALS = 15;
-    // While all is well and no event comes, a sample finds nothing new. So only every fourth is taken, and among many
-    // backends
-    // fewer. The pause stays below the longest gap that the uptime counts.
+    // While all is well and no event comes, a sample finds nothing new. So only every fourth is taken, or fewer among
+    // many backends. The pause stays below the longest gap that the uptime counts.
     private static final int RESTING_INTERVALS = 4;
     private static final int BACKENDS_PER_RESTING_INTERVAL = 64;
     private static final int MOST_RESTING_INTERVALS = 3 * RESTING_INTERVALS;
