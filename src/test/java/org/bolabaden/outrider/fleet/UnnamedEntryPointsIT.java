@@ -1,9 +1,16 @@
 package org.bolabaden.outrider.fleet;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.bolabaden.outrider.fleet.Reports.eventually;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -11,6 +18,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** watcher.yaml names no entry point, no API and no discovery, and Traefik's entry point for HTTPS leaves TLS to the routers. */
 class UnnamedEntryPointsIT {
+    private static final int USUAL_API_PORT = 8080;
+
     @TempDir
     static Path directory;
 
@@ -65,6 +74,31 @@ class UnnamedEntryPointsIT {
         assertThat(status("https://open.example.org/logo.png")).isEqualTo(200);
         assertThat(status("https://open.alder.example.org/")).isEqualTo(200);
         assertThat(status("http://open.example.org/")).isEqualTo(200);
+    }
+
+    @Test
+    void aTraefikThatStartsAfterOutriderIsLookedForEverySecondAndThenServesHttps() {
+        node.outrider().stop();
+        node.traefik().stop();
+        List<Instant> searches = new CopyOnWriteArrayList<>();
+        try (WebServer _ = node.serve(USUAL_API_PORT, (_, _) -> {
+            searches.add(Instant.now());
+            return HttpMessage.answer(404, Map.of(), "");
+        })) {
+            node.outrider().start();
+
+            eventually(() -> assertThat(pausesBetween(searches))
+                    .anyMatch(pause -> pause.toMillis() >= 1_000 && pause.toMillis() < 4_000));
+        } finally {
+            node.traefik().start();
+            stranger.awaitStatus(200, node, Sites.url("open"));
+        }
+    }
+
+    private static List<Duration> pausesBetween(List<Instant> times) {
+        return IntStream.range(1, times.size())
+                .mapToObj(at -> Duration.between(times.get(at - 1), times.get(at)))
+                .toList();
     }
 
     @Test

@@ -19,11 +19,12 @@ import org.bolabaden.outrider.config.registry.NodeSettings;
  * API's answer is used only if it shows such an entry point.
  */
 final class HttpsEntryPointSearch {
+    private final ApiHealth health = new ApiHealth(event -> {});
     private final TraefikReader reader;
     private boolean pending;
 
     HttpsEntryPointSearch(RouterWriter writer) {
-        this.reader = new TraefikReader(new ApiHealth(event -> {}), writer);
+        this.reader = new TraefikReader(health, writer);
     }
 
     /**
@@ -36,6 +37,7 @@ final class HttpsEntryPointSearch {
         if (!HttpsEntryPoint.isUnnamed(settings.traefik())
                 || TraefikApi.address(settings.traefik()).isPresent()
                 || !hasCertificates(settings)) {
+            health.clear();
             return known;
         }
         reader.read(settings, Optional.of(TraefikPoller.edge(now)), false);
@@ -50,6 +52,11 @@ final class HttpsEntryPointSearch {
     /** Returns true if the API is expected to answer in a moment. */
     boolean isPending() {
         return pending;
+    }
+
+    /** Returns true if the last search found no Traefik that answers, as while it starts. */
+    boolean isUnanswered() {
+        return health.isUnanswered();
     }
 
     private static boolean hasCertificates(NodeSettings settings) {

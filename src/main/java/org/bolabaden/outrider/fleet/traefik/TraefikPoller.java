@@ -26,9 +26,9 @@ import org.bolabaden.outrider.support.time.Deadline;
 /**
  * Follows the Traefik on this node on a thread of its own, and hands what it reads to the planner and to discovery.
  *
- * <p>Without discovery it reads every five seconds. With discovery it asks for the counts and for the routers in turn, each once a
- * second. It reads everything when one of these has changed, again two seconds later, and every ten seconds.
- * For a second after an event of Docker's it asks for the counts twenty times a second. While Traefik keeps
+ * <p>Without discovery it reads every five seconds, and every second while Traefik is silent. With discovery it asks for the counts and
+ * for the routers in turn, each once a second. It reads everything when one of these has changed, again two seconds later, and every
+ * ten seconds. For a second after an event of Docker's it asks for the counts twenty times a second. While Traefik keeps
  * connections waiting, the polls take their turns in its {@link EdgeBudget}.
  */
 public final class TraefikPoller implements Stage {
@@ -214,7 +214,7 @@ public final class TraefikPoller implements Stage {
             return BETWEEN_LOOKS;
         }
         // A silent Traefik is polled more often, because a restart takes only a second or two.
-        return health.isUnanswered() ? PACE : SLOW;
+        return health.isUnanswered() || httpsSearch.isUnanswered() ? PACE : SLOW;
     }
 
     private Duration fastTurn(Configuration now) {
