@@ -1,5 +1,7 @@
 package org.bolabaden.outrider.report.history;
 
+import static org.bolabaden.outrider.report.history.SamplingPace.INTERVAL;
+
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -38,18 +40,11 @@ import org.bolabaden.outrider.support.observe.Worker;
  * never wait for a write.
  */
 public final class HistoryStage implements Stage {
-    private static final Duration INTERVAL = Duration.ofSeconds(2);
+
     // A power cut loses at most this much of the uptime. Writing more often would wear an SD card for nothing.
     private static final Duration BETWEEN_WRITES = Duration.ofMinutes(5);
     static final long INCIDENT_BYTES = 2_000_000;
     private static final int MOST_UNWRITTEN = 5_000;
-    private static final int BACKENDS_PER_INTERVAL = 500;
-    private static final int MOST_INTERVALS = 15;
-    // While all is well and no event comes, a sample finds nothing new. So only every fourth is taken, or fewer among
-    // many backends. The pause stays below the longest gap that the uptime counts.
-    private static final int RESTING_INTERVALS = 4;
-    private static final int BACKENDS_PER_RESTING_INTERVAL = 64;
-    private static final int MOST_RESTING_INTERVALS = 3 * RESTING_INTERVALS;
     private static final String OPEN = "open.json";
 
     private final Path directory;
@@ -141,26 +136,20 @@ public final class HistoryStage implements Stage {
             return INTERVAL.dividedBy(2);
         }
         int quiet = quietTurns.incrementAndGet();
-        if (quiet > RESTING_INTERVALS
-                && lastHealthySample
-                        .filter(last -> quiet % restingIntervals(last) != 0)
-                        .isPresent()) {
-            if (quiet % RESTING_INTERVALS == 0) {
-                countTraffic(totals.get(), clock.instant());
-            }
-            skippedUntil = Optional.of(clock.instant());
-            return INTERVAL;
+        SamplingPace.Step step = lastHealthySample
+                .map(last -> SamplingPace.whileHealthy(quiet, last.backends()))
+                .orElse(SamplingPace.Step.SAMPLE);
+        if (step == SamplingPace.Step.SAMPLE) {
+            Sample sample = look();
+            lastHealthySample =
+                    Optional.of(sample).filter(seen -> seen.overview().causes().isEmpty());
+            return SamplingPace.afterSample(sample.backends());
         }
-        Sample sample = look();
-        lastHealthySample =
-                Optional.of(sample).filter(seen -> seen.overview().causes().isEmpty());
-        // Sample the history less often when there are many backends, so that it stays cheap beside their health
-        // checks.
-        return INTERVAL.multipliedBy(Math.clamp(sample.backends() / BACKENDS_PER_INTERVAL, 1, MOST_INTERVALS));
-    }
-
-    private static int restingIntervals(Sample sample) {
-        return Math.clamp(sample.backends() / BACKENDS_PER_RESTING_INTERVAL, RESTING_INTERVALS, MOST_RESTING_INTERVALS);
+        if (step == SamplingPace.Step.COUNT_TRAFFIC) {
+            countTraffic(totals.get(), clock.instant());
+        }
+        skippedUntil = Optional.of(clock.instant());
+        return INTERVAL;
     }
 
     /**
