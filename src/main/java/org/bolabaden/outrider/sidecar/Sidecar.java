@@ -19,7 +19,7 @@ import org.bolabaden.outrider.support.systemd.SystemdNotify;
 /** Starts the stages with Quarkus, and stops them with it. */
 @ApplicationScoped
 class Sidecar {
-    private final SidecarWiring wiring;
+    private final RunningStages running;
     private final PlanLoop planning;
     private final Stages stages;
     private final Vertx web;
@@ -38,7 +38,7 @@ class Sidecar {
             @Identifier(StageLoop.NAME) Vertx vertx,
             MeterRegistry meters,
             Listener listener) {
-        this.wiring = wiring;
+        this.running = wiring.running();
         this.planning = planning;
         this.stages = stages;
         this.web = web;
@@ -48,7 +48,7 @@ class Sidecar {
     }
 
     void start(@Observes StartupEvent event) throws IOException {
-        wiring.start(planning);
+        running.start(planning);
         try {
             listener.open();
         } catch (IOException refused) {
@@ -71,7 +71,7 @@ class Sidecar {
         agentCheck.ifPresent(AgentCheck::close);
         listener.close();
         planning.stop();
-        wiring.stop();
+        running.stop();
         vertx.close();
     }
 }

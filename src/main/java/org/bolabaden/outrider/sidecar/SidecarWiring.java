@@ -8,25 +8,18 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Singleton;
 import java.time.Clock;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Executors;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.apply.certificates.order.OrderStage;
 import org.bolabaden.outrider.apply.haproxy.EarlierRelease;
 import org.bolabaden.outrider.apply.haproxy.HaproxyStage;
-import org.bolabaden.outrider.apply.render.check.MissingPrograms;
 import org.bolabaden.outrider.config.distribution.editions.EditionStage;
 import org.bolabaden.outrider.config.registry.BackendId;
-import org.bolabaden.outrider.config.registry.Configuration;
-import org.bolabaden.outrider.config.registry.KnownNodes;
 import org.bolabaden.outrider.config.registry.NodeSettings;
 import org.bolabaden.outrider.config.registry.Stage;
 import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
@@ -59,38 +52,22 @@ import org.bolabaden.outrider.report.stages.TraefikSessions;
 import org.bolabaden.outrider.report.stages.UnrenderedServices;
 import org.bolabaden.outrider.report.statuspage.PublicListener;
 import org.bolabaden.outrider.report.traffic.RequestCounter;
-import org.bolabaden.outrider.support.cause.Cause;
-import org.bolabaden.outrider.support.cause.CauseSource;
 import org.bolabaden.outrider.support.names.HostResolver;
-import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventFile;
 import org.bolabaden.outrider.support.observe.EventJson;
 import org.bolabaden.outrider.support.observe.EventLog;
-import org.bolabaden.outrider.support.observe.Heartbeat;
 import org.bolabaden.outrider.support.observe.LibraryLog;
 import org.bolabaden.outrider.support.observe.MetricsWriter;
 import org.bolabaden.outrider.support.observe.SharedCollectors;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
 import org.eclipse.microprofile.reactive.messaging.spi.Connector;
 
-/** Makes the stages, group by group, connects the groups, and starts and stops them in order. It decides nothing. */
+/** Makes the stages, group by group, connects the groups, and puts them in order for {@link RunningStages}. It decides nothing. */
 @ApplicationScoped
 class SidecarWiring {
     private final Stages stages;
-    /**
-     * All stages, in the order in which they start. They stop in reverse, so each stage comes after those that it needs
-     * until it stops.
-     */
-    private final List<Stage> all = new ArrayList<>();
-
     private final CheckStages checks;
-    private final Notifications notifications;
-
-    // The configuration that the stages got last, guarded by this object's lock.
-    private Optional<Configuration> followed = Optional.empty();
-
-    private final AtomicBoolean plannedAsRemoved = new AtomicBoolean();
-    private final AtomicReference<KnownNodes> judgedBy = new AtomicReference<>(KnownNodes.NONE);
+    private final RunningStages running;
 
     private volatile List<MetricsWriter.Source> series = List.of();
 
@@ -110,15 +87,17 @@ class SidecarWiring {
         EventLog events = new EventLog(new EventJson(node), clock, System.out, file(settings.events()));
         LibraryLog.replaceStandardError(events);
         // Notifications come first, so that they also report the faults that the start finds.
-        notifications = new Notifications(node, new MessageSender(vertx), clock, events, new DeliveryCounts(meters));
+        Notifications notifications =
+                new Notifications(node, new MessageSender(vertx), clock, events, new DeliveryCounts(meters));
         notifications.follow(settings.receivers());
+        running = new RunningStages(this::stages, notifications);
         Optional<OtlpExport> otlp =
                 OtlpExport.start(settings, version, events, new OtlpExport.Series(prometheus, this::series), clock);
         boolean upgraded = EarlierRelease.ranHere(settings.stateDir());
 
         StageContext context = new StageContext(settings, clock, events, meters, vertx, readers);
         ConfigurationStages configuration = ConfigurationStages.of(
-                context, launch, read, new RoutingStage.Followers(this::follow, this::publishSoon, this::checkSoon));
+                context, launch, read, new RoutingStage.Followers(running::follow, this::publishSoon, this::checkSoon));
         PlannerThread planner = new PlannerThread(events);
         LatestPlan planned = new LatestPlan();
         checks = CheckStages.of(context, configuration, this::onVerdict);
@@ -174,15 +153,15 @@ class SidecarWiring {
                         events,
                         clock),
                 otlp,
-                this::causes,
+                running::causes,
                 this::series,
-                this::heartbeats);
+                running::heartbeats);
         connect();
 
         prometheus.sample(StageMetrics.sampled(stages, proxies.traefikMetrics(), certificates.orders(), meters));
         StageMetrics.register(stages, checks.engine(), meters);
         series = StageMetrics.series(stages, proxies.traefikMetrics());
-        listInOrder(context, configuration.poller(), proxies.feedback(), certificates.orders());
+        running.addAll(inOrder(context, configuration.poller(), proxies.feedback(), certificates.orders()));
     }
 
     private EditionStage editions(
@@ -193,7 +172,7 @@ class SidecarWiring {
                 configuration.registry(),
                 configuration.distribution()::isByPeers,
                 new SealedFetch(context.vertx(), peers, configuration::settings),
-                this::reloadAfter,
+                running::reloadAfter,
                 context.events());
     }
 
@@ -233,7 +212,7 @@ class SidecarWiring {
     private void connect() {
         PeerStage peers = stages.peers();
         RoutingStage discovery = stages.discovery();
-        stages.distribution().connect(() -> reload(false));
+        stages.distribution().connect(() -> running.reload(false));
         peers.connect(
                 stages.planner()::replan,
                 () -> {
@@ -246,29 +225,13 @@ class SidecarWiring {
                 service -> stages.primaries().offeredAt(service, stages.services()));
         peers.watchDrains(stages.drains()::inForce);
         stages.records().watchEdge(stages::deadEdge);
-        peers.connectRegistry(stages.editions()::edition, this::followMembership);
+        peers.connectRegistry(stages.editions()::edition, running::followMembership);
     }
 
-    private void followMembership() {
-        boolean removed = stages.peers().membership().isRemoved();
-        if (plannedAsRemoved.getAndSet(removed) != removed) {
-            stages.planner().replan();
-        }
-        reconsiderHold();
-    }
-
-    /** Judges held files again if more is known of the nodes, as when one of them has got the address that the files give it. */
-    private void reconsiderHold() {
-        if (stages.registry().isHeld()) {
-            KnownNodes known = stages.peers().membership().known();
-            if (!known.equals(judgedBy.getAndSet(known))) {
-                reload(false);
-            }
-        }
-    }
-
-    private void listInOrder(StageContext context, TraefikPoller poller, HaproxyFeedback feedback, OrderStage orders) {
-        all.addAll(List.of(new YoungHeap(), stages.proxyFiles()));
+    /** Returns all stages in the order in which they start. They stop in reverse, so each comes after those that it needs until it stops. */
+    private List<Stage> inOrder(
+            StageContext context, TraefikPoller poller, HaproxyFeedback feedback, OrderStage orders) {
+        List<Stage> all = new ArrayList<>(List.of(new YoungHeap(), stages.proxyFiles()));
         stages.haproxy().ifPresent(all::add);
         all.addAll(List.of(stages.outputs(), checks.health(), stages.healthEvents(), stages.primaries(), feedback));
         all.addAll(List.of(checks.recent(), checks.replicas(), checks.engine(), checks.watch(), checks.witnesses()));
@@ -286,6 +249,7 @@ class SidecarWiring {
         all.add(new SecretFileWarnings(context.stateDirectory(), context.events()));
         all.addAll(List.of(registryWatcher(), stages.history(), Chore.releasePages(context.vertx())));
         all.add(new PublicListener(context.readers(), stages.history(), context.events()));
+        return all;
     }
 
     private FrontDoorStage frontDoor(
@@ -322,7 +286,7 @@ class SidecarWiring {
                                 stages.registry().watched().stream(),
                                 stages.outputs().templates(stages.settings()))
                         .collect(Collectors.toSet()),
-                this::onFilesChanged,
+                running::onFilesChanged,
                 stages.distribution()::settleTime,
                 stages.events());
     }
@@ -331,63 +295,8 @@ class SidecarWiring {
         return wanted.file().map(path -> new EventFile(path, wanted.maxSize(), wanted.keep()));
     }
 
-    /** Starts the stages, and has the first plan made. */
-    synchronized void start(PlanLoop planning) {
-        planning.start();
-        Configuration running = stages.running();
-        followed = Optional.of(running);
-        EarlierRelease.mark(running.settings().stateDir());
-        all.forEach(stage -> {
-            stage.start();
-            stage.configure(running);
-        });
-        stages.planner().replan();
-        MissingPrograms.of(running.settings().templates(), System.getenv().getOrDefault("PATH", ""))
-                .forEach(line ->
-                        stages.events().emit(Event.warn("program_missing").reason(line)));
-        stages.events().emit(Event.info("started").reason(running.registry() + ", configuration loaded"));
-    }
-
-    /** Stops the stages. The proxies keep their last state. */
-    void stop() {
-        stages.events().emit(Event.info("stopping").reason("the proxies keep their last state"));
-        all.reversed().forEach(Stage::close);
-        notifications.close();
-        stages.otlp().ifPresent(OtlpExport::close);
-        stages.events().close();
-    }
-
-    /**
-     * Reads the user's files again, and configures every stage with them.
-     *
-     * @param force accepts the files even if they remove most of the running services
-     * @return whether the configuration has changed
-     */
-    synchronized boolean reload(boolean force) {
-        boolean changed = stages.registry().reload(force).isPresent();
-        if (changed) {
-            stages.discovery().decideNow();
-            follow();
-            notifications.configure(stages.running());
-        }
-        return changed;
-    }
-
-    /** Writes files and loads them under one lock, so that no load sees only some of them. {@code write} returns whether to force the load. */
-    private synchronized void reloadAfter(BooleanSupplier write) {
-        reload(write.getAsBoolean());
-    }
-
-    /** Gives the stages the running configuration if it has changed, and has a plan made of the last routing decision. */
-    private synchronized void follow() {
-        Configuration running = stages.running();
-        if (!followed.equals(Optional.of(running))) {
-            followed = Optional.of(running);
-            all.forEach(stage -> stage.configure(running));
-            publishSoon();
-        }
-        stages.planner().replan();
-        stages.certificates().orderer().changed();
+    RunningStages running() {
+        return running;
     }
 
     private void publishSoon() {
@@ -396,15 +305,6 @@ class SidecarWiring {
 
     private void checkSoon(BackendId backend) {
         checks.engine().probeSoon(backend);
-    }
-
-    private void onFilesChanged() {
-        stages.distribution().reconsider();
-        stages.editions().reconsider();
-        if (!reload(false)) {
-            // A template may have changed. A new configuration needs no hint, since its plan has the files rendered.
-            stages.outputs().look();
-        }
     }
 
     private void onVerdict(VerdictChange change) {
@@ -425,23 +325,10 @@ class SidecarWiring {
     @Produces
     @Singleton
     OperatorActions operator() {
-        return new OperatorActions(stages, this::reload);
+        return new OperatorActions(stages, running::reload);
     }
 
     private List<MetricsWriter.Source> series() {
         return series;
-    }
-
-    /** Returns the faults that the stages report as a {@link CauseSource}. */
-    private List<Cause> causes(Instant now) {
-        return all.stream()
-                .flatMap(stage -> stage instanceof CauseSource source ? source.causes(now).stream() : Stream.empty())
-                .toList();
-    }
-
-    /** Returns the heartbeat of each thread of the stages. */
-    private Stream<Heartbeat> heartbeats() {
-        return Stream.concat(
-                Stream.of(stages.planner().heartbeat()), all.stream().flatMap(Stage::heartbeats));
     }
 }

@@ -181,7 +181,7 @@ public final class SimulatedSidecar {
         };
     }
 
-    /** Begins the work, in the order of {@code SidecarWiring.start}. */
+    /** Begins the work, in the order of {@code RunningStages.start}. */
     public void start() {
         probes.start(board);
         board.replace(running().registry().backends());
@@ -198,7 +198,7 @@ public final class SimulatedSidecar {
         peers.follow(running());
     }
 
-    /** Ends the work as {@code SidecarWiring.stop} does. */
+    /** Ends the work as {@code RunningStages.stop} does. */
     public void stop() {
         stopped = true;
         probes.stop();
