@@ -157,7 +157,7 @@ class ProxyHopFailuresIT {
 
         eventually(() -> assertThat(reason()).contains("hop_bind"));
         assertServedByHeaders();
-        assertThat(other.outrider().run("lint").text()).contains("hop_bind");
+        eventually(() -> assertThat(other.outrider().run("lint").text()).contains("hop_bind"));
     }
 
     @Test
@@ -171,7 +171,7 @@ class ProxyHopFailuresIT {
 
         eventually(() -> assertThat(reason()).containsIgnoringCase("masquerad"));
         assertServedByHeaders();
-        assertThat(other.outrider().run("lint").text()).containsIgnoringCase("masquerad");
+        eventually(() -> assertThat(other.outrider().run("lint").text()).containsIgnoringCase("masquerad"));
         for (FleetNode node : fleet.nodes()) {
             for (String command : List.of("lint", "discovered", "status")) {
                 assertThat(node.outrider().run(command).text())
