@@ -39,6 +39,15 @@ class ExcusesTest {
     }
 
     @Test
+    void aStartingTraefikMayRedirectOnlyPlainHttp() {
+        of(new Request(2_100, 5, "http://example.org/site", ADDRESS, 0, "301"))
+                .lostNothingButAtTheEdgeOf(RESTARTED, "site");
+
+        assertThatThrownBy(() -> of(at(2_100, "301")).lostNothingButAtTheEdgeOf(RESTARTED, "site"))
+                .isInstanceOf(AssertionError.class);
+    }
+
+    @Test
     void aSlowVerdictDoesNotLengthenTheExcuseForASilentNode() {
         of(at(4_000, "cut:SocketTimeoutException")).lostNothingButWhatWasHandedOn("site");
 

@@ -92,7 +92,7 @@ public record Outcome(
 
     /**
      * Like {@link #lostNothingOf}, but excuses a Traefik that has just started, until it has served that URL once. Traefik listens
-     * before it has read its files, and answers with 404 or its default certificate meanwhile.
+     * before it has read its files, and answers with 404, its entry point's redirection or its default certificate meanwhile.
      */
     public Outcome lostNothingButAtTheEdgeOf(VisitedEdge started, String... sites) {
         long since = started.traefikSince();
@@ -126,8 +126,14 @@ public record Outcome(
         return visit.address().equals(started.address())
                 && visit.began() >= since
                 && visit.began() <= since + EDGE_MILLIS
-                && (visit.outcome().equals("404") || visit.outcome().startsWith("cut"))
+                && isAnswerWithoutFiles(visit)
                 && visits.stream().noneMatch(earlier -> earlier.began() >= since && wasServedBefore(earlier, visit));
+    }
+
+    private static boolean isAnswerWithoutFiles(Request visit) {
+        return visit.outcome().equals("404")
+                || visit.outcome().startsWith("cut")
+                || (visit.outcome().equals("301") && visit.asked().startsWith("http://"));
     }
 
     private static boolean wasServedBefore(Request earlier, Request visit) {
