@@ -11,14 +11,14 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.bolabaden.outrider.support.process.Programs;
 
 /** The machine's own Chromium without a window, driven by Playwright. */
 final class Chromium implements AutoCloseable {
-    /** Preferred to the full browser, which has the same engine but also draws a toolbar for each window. */
-    private static final Path HEADLESS_SHELL = Path.of("/usr/bin/chromium-headless-shell");
-
-    private static final Path PROGRAM =
-            Files.isExecutable(HEADLESS_SHELL) ? HEADLESS_SHELL : Path.of("/usr/bin/chromium");
+    /** The headless shell is preferred to the full browser, which has the same engine but also draws a toolbar for each window. */
+    private static final Path PROGRAM = Programs.find("chromium-headless-shell")
+            .or(() -> Programs.find("chromium"))
+            .orElse(Path.of("chromium-headless-shell"));
 
     static final int DESK = 1280;
     static final int PHONE = 390;

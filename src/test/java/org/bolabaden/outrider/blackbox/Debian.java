@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import org.bolabaden.outrider.support.process.Programs;
 
 /**
  * Provides a minimal Debian root, made once by debootstrap and cached, and runs programs to completion. A missing
@@ -26,10 +27,7 @@ public final class Debian {
 
     /** Skips the test unless the program is there. */
     public static void need(String program, String debianPackage) {
-        boolean there = Optional.ofNullable(System.getenv("PATH")).stream()
-                .flatMap(path -> java.util.stream.Stream.of((path + ":/usr/sbin:/sbin").split(":", -1)))
-                .anyMatch(directory -> Files.isExecutable(Path.of(directory, program)));
-        require(there, program + " is absent: install the Debian package " + debianPackage);
+        Programs.need(program, debianPackage);
     }
 
     public static void needRoot() {
@@ -82,7 +80,15 @@ public final class Debian {
     private static void make(Path root) throws IOException {
         Path unfinished = root.resolveSibling(
                 root.getFileName() + "." + ProcessHandle.current().pid());
-        Ended ended = run(300, "debootstrap", "--variant=minbase", "bookworm", unfinished.toString());
+        // debootstrap uses the programs of its own package's dependencies, and those of the new root.
+        Ended ended = run(
+                300,
+                "env",
+                "PATH=" + Programs.DEBIAN_PATH,
+                "debootstrap",
+                "--variant=minbase",
+                "bookworm",
+                unfinished.toString());
         require(ended.exit() == 0, "debootstrap cannot reach a Debian mirror: " + last(ended.said()));
         Files.move(unfinished, root);
     }
@@ -109,7 +115,7 @@ public final class Debian {
                     .redirectInput(
                             ProcessBuilder.Redirect.from(Path.of("/dev/null").toFile()))
                     .redirectOutput(output.toFile());
-            builder.environment().merge("PATH", "/usr/sbin:/sbin", (path, more) -> path + ":" + more);
+            builder.environment().put("PATH", Programs.path());
             Process process = builder.start();
             if (!process.waitFor(seconds, TimeUnit.SECONDS)) {
                 process.descendants().forEach(ProcessHandle::destroyForcibly);

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
+import org.bolabaden.outrider.support.process.Programs;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -47,7 +48,8 @@ class DebianPackageIT {
 
     private String inside(String command) {
         // A namespace of its own for what is mounted there, which ends with the command.
-        String there = "mount -t proc proc " + root + "/proc && exec chroot " + root + " sh -ec \"$0\"";
+        String there = "mount -t proc proc " + root + "/proc && exec chroot " + root + " /usr/bin/env PATH="
+                + Programs.DEBIAN_PATH + " sh -ec \"$0\"";
         return Debian.succeed(120, "unshare", "--mount", "sh", "-ec", there, command);
     }
 

@@ -11,9 +11,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
+import org.bolabaden.outrider.support.process.Programs;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -99,8 +99,7 @@ class PeerStoreIT {
     }
 
     private static boolean isInstalled(String program) {
-        return List.of("/usr/bin", "/usr/sbin", "/usr/local/bin").stream()
-                .anyMatch(path -> Files.isExecutable(Path.of(path, program)));
+        return Programs.find(program).isPresent();
     }
 
     private void startStore(Engine engine) throws IOException {

@@ -4,33 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.Assumptions;
+import org.bolabaden.outrider.support.process.Programs;
 
 /** Runs promtool, from Debian's package {@code prometheus}. */
 final class Promtool {
     private Promtool() {}
 
-    /** Returns the executable. If it is missing, the test is skipped, or fails with CI=true. */
-    private static Path program() {
-        Path found = Stream.of(System.getenv("PATH").split(":"))
-                .map(directory -> Path.of(directory, "promtool"))
-                .filter(Files::isExecutable)
-                .findFirst()
-                .orElse(null);
-        if (found == null && "true".equals(System.getenv("CI"))) {
-            throw new IllegalStateException("promtool is absent: install the package prometheus");
-        }
-        Assumptions.assumeTrue(found != null, "promtool is absent: install the package prometheus");
-        return found;
-    }
-
     /** Asserts that {@code promtool check metrics} succeeds without output. */
     static void acceptsWithoutAWord(String metrics) {
         try {
-            Process judge = new ProcessBuilder(program().toString(), "check", "metrics")
+            Process judge = new ProcessBuilder(
+                            Programs.need("promtool", "prometheus").toString(), "check", "metrics")
                     .redirectErrorStream(true)
                     .start();
             Thread.ofVirtual().start(() -> feed(judge, metrics));

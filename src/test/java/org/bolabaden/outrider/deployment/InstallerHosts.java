@@ -11,6 +11,7 @@ import org.awaitility.core.ThrowingRunnable;
 import org.bolabaden.outrider.blackbox.Artefact;
 import org.bolabaden.outrider.blackbox.Debian;
 import org.bolabaden.outrider.blackbox.Namespaces;
+import org.bolabaden.outrider.support.process.Programs;
 
 /**
  * Hosts on which the installer's scripts run as root and without {@code --root}. Each has its own network, processes, {@code /etc},
@@ -49,7 +50,7 @@ final class InstallerHosts implements AutoCloseable {
                     "env",
                     "-i",
                     "--default-signal",
-                    "PATH=/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin",
+                    "PATH=/usr/local/bin:" + Programs.pathOfHosts(),
                     "bash",
                     "-ec",
                     script);

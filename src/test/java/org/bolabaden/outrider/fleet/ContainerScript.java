@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.bolabaden.outrider.support.process.Programs;
 
 /**
  * Turns a service of compose.yaml into a command that does what Docker would do, and then becomes the service's program.
@@ -24,7 +25,7 @@ final class ContainerScript {
     /** The container's root is mounted over this directory. It exists wherever a fleet runs, and no mount needs its files. */
     private static final String ROOT = "/run/netns";
 
-    private static final String PATH = "/opt/bin:/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
+    private static final String PATH = "/opt/bin:" + Programs.pathOfHosts();
 
     private static final Set<String> APPLIED = Set.of(
             ("cap_add cap_drop command dns dns_opt dns_search entrypoint environment extra_hosts group_add mem_limit"
@@ -180,6 +181,7 @@ final class ContainerScript {
         image.files().stream()
                 .filter(path -> !path.startsWith("/usr") && Files.exists(path))
                 .forEach(path -> lines.add(call("bind", path.toString(), path.toString(), "ro")));
+        Programs.listed().ifPresent(links -> lines.add(call("bind", links, links, "ro")));
         image.onPath().forEach(program -> lines.add("ln -s " + quoted(program.toString()) + " \"$root\"/opt/bin/"));
     }
 

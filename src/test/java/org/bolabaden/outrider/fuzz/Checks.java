@@ -14,6 +14,7 @@ import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.load.GeneratedRegistries;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.support.process.Commands;
+import org.bolabaden.outrider.support.process.Programs;
 
 /** Renders what was accepted by the built-in templates, and has a real HAProxy read a part of it. */
 public final class Checks {
@@ -64,7 +65,7 @@ public final class Checks {
         Files.copy(AUTH_SCRIPT, directory.resolve(AUTH_SCRIPT.getFileName()), StandardCopyOption.REPLACE_EXISTING);
         Commands.Result result = commands.run(
                 List.of("haproxy", "-c", "-f", tcpFile.toString(), "-f", httpFile.toString()),
-                Map.of("PATH", System.getenv("PATH") + ":/usr/sbin"),
+                Map.of("PATH", Programs.path()),
                 Duration.ofSeconds(30));
         if (!(result instanceof Commands.Result.Ended ended) || ended.exit() != 0) {
             throw new IllegalStateException("HAProxy refuses what was accepted: " + result);

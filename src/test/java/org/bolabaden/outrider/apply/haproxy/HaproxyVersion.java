@@ -4,6 +4,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import org.bolabaden.outrider.support.process.Programs;
 import org.junit.jupiter.api.Assumptions;
 
 /**
@@ -34,7 +35,7 @@ public enum HaproxyVersion {
 
     private List<Path> candidates() {
         Path cached = cache().resolve(number).resolve("haproxy");
-        return this == V2_6 ? List.of(cached, Path.of("/usr/sbin/haproxy")) : List.of(cached);
+        return this == V2_6 ? List.of(cached, Programs.find("haproxy").orElse(cached)) : List.of(cached);
     }
 
     private static Path cache() {
