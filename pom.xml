@@ -38,6 +38,7 @@
     <compiler-plugin.version>3.15.0</compiler-plugin.version>
     <surefire.version>3.5.4</surefire.version>
     <enforcer.version>3.6.2</enforcer.version>
+    <antrun.version>3.2.0</antrun.version>
     <cyclonedx.version>2.9.1</cyclonedx.version>
     <jdeb.version>1.14</jdeb.version>
     <spotless.version>3.1.0</spotless.version>
@@ -461,6 +462,7 @@
                 </requireMavenVersion>
                 <requireJavaVersion>
                   <version>[25,)</version>
+                  <message>Outrider needs a JDK 25, and this is ${java.version}. Set JAVA_HOME to a JDK 25, or run ./verify, which finds or fetches one.</message>
                 </requireJavaVersion>
                 <banDuplicatePomDependencyVersions/>
                 <requireReleaseDeps>
@@ -537,6 +539,63 @@
   </build>
 
   <profiles>
+    <profile>
+      <!-- Unless -Dtest names others, only the unit tests run that are quick and need nothing but a JDK. -->
+      <id>quick</id>
+      <activation>
+        <property>
+          <name>!test</name>
+        </property>
+      </activation>
+      <properties>
+        <outrider.test.left-out>slow,untimed</outrider.test.left-out>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <configuration>
+              <excludedGroups>${outrider.test.left-out}</excludedGroups>
+              <!-- These tests compute rather than wait, and each process has to warm up. -->
+              <forkCount>2</forkCount>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <!-- Names what the profile above has left out. A build without tests does not fetch this plugin. -->
+      <id>name-what-is-left-out</id>
+      <activation>
+        <property>
+          <name>!maven.test.skip</name>
+        </property>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-antrun-plugin</artifactId>
+            <version>${antrun.version}</version>
+            <executions>
+              <execution>
+                <id>left-out</id>
+                <phase>test</phase>
+                <goals>
+                  <goal>run</goal>
+                </goals>
+                <configuration>
+                  <skip>${skipTests}</skip>
+                  <target if="outrider.test.left-out" unless="skipUnitTests">
+                    <echo level="info">Left out: the unit tests tagged "slow" (they start HAProxy, Redis and other programs) or "untimed" (simulations).</echo>
+                    <echo level="info">"./mvnw test" also runs no black-box test (*IT). ./verify --all installs the programs and runs them all.</echo>
+                  </target>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
     <profile>
       <!-- ./verify compiles here for static analysis, while tests use the classes in target/. -->
       <id>analysis-apart</id>

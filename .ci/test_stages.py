@@ -74,3 +74,18 @@ class Skipped(unittest.TestCase):
     def test_what_an_earlier_run_skipped_is_not_named(self):
         stages = "{ (stage unit skip); stage unit true; } >/dev/null"
         self.assertEqual(printed(f"{self.SKIP}{stages}; print_skipped"), ["verify: no test was skipped"])
+
+
+class Count(unittest.TestCase):
+    # Prints Surefire's totals for RUN FAILED SKIPPED, and fails as Maven does.
+    TESTS = 'tests() { echo "[INFO] Tests run: $1, Failures: 0, Errors: $2, Skipped: $3"; [ $2 = 0 ]; }; '
+
+    def last_line(self, stages):
+        return printed(f"{self.TESTS}{stages}; print_summary")[-1]
+
+    def test_the_summary_ends_with_the_tests_of_all_stages(self):
+        self.assertEqual(self.last_line("stage unit tests 10 2 1; stage jvm tests 5 0 0"), "verify: 12 passed, 2 failed, 1 skipped")
+
+    def test_a_second_try_decides_and_counts_no_test_twice(self):
+        stages = "stage unit tests 5 1 0; attempt native tests 10 3 0 || second_try native tests 4 1 0"
+        self.assertEqual(self.last_line(stages), "verify: 13 passed, 2 failed, 0 skipped")

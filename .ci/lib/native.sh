@@ -1,4 +1,4 @@
-# Sourced by the scripts: finds a native-image and the JDK to use with it, or prepares both with this project's native kit.
+# Sourced by the scripts: finds a native-image and the JDK to use with it, or prepares both with a kit that the machine provides.
 # shellcheck shell=bash
 
 NATIVE_KIT=${XDG_CACHE_HOME:-$HOME/.cache}/native-kit
@@ -24,16 +24,15 @@ with_graalvm() { # GRAALVM_HOME COMMAND...
     GRAALVM_HOME=$home JAVA_HOME=$jdk NI_RAM_PERCENT=${NI_RAM_PERCENT:-25} "$@"
 }
 
-# The kit beside the checkout assembles a native-image from Maven Central and Debian, where no GraalVM or Mandrel can be had.
+# OUTRIDER_NATIVE_KIT_SETUP names a script that assembles a native-image in a directory, where no GraalVM or Mandrel can be had.
 prepare_native_kit() {
-    local tools setup=../shared/native-kit/setup.sh
-    if [ ! -x $setup ]; then return; fi
+    local tools
     mkdir -p "${NATIVE_KIT%/*}"
     tools=$(mktemp -d)
     # The kit calls `mvn`. Point that at ./mvnw, so that Maven need not be installed.
     printf '#!/bin/sh\nexec "%s/mvnw" "$@"\n' "$PWD" >"$tools/mvn"
     chmod +x "$tools/mvn"
-    JDK25=$(find_jdk javac) PATH=$tools:$PATH $setup "$NATIVE_KIT" || return
+    JDK25=$(find_jdk javac) PATH=$tools:$PATH "$OUTRIDER_NATIVE_KIT_SETUP" "$NATIVE_KIT" || return
     rm -r "$tools"
     fit_kit_to_jdk
 }

@@ -5,21 +5,27 @@ summary=()
 second_tries=()
 skipped=()
 failed=no
+# With "yes", a stage shows nothing of its log but the errors.
+quiet=no
+tests_run=0 tests_failed=0 tests_skipped=0
 declare -A begun=()
 
 # Runs a stage and notes how it ended; fails when it does.
 attempt() { # NAME COMMAND...
     local name=$1 log=target/verify-$1.log began=$SECONDS outcome=passed took totals flake test
     shift
-    say "$name: $*"
+    if [ "$1" != await ]; then say "$name: runs, see $log"; fi
     mkdir -p target
     if [ "$1" != await ]; then : >"$(skipped_file "$name")"; fi
-    OUTRIDER_SKIPPED=$(skipped_file "$name") "$@" </dev/null 2>&1 | tee "$log" || outcome=FAILED
+    OUTRIDER_SKIPPED=$(skipped_file "$name") "$@" </dev/null 2>&1 | keep_log "$log" || outcome=FAILED
+    if [ $outcome = FAILED ] && [ $quiet = yes ]; then print_errors "$log"; fi
     took="in $((SECONDS - began)) s"
     if [ "$1" = await ]; then took="in $(cut -d' ' -f2 "target/.verify-$name.end") s, $((SECONDS - began)) s of them awaited"; fi
     summary+=("$(printf '%-10s %s %s' "$name" $outcome "$took")")
     # Collect the totals of Surefire and Failsafe. The pattern skips the lines of single classes, which have "Time elapsed".
+    failed_before=$tests_failed
     while IFS= read -r totals; do
+        count_tests "$totals"
         summary+=("           $totals")
     done < <(sed -n 's/^\[[A-Z]*\] *\(Tests run: [^T]*\)$/\1/p' "$log")
     while IFS= read -r flake; do
@@ -29,6 +35,20 @@ attempt() { # NAME COMMAND...
         skipped+=("$name: $test")
     done < <(sort -u "$(skipped_file "$name")")
     [ $outcome = passed ]
+}
+
+keep_log() { # FILE
+    if [ $quiet = yes ]; then cat >"$1"; else tee "$1"; fi
+}
+
+print_errors() { # LOG
+    if grep -q '^\[ERROR\]' "$1"; then grep -m 40 -A 10 '^\[ERROR\]' "$1"; else tail -n 40 "$1"; fi
+}
+
+count_tests() { # "Tests run: 12, Failures: 0, Errors: 0, Skipped: 0"
+    local run failures errors left_out
+    read -r run failures errors left_out _ <<<"${1//[^0-9]/ }"
+    tests_run=$((tests_run + run)) tests_failed=$((tests_failed + failures + errors)) tests_skipped=$((tests_skipped + left_out))
 }
 
 # The tests append a line to this file for each test that they skip (SkippedTests.java).
@@ -55,6 +75,39 @@ print_second_tries() {
 # Like attempt, but a failure makes the whole run fail.
 stage() { # NAME COMMAND...
     attempt "$@" || failed=yes
+}
+
+# Repeats the attempt that has just failed, or a part of it. This run decides, and its tests are not counted twice.
+second_try() { # NAME COMMAND...
+    local run=$tests_run left_out=$tests_skipped
+    second_tries+=("$1: $(failed_tests "$1")")
+    mv "target/verify-$1.log" "target/verify-$1.first-try.log"
+    tests_failed=$failed_before
+    stage "$@"
+    tests_run=$run tests_skipped=$left_out
+}
+
+# The tests that failed in the last run of that stage, on one line.
+failed_tests() { # NAME
+    sed -nE 's/^\[ERROR\] ([a-z0-9]+\.)+([A-Z][A-Za-z0-9$.]*).*<<< (FAILURE|ERROR)!$/\2/p' "target/verify-$1.log" |
+        sort -u | paste -sd' ' | sed 's/^$/the whole stage/'
+}
+
+print_summary() {
+    printf '\n'
+    printf 'verify: %s\n' "${summary[@]}"
+    print_skipped
+    print_second_tries
+    if [ $failed = no ]; then echo "verify: all stages passed in $SECONDS s"; else echo "verify: FAILED after $SECONDS s"; fi
+    if [ $tests_run -gt 0 ]; then
+        echo "verify: $((tests_run - tests_failed - tests_skipped)) passed, $tests_failed failed, $tests_skipped skipped"
+    fi
+}
+
+stop_if_failed() {
+    if [ $failed = no ]; then return; fi
+    print_summary
+    exit 1
 }
 
 # Starts a command in the background; `stage NAME await NAME` waits for it. It gets its own process group, so that end_what_runs can stop it
@@ -84,6 +137,10 @@ when_idle() ( # COMMAND...
 
 await() { # NAME
     tail -n +1 -s 0.2 --pid="${begun[$1]}" -f "target/verify-$1.meanwhile.log"
+    has_passed "$1"
+}
+
+has_passed() { # NAME of a stage that was begun and has ended
     grep -q '^0 ' "target/.verify-$1.end"
 }
 

@@ -1,4 +1,4 @@
-# Runs ./verify for every change, and before a release.
+# Runs ./verify and then the rest of the tests for every change, and before a release.
 name: verify
 on:
   push:
@@ -32,7 +32,7 @@ jobs:
         with:
           distribution: mandrel
           java-version: "25"
-      - run: ./verify
+      - run: .ci/run
         env:
           HOME: /root  # the scripts fill the cache below HOME, and Java looks below root's own directory
           LANG: C.UTF-8

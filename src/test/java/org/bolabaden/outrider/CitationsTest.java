@@ -23,12 +23,9 @@ class CitationsTest {
     private static final Pattern OUTSIDE = Pattern.compile(
             "FIELD-NOTES|\\b(DESIGN|REVIEW)\\b|\\b(STYLE|DISCOVERY|CERTIFICATES)\\.md|\\.\\./shared\\b|/work/(shared|main|\\.library)");
     private static final Set<String> NOT_SOURCES = Set.of(".git", "target", "__pycache__");
-    /** This test, and the scripts that use optional tools beside the checkout if a CI machine has them. */
-    private static final Set<String> EXEMPT = Set.of(
-            "./src/test/java/org/bolabaden/outrider/CitationsTest.java",
-            "./.ci/run",
-            "./.ci/lib/native.sh",
-            "./.ci/bare-machine");
+    /** This test, and the script that uses optional tools beside the checkout if a CI machine has them. */
+    private static final Set<String> EXEMPT =
+            Set.of("./src/test/java/org/bolabaden/outrider/CitationsTest.java", "./.ci/run");
 
     @Test
     void noFileCitesADocumentOrADirectoryThatACloneLacks() throws IOException {

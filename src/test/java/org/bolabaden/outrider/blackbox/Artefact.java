@@ -10,10 +10,13 @@ import java.util.concurrent.TimeUnit;
 /** The program that the black-box tests start. */
 public final class Artefact {
     /**
-     * Tags the tests that {@code ./verify} also runs on the JVM build when it has a native executable. They cover
+     * Tags the tests that {@code ./verify --all} runs on the JVM build as well as on the native executable. They cover
      * start, stop, checks, the API, rendering and driving HAProxy. The rest is the same code in both builds.
      */
     public static final String BOTH = "both";
+
+    /** Tags the three failovers of a plain {@code ./verify}. They need no root. */
+    public static final String EVERYDAY = "everyday";
 
     private Artefact() {}
 

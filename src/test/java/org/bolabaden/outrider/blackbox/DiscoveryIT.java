@@ -21,6 +21,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
@@ -175,6 +176,7 @@ class DiscoveryIT {
         }
     }
 
+    @Tag(Artefact.EVERYDAY)
     @Test
     void whileItsContainerIsSickANodeSendsVisitorsToOneThatIsHealthy() {
         String host = "sick.example.org";

@@ -25,6 +25,7 @@ import org.bolabaden.outrider.health.sentinel.RespClient;
 import org.bolabaden.outrider.health.sentinel.SentinelProcess;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -180,6 +181,7 @@ class SentinelIT {
         });
     }
 
+    @Tag(Artefact.EVERYDAY)
     @Test
     void aKilledPrimaryIsFollowedAndNeverOfferedWhenItComesBackSayingMaster() {
         RedisProcess old = fleet.primary();

@@ -9,6 +9,7 @@ import java.util.Set;
 import org.bolabaden.outrider.apply.haproxy.HaproxyProcess;
 import org.bolabaden.outrider.apply.haproxy.HaproxyVersion;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -87,6 +88,7 @@ class TrafficIT {
         assertThat(answers.get("two")).isBetween(280, 320);
     }
 
+    @Tag(Artefact.EVERYDAY)
     @Test
     void theLocalBackendServesAloneAndThePeerTakesOverWhenItDies() {
         backends();

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 class OracleIT {
     private static final String ROUNDS =
             "1014/3.7/PROXY/40/installer, 1015/3.7/HEADERS/25, 1016/3.6/PROXY/25, 1003/3.6/HAPROXY_DEAD/25/installer, 1013/3.6/MIXED/15";
-    /** Where the native executable passes all rounds, {@code ./verify} gives the JVM build only the first. */
+    /** Where the native executable passes all rounds, {@code ./verify --all} gives the JVM build only the first. */
     private static final int MOST_ROUNDS = Integer.getInteger("outrider.oracle.rounds", Integer.MAX_VALUE);
 
     @Test

@@ -1,0 +1,126 @@
+# Sourced by ./verify: the steps that its modes are made of.
+# shellcheck shell=bash disable=SC2154,SC2034 # the options come from ./verify, and the summary from stages.sh
+
+ACCEPTANCE=SanityChecklist,FailureStories,Certificates
+# Test machines are shared, so a failed test gets a second try. The summary names it, because it still needs a fix.
+AGAIN=(-Dsurefire.rerunFailingTestsCount=1 -Dfailsafe.rerunFailingTestsCount=1)
+NO_ANALYSIS=-Danalysis=-parameters
+NO_GRAALVM="no native-image; set GRAALVM_HOME to a GraalVM or Mandrel for JDK $JDK_LEAST"
+
+# Use file locks, because several Maven processes download into one local repository at the same time.
+export MAVEN_ARGS="${MAVEN_ARGS:-} -Daether.syncContext.named.factory=file-lock -Daether.syncContext.named.nameMapper=file-gav"
+# Other stages keep the processors busy, so Maven gets the collector that takes the least processor time.
+export MAVEN_OPTS="${MAVEN_OPTS:-} -XX:+UseSerialGC -Xms1g -XX:+UseTransparentHugePages"
+
+set_up() { # LEVEL of .ci/programs
+    local began=$SECONDS
+    level=$1
+    .ci/setup "$level" || exit 2
+    JAVA_HOME=$(find_jdk javac)
+    export JAVA_HOME
+    # The wrapper fetches Maven at its first call, which two stages must not make at once.
+    ./mvnw --version >/dev/null
+    if [ $((SECONDS - began)) -gt 5 ]; then summary+=("setup      installed what was missing in $((SECONDS - began)) s"); fi
+}
+
+build() { ./mvnw "$@" -DskipTests -Dspotless.check.skip; }
+
+# Without the profile "quick", which is for a plain ./mvnw test, only the arguments choose the tests.
+unit_tests() { with_programs "$level" ./mvnw surefire:test -P '!quick' "$@"; }
+
+black_box() { with_programs "$level" ./mvnw failsafe:integration-test failsafe:verify "$@"; }
+
+# Checks the format while Maven builds. Nothing can be tested after a failed build.
+format_and_build() { # GOAL [OPTION...]
+    begin format ./mvnw spotless:check
+    stage build build "$@"
+    stage format await format
+    stop_if_failed
+}
+
+test_scripts() {
+    stage bench with_programs "$level" bench/check
+    stage scripts with_programs "$level" python3 -B -m unittest discover -s .ci
+}
+
+test_jdk_channels() {
+    stage channels unit_tests "${AGAIN[@]}" -Dtest='%regex[.*/probe/\w+Test.class]' -Doutrider.sockets=jdk
+}
+
+# Where the native executable passes all black-box tests, the JVM build gets those that cover what differs.
+test_jvm_beside_native() {
+    stage jvm black_box "${AGAIN[@]}" -Dgroups=both -Doutrider.oracle.rounds=1
+}
+
+# A shallow clone cannot build the earlier releases. The summary then names their tests as skipped.
+await_releases() { await released || true; }
+
+need_graalvm() {
+    if ! find_graalvm >/dev/null && [ -n "${OUTRIDER_NATIVE_KIT_SETUP:-}" ]; then stage kit prepare_native_kit; fi
+    graalvm=$(find_graalvm) || refuse "$NO_GRAALVM, or test the JVM build with --jvm"
+}
+
+# Builds the native executable at a low priority, so that the tests get the processors first. The options are for the builder's own JVM, and
+# do not change the executable: with less inlining, that JVM spends less of its time on compiling the builder.
+build_image() {
+    local builder=(+UseTransparentHugePages MaxInlineLevel=6 FreqInlineSize=120 InlineSmallCode=800 LoopOptsCount=5)
+    with_graalvm "$graalvm" nice -n 15 ./mvnw cyclonedx:makeBom quarkus:build jdeb:jdeb@default -Dnative \
+        -Dquarkus.native.additional-build-args-append="$(IFS=, && echo "${builder[*]/#/-J-XX:}")"
+}
+
+# Succeeds if that product of a build is there, and newer than those sources.
+is_current() { # FILE SOURCE...
+    [ -e "$1" ] && [ -z "$(find "${@:2}" pom.xml -newer "$1" -print -quit)" ]
+}
+
+# The second try repeats whole classes, when the others have ended and left them the machine.
+test_native() {
+    # These tests wait more than the others, so it takes five processes to keep two cores busy.
+    attempt native black_box -Doutrider.artefact=native -Doutrider.test.processes=5 ||
+        second_try native black_box -Doutrider.artefact=native -Dit.test="$(failed_classes)"
+}
+
+# Prints the test classes that failed in the last native run. Prints *IT if that run crashed or named none.
+failed_classes() {
+    local named
+    named=$(grep -E '<<< (FAILURE|ERROR)!' target/verify-native.log | grep -oE '\b[A-Z][A-Za-z0-9]*IT\b' | sort -u | paste -sd,) || true
+    if [ -z "$named" ] || grep -q 'forked VM terminated\|error in the forked process' target/verify-native.log; then named='*IT'; fi
+    echo "$named"
+}
+
+# The stories share their nodes, so a second try repeats them all.
+test_acceptance() {
+    local stories=(black_box -Doutrider.artefact=native "-Dit.test=$ACCEPTANCE" -Doutrider.test.processes=2 -Doutrider.test.run=acceptance)
+    if [ "$EUID" != 0 ]; then
+        summary+=("acceptance left out: a network of its own needs root")
+        return
+    fi
+    attempt acceptance "${stories[@]}" || second_try acceptance "${stories[@]}"
+}
+
+# Builds what the stories of a long run start, and sets story_options.
+prepare_stories() { # PROCESSES
+    local artefact=native processes=$1
+    [ "$EUID" = 0 ] || refuse "network namespaces and mounts need root: run as root to test this"
+    set_up all
+    stage build build package $NO_ANALYSIS
+    stop_if_failed
+    if [ "$jvm" = yes ]; then
+        artefact=jvm
+    elif ! is_current target/outrider src/main || ! compgen -G 'target/outrider_*.deb' >/dev/null; then
+        need_graalvm
+        stage image build_image
+        stop_if_failed
+    fi
+    # With --write a single process runs all tests, so that their figures end up in one table.
+    if [ "$write" = true ]; then processes=1; fi
+    story_options=("-Doutrider.artefact=$artefact" "-Doutrider.test.processes=$processes" "-Doutrider.update-docs=$write")
+}
+
+# Runs unit tests that generate their cases, with more cases than they take by themselves.
+long_unit_run() { # STAGE OPTION...
+    set_up unit
+    stage build build test-compile $NO_ANALYSIS
+    stop_if_failed
+    stage "$1" unit_tests "${@:2}" "-Doutrider.update-docs=$write"
+}
