@@ -133,6 +133,7 @@ final class Worker {
 
     private String show(String[] words, long now) {
         return switch (words[1]) {
+            case "cli" -> "admin";
             case "info" ->
                 "Name: HAProxy\nVersion: 3.2.0\nPid: " + pid + "\nUptime_sec: " + (now - since) / 1_000_000_000L;
             case "servers" -> STATE_HEADER + states(words.length > 3 ? words[3] : "");

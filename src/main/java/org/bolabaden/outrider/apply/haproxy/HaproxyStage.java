@@ -2,6 +2,7 @@ package org.bolabaden.outrider.apply.haproxy;
 
 import java.io.IOException;
 import java.time.Clock;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -15,13 +16,15 @@ import org.bolabaden.outrider.config.registry.Proxy;
 import org.bolabaden.outrider.config.registry.Stage;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.plan.Proxies;
+import org.bolabaden.outrider.support.cause.Cause;
+import org.bolabaden.outrider.support.cause.CauseSource;
 import org.bolabaden.outrider.support.observe.EventSink;
 import org.bolabaden.outrider.support.observe.MetricsWriter;
 import org.bolabaden.outrider.support.observe.ResponseCounts;
 import org.bolabaden.outrider.support.observe.Worker;
 
 /** The stage that drives one running HAProxy: it applies plans, cuts sessions, and watches HAProxy's counters. */
-public final class HaproxyStage implements Stage {
+public final class HaproxyStage implements Stage, CauseSource {
     private final SessionShutdown sessionShutdown;
     private final RuntimeApplier applier;
     private final PassiveChecks passiveChecks;
@@ -29,6 +32,7 @@ public final class HaproxyStage implements Stage {
     private final HaproxyRequests requests;
     // True if HAProxy is the only proxy for which files are rendered.
     private final boolean onlyProxy;
+    private final boolean rendered;
 
     /** The listeners to what happens in HAProxy. Each is called on a thread of the stage, and must be quick. */
     public record Listeners(
@@ -41,6 +45,7 @@ public final class HaproxyStage implements Stage {
         List<NodeSettings.Template> ours = settings.templates().stream()
                 .filter(template -> Proxy.of(template) == Proxy.HAPROXY)
                 .toList();
+        rendered = !ours.isEmpty();
         onlyProxy = ours.size() == settings.templates().size();
         Optional<MasterSocket> master = settings.haproxy()
                 .masterSocket()
@@ -91,6 +96,27 @@ public final class HaproxyStage implements Stage {
         return applier.isSilent();
     }
 
+    /** Returns why HAProxy counts as dead; empty if it answers, or if a mistake of its socket hides its state. */
+    public Optional<String> death() {
+        Optional<SocketFault> fault = applier.socketFault();
+        if (!isSilent() || fault.filter(this::isMistake).isPresent()) {
+            return Optional.empty();
+        }
+        return Optional.of(fault.map(missing -> "its runtime socket is missing: " + missing.why())
+                .orElse("it does not answer on its runtime socket"));
+    }
+
+    /** A file that Outrider renders has the socket's line, so the socket is missing because no HAProxy runs that file. */
+    private boolean isMistake(SocketFault fault) {
+        return !rendered || fault.type() != SocketFault.Type.MISSING;
+    }
+
+    @Override
+    public List<Cause> causes(Instant now) {
+        return applier.socketFault().filter(this::isMistake).map(fault -> SocketAccess.cause(fault, now)).stream()
+                .toList();
+    }
+
     /** Returns the counter of the clients' requests. */
     public HaproxyRequests requests() {
         return requests;
@@ -103,7 +129,7 @@ public final class HaproxyStage implements Stage {
 
     /** Returns which backends get new sessions from HAProxy. */
     public Proxies proxies() {
-        return applier.proxies(onlyProxy);
+        return isSilent() && death().isEmpty() ? Proxies.SILENT : applier.proxies(onlyProxy);
     }
 
     /**

@@ -36,7 +36,7 @@ public final class MasterSocket {
     }
 
     private static SocketExchange exchange(String address, Duration deadline) {
-        return SocketExchange.with("HAProxy's master socket", address, deadline, true);
+        return SocketExchange.with(SocketKind.MASTER, address, deadline);
     }
 
     /**

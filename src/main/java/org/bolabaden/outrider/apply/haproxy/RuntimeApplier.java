@@ -51,6 +51,7 @@ public final class RuntimeApplier implements Stage {
     private final FirstMeeting meeting;
     private final SinglePrimaryListener primaryListener;
     private final StateSync stateSync;
+    private final SocketAccess access;
     private final Trouble unreachable;
     private final Worker worker;
     private final AtomicReference<@Nullable PendingPlan> waiting = new AtomicReference<>();
@@ -118,6 +119,7 @@ public final class RuntimeApplier implements Stage {
         this.meeting = meeting;
         this.primaryListener = primaryListener;
         this.stateSync = new StateSync(socket, configuration, events, listener, primaryListener, ticks);
+        this.access = new SocketAccess(socket);
         this.unreachable = new Trouble(events);
         this.worker = new Worker(
                 "haproxy-applier",
@@ -198,6 +200,10 @@ public final class RuntimeApplier implements Stage {
             return new ServedByHaproxy(Optional.of(now.state()), now.binding(), alone);
         }
         return now == null && before != null ? new ServedByHaproxy(Optional.empty(), before, alone) : Proxies.SILENT;
+    }
+
+    Optional<SocketFault> socketFault() {
+        return access.fault();
     }
 
     boolean isSilent() {
@@ -317,6 +323,7 @@ public final class RuntimeApplier implements Stage {
             replaysLeft = 0;
             fullPassAt = ticks.inStep(pauses * FULL_PASS) + ticks.nanos();
         }
+        access.answered(found.worker());
         found(found.worker());
     }
 
@@ -390,6 +397,7 @@ public final class RuntimeApplier implements Stage {
     }
 
     private void lost(IOException why) {
+        access.failed(why);
         up = false;
         if (!stopped) {
             listener.down();

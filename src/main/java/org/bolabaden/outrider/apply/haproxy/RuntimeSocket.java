@@ -17,6 +17,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.bolabaden.outrider.support.names.Endpoint;
@@ -56,7 +57,7 @@ public final class RuntimeSocket {
      * @throws IllegalArgumentException when the address is neither a path nor {@code host:port}
      */
     public RuntimeSocket(String address, Duration deadline) {
-        this(address, SocketExchange.with("HAProxy's runtime socket", address, deadline, false));
+        this(address, SocketExchange.with(SocketKind.RUNTIME, address, deadline));
     }
 
     /** Creates a runtime socket that talks through the given exchange, for simulations. */
@@ -183,6 +184,11 @@ public final class RuntimeSocket {
         return replies;
     }
 
+    /** Returns the socket's file; empty for a TCP socket. */
+    Optional<SocketFile> file() {
+        return exchange instanceof SocketExchange.Connections connections ? connections.file() : Optional.empty();
+    }
+
     @Override
     public String toString() {
         return address;
@@ -206,18 +212,16 @@ public final class RuntimeSocket {
         /**
          * Returns an exchange that opens a new connection for each line.
          *
-         * @param name of the socket, for messages
          * @param address in one of the spellings that {@code stats socket} has
          * @param deadline from the connect to the last byte of the answer
-         * @param halfClose whether we close our side after the line: the master keeps the connection open otherwise
          * @throws IllegalArgumentException when it is no address
          */
-        static SocketExchange with(String name, String address, Duration deadline, boolean halfClose) {
-            return new Connections(name + " " + address, Connections.target(address), deadline, halfClose);
+        static SocketExchange with(SocketKind kind, String address, Duration deadline) {
+            return new Connections(kind, kind.title() + " " + address, Connections.target(address), deadline);
         }
 
         /** An exchange that opens a new connection for each line. */
-        record Connections(String name, SocketAddress target, Duration deadline, boolean halfClose)
+        record Connections(SocketKind kind, String name, SocketAddress target, Duration deadline)
                 implements SocketExchange {
             private static final Pattern PREFIX = Pattern.compile("(unix|ipv4|ipv6|tcp|tcp4|tcp6)@(.*)");
             private static final Pattern HOST_AND_PORT =
@@ -270,10 +274,18 @@ public final class RuntimeSocket {
                     int first = channel.connect(to) ? write(channel, out) : SelectionKey.OP_CONNECT;
                     return converse(channel.register(selector, first), out);
                 } catch (SocketException refused) {
-                    throw new IOException(name + ": " + refused.getMessage(), refused);
+                    throw file().flatMap(file -> file.explain(refused))
+                            .<IOException>map(fault -> new SocketFault.Found(name, fault, refused))
+                            .orElseGet(() -> new IOException(name + ": " + refused.getMessage(), refused));
                 } catch (UnresolvedAddressException unknown) {
                     throw new IOException("the host of " + name + " has no address", unknown);
                 }
+            }
+
+            private Optional<SocketFile> file() {
+                return target instanceof UnixDomainSocketAddress unix
+                        ? Optional.of(new SocketFile(kind, unix.getPath()))
+                        : Optional.empty();
             }
 
             /** Writes as much as the socket takes, and returns what to wait for next. */
@@ -282,7 +294,8 @@ public final class RuntimeSocket {
                 if (out.hasRemaining()) {
                     return SelectionKey.OP_WRITE;
                 }
-                if (halfClose) {
+                // The master keeps the connection open until we close our side.
+                if (kind == SocketKind.MASTER) {
                     channel.shutdownOutput();
                 }
                 return SelectionKey.OP_READ;

@@ -16,6 +16,8 @@ public enum DegradingFault implements Worded {
     DISTRIBUTION,
     /** A rendered file is not in force. */
     OUTPUT,
+    /** HAProxy's runtime socket is missing, closed to Outrider's user, or below {@code level admin}. */
+    SOCKET,
     /** Traefik's routers cannot be read. */
     DISCOVERY,
     /** The hop to another node is broken. */

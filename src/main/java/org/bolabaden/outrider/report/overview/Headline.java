@@ -30,6 +30,13 @@ record Headline(Condition condition, String text) {
         if (worst.filter(cause -> cause.condition() == Condition.DOWN).isPresent()) {
             return new Headline(Condition.DOWN, worst.get().title());
         }
+        // Without the socket, healthy backends are no evidence that the services are up.
+        Optional<Cause> socket = causes.stream()
+                .filter(cause -> cause.kind().equals(DegradingFault.SOCKET.word()))
+                .findFirst();
+        if (socket.isPresent()) {
+            return new Headline(Condition.TROUBLE, socket.get().title());
+        }
         long troubles =
                 causes.stream().filter(cause -> cause.condition().isBad()).count();
         Headline served =

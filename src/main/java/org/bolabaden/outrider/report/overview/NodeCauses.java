@@ -181,8 +181,9 @@ final class NodeCauses {
                 withDns(
                         node,
                         "Start " + proxy + " on " + name + ". If it runs, correct "
-                                + (proxy.equals(Facts.HAPROXY) ? "haproxy.socket" : "traefik.api")
-                                + " in watcher.yaml there."),
+                                + (proxy.equals(Facts.HAPROXY)
+                                        ? "haproxy.socket in watcher.yaml there. HAProxy needs 'stats socket ADDRESS mode 660 level admin' for that address."
+                                        : "traefik.api in watcher.yaml there.")),
                 facts.now(),
                 Cause.About.ofNode(node.name()),
                 services);

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.bolabaden.outrider.apply.dns.DnsStatus;
+import org.bolabaden.outrider.apply.haproxy.HaproxyStage;
 import org.bolabaden.outrider.config.distribution.DistributionStatus;
 import org.bolabaden.outrider.config.registry.DnsSettings;
 import org.bolabaden.outrider.config.registry.Service;
@@ -93,7 +94,7 @@ final class ConfigurationCauses {
                 .forEach(output -> OutputCauses.of(output, stages).ifPresent(found.causes::add));
         if (stages.settings().haproxy().socket().isPresent()
                 && stages.actual().isEmpty()
-                && !stages.deadProxies().containsKey(Facts.HAPROXY)) {
+                && stages.haproxy().filter(HaproxyStage::isSilent).isEmpty()) {
             found.causes.add(NotReadyCauses.waiting(
                     Facts.HAPROXY, "HAProxy has not answered yet", "its runtime socket has not been read yet", now));
         }

@@ -171,8 +171,7 @@ public record Stages(
     /** Returns this node's proxies that seem dead, by name, each with the reason. */
     public Map<String, String> deadProxies() {
         Map<String, String> dead = new HashMap<>();
-        haproxy.filter(HaproxyStage::isSilent)
-                .ifPresent(any -> dead.put(Facts.HAPROXY, "it does not answer on its runtime socket"));
+        haproxy.flatMap(HaproxyStage::death).ifPresent(why -> dead.put(Facts.HAPROXY, why));
         traefik.silence().ifPresent(why -> dead.put(Facts.TRAEFIK, why));
         return dead;
     }

@@ -1,0 +1,66 @@
+package org.bolabaden.outrider.apply.haproxy;
+
+import java.io.IOException;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.Set;
+import org.bolabaden.outrider.support.cause.Cause;
+import org.jspecify.annotations.Nullable;
+
+/** Knows whether the runtime socket lets Outrider steer. The applier's thread tells it, and any thread may ask. */
+final class SocketAccess {
+    private static final Set<String> BELOW_ADMIN = Set.of("user", "operator");
+    private static final long NO_WORKER = 0;
+
+    private final RuntimeSocket socket;
+    private volatile @Nullable SocketFault fault;
+    private long askedWorker = NO_WORKER;
+    private boolean met;
+
+    SocketAccess(RuntimeSocket socket) {
+        this.socket = socket;
+    }
+
+    /** Asks each worker once for the socket's level, so that a low one is known before a failover needs a command. */
+    void answered(WorkerInfo worker) throws IOException {
+        met = true;
+        if (worker.pid() != askedWorker) {
+            String level = socket.say("show cli level").strip();
+            fault = BELOW_ADMIN.contains(level) ? belowAdmin(level) : null;
+            // A worker that is leaving may close without an answer.
+            askedWorker = level.isEmpty() ? NO_WORKER : worker.pid();
+        }
+    }
+
+    void failed(IOException why) {
+        askedWorker = NO_WORKER;
+        // systemd removes the RuntimeDirectory of a HAProxy that has ended.
+        boolean ended = met && socket.file().filter(SocketFile::lacksDirectory).isPresent();
+        fault = !ended && why instanceof SocketFault.Found found ? found.fault() : null;
+    }
+
+    Optional<SocketFault> fault() {
+        return Optional.ofNullable(fault);
+    }
+
+    private SocketFault belowAdmin(String level) {
+        return new SocketFault(
+                SocketFault.Type.BELOW_ADMIN,
+                socket + " has level " + level + ", so HAProxy refuses every change of a weight, a drain or a primary",
+                SocketKind.RUNTIME.instruction(
+                        socket.toString(),
+                        socket.file().map(SocketFile::options).orElse(""),
+                        false));
+    }
+
+    static Cause cause(SocketFault fault, Instant now) {
+        String state =
+                switch (fault.type()) {
+                    case MISSING -> "missing";
+                    case CLOSED -> "closed to Outrider's user";
+                    case BELOW_ADMIN -> "below level admin";
+                };
+        return Cause.ofConfiguration(
+                "socket", "", SocketKind.RUNTIME.title() + " is " + state, fault.why(), fault.next(), now);
+    }
+}

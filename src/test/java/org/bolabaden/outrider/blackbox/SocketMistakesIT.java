@@ -1,0 +1,156 @@
+package org.bolabaden.outrider.blackbox;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import org.bolabaden.outrider.apply.haproxy.HaproxyVersion;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+
+/** A socket by which Outrider cannot steer is called what it is, and the line that the cause prints mends it. */
+@Execution(ExecutionMode.CONCURRENT)
+class SocketMistakesIT {
+    private static final int IMAGE_USER = 65532;
+
+    @TempDir
+    Path directory;
+
+    private final int port = Sidecar.freePort();
+    private Path socket;
+    private Edge edge;
+    private Nginx shop;
+    private Sidecar sidecar;
+
+    @AfterEach
+    void stop() {
+        if (sidecar != null) {
+            sidecar.close();
+            edge.close();
+            shop.close();
+        }
+    }
+
+    @Test
+    void aMissingSocketAndALowLevelAreNamedBeforeAnyCommandIsNeeded() throws Exception {
+        aShop(HaproxyVersion.V3_2);
+        sidecar.start();
+        writeTheLineOf(awaitCause("missing", "does not exist"));
+
+        for (String level : new String[] {"operator", "user"}) {
+            restartWith("stats socket " + socket + " mode 600 level " + level);
+            String next = awaitCause("below level admin", "has level " + level);
+            assertThat(next).contains("mode 600");
+            writeTheLineOf(next);
+        }
+
+        // As systemd stops it.
+        edge.close();
+        Files.deleteIfExists(socket);
+        Files.delete(socket.getParent());
+        awaitHeadline("HAProxy on node1 is down");
+    }
+
+    @Test
+    void aSocketThatIsClosedToTheUserOfTheImageIsNoDeadHaproxy() throws Exception {
+        assumeTrue("root".equals(System.getProperty("user.name")), "only root runs Outrider as another user");
+        aShop(HaproxyVersion.V2_6);
+        restartWith("stats socket " + socket + " mode 660 gid 99 level admin");
+        Files.setPosixFilePermissions(socket.getParent(), PosixFilePermissions.fromString("rwx------"));
+        Files.setAttribute(directory, "unix:uid", IMAGE_USER);
+        sidecar.through("setpriv", "--reuid=" + IMAGE_USER, "--regid=" + IMAGE_USER, "--clear-groups")
+                .start();
+        String closed = "closed to Outrider's user";
+
+        assertThat(awaitCause(closed, "no permission to enter")).contains("'chmod a+x " + socket.getParent() + "'");
+        Files.setPosixFilePermissions(socket.getParent(), PosixFilePermissions.fromString("rwx--x--x"));
+        assertThat(awaitCause(closed, "group 99, mode 660"))
+                .contains("group_add: [\"99\"]")
+                .doesNotContain("stats socket");
+
+        restartWith("stats socket " + socket + " level admin");
+        String next = awaitCause(closed, "owner 0, group 0");
+        Artefact.Ended status = Artefact.runIn(directory, "status");
+        assertThat(status.exit()).isOne();
+        assertThat(status.out()).contains(next).doesNotContain("get nothing", "is down", "not answered yet");
+        writeTheLineOf(next);
+    }
+
+    private void aShop(HaproxyVersion version) throws IOException {
+        socket = Files.createDirectory(directory.resolve("run")).resolve("s");
+        shop = new Nginx("shop", directory, "127.0.0.11", Sidecar.freePort()).start();
+        edge = new Edge(version, directory.resolve("haproxy.cfg"));
+        sidecar = new Sidecar(directory)
+                .watcher("node: node1%nhealth_checks: {timeout: 5s}%nhaproxy: {socket: %s}%n".formatted(socket))
+                .services("http: {shop: {backends: ['127.0.0.11:%d']}}%n".formatted(shop.port()));
+        configure("");
+        edge.start();
+    }
+
+    /** The first socket is the test's own. */
+    private void configure(String line) {
+        sidecar.write("haproxy.cfg", """
+                global
+                  stats socket %s level admin
+                  %s
+                listen shop
+                  mode http
+                  bind 127.0.0.1:%d
+                  server one 127.0.0.11:%d
+                """.formatted(edge.socket(), line, port, shop.port()));
+    }
+
+    private void restartWith(String line) {
+        edge.close();
+        configure(line);
+        edge.start();
+    }
+
+    private void reloadWith(String line) throws Exception {
+        edge.awaitMaster();
+        configure(line);
+        assertThat(new ProcessBuilder("sh", "-c", "kill -USR2 " + edge.master())
+                        .start()
+                        .waitFor())
+                .isZero();
+    }
+
+    private void writeTheLineOf(String remedy) throws Exception {
+        String line = remedy.split("'", -1)[1];
+        if (remedy.contains("and reload HAProxy")) {
+            reloadWith(line);
+        } else {
+            restartWith(line);
+        }
+        awaitHeadline("All is well");
+    }
+
+    private void awaitHeadline(String headline) {
+        await().atMost(Sidecar.PATIENCE)
+                .until(this::overview, now -> now.path("headline").asText().equals(headline));
+    }
+
+    /** Waits until this is the only cause, and returns its remedy. */
+    private String awaitCause(String state, String why) {
+        JsonNode overview = await().atMost(Sidecar.PATIENCE)
+                .until(
+                        this::overview,
+                        now -> now.path("causes").size() == 1
+                                && now.at("/causes/0/why").asText().contains(why));
+        assertThat(overview.path("headline").asText()).isEqualTo("HAProxy's runtime socket is " + state);
+        assertThat(new Client(port).answerers(2)).containsExactly("shop");
+        return overview.at("/causes/0/next").asText();
+    }
+
+    private JsonNode overview() {
+        return sidecar.get("/api/v1/overview").json();
+    }
+}
