@@ -4,8 +4,7 @@
 BUILD_CONTAINER=outrider-build
 declare -A OUTPUT_OF=([native]=outrider [jvm]=quarkus-app)
 
-# These keep the compilers within BUILD_MEMORY. Left alone, a JVM sizes its heap and its threads by the machine.
-MAVEN_JVM='-Xmx288m -XX:NewRatio=4 -XX:+UseSerialGC -XX:+UseCompactObjectHeaders -XX:ActiveProcessorCount=2 -XX:+ExitOnOutOfMemoryError'
+# These and the options of Maven's own JVM keep the compilers within BUILD_MEMORY.
 declare -A MAVEN_OPTIONS=(
     [native]='-Dquarkus.native.native-image-xmx=4500m -Dquarkus.native.additional-build-args-append=-J-XX:NewRatio=3' [jvm]=''
 )
@@ -15,6 +14,7 @@ dockerfile_of() { echo "$HERE/../src/main/docker/Dockerfile.$1"; } # KIND
 # The Dockerfile names the compiler's image and its command, so that the installer compiles what `docker build` would.
 compiler_image() { sed -En 's/^FROM (.*:.*) AS (build|jdk)$/\1/p' "$(dockerfile_of "$1")"; } # KIND
 compiler_command() { sed -n 's|^RUN .* \(\./mvnw .*\)|\1|p' "$(dockerfile_of "$1")"; }      # KIND
+maven_jvm() { sed -n 's/^ENV MAVEN_OPTS="\(.*\)"$/\1/p' "$(dockerfile_of jvm)"; }
 
 # Compiles in a container, because `docker build` takes no limits. The container cannot take more than the chosen memory, gets the
 # processor only as far as other containers leave it, and is the first that the kernel kills if the host runs out of memory all the same.
@@ -23,7 +23,7 @@ compile() { # KIND DIRECTORY
     with_swap=$((MEMORY_CAP > need ? MEMORY_CAP : need))
     docker create --name $BUILD_CONTAINER --label traefik.enable=false --user 0 --workdir /code --entrypoint sh \
         --memory "${MEMORY_CAP}m" --memory-swap "${with_swap}m" --cpu-shares 2 --oom-score-adj 1000 \
-        --env HOME=/root --env MALLOC_ARENA_MAX=2 --env MAVEN_OPTS="$MAVEN_JVM" \
+        --env HOME=/root --env MALLOC_ARENA_MAX=2 --env MAVEN_OPTS="$(maven_jvm)" \
         "$(compiler_image "$1")" -c "exec $(compiler_command "$1") ${MAVEN_OPTIONS[$1]}" >/dev/null || return
     tar -C "$HERE/.." -c mvnw pom.xml .mvn src/main | docker cp - $BUILD_CONTAINER:/code || return
     if ! docker start --attach $BUILD_CONTAINER; then

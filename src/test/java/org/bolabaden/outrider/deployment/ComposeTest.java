@@ -129,6 +129,16 @@ class ComposeTest {
     }
 
     @Test
+    void theSidecarAlonePinsTheSameImages() {
+        String files = Deployment.text(Deployment.of("sidecar/compose.yaml"))
+                + Deployment.text(Deployment.of("sidecar/example.yaml"));
+
+        assertThat(List.of("haproxy", "redis", "prometheus"))
+                .allSatisfy(name -> assertThat(files)
+                        .contains("image: " + services.get(name).get("image") + "\n"));
+    }
+
+    @Test
     void whatChecksHaproxysFilesIsOfHaproxysVersion() {
         String beside = (String) services.get("haproxy").get("image");
         String dockerfile = Deployment.text(Path.of("src/main/docker/Dockerfile.edge"));

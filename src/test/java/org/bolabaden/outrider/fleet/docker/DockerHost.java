@@ -57,6 +57,17 @@ final class DockerHost implements VisitedEdge {
                 PATIENCE, hosts.command("in", name(), "bash", "-c", script).toArray(String[]::new));
     }
 
+    /** The host reaches no registry, so the compiler's image gets this machine's copy of what Maven would download. */
+    void giveMavensFiles() {
+        sh("""
+                docker build -q -t docker.io/library/eclipse-temurin:25-jdk -f - "${MAVEN_USER_HOME:-$HOME/.m2}" <<END
+                FROM stand-in/eclipse-temurin
+                COPY . /maven
+                ENV MAVEN_USER_HOME=/maven MAVEN_ARGS="-o -Dmaven.repo.local=/maven/repository"
+                END
+                """);
+    }
+
     /** Simulates a power failure. */
     void crash() {
         hosts.tool(60, "crash", name());

@@ -132,23 +132,12 @@ class SmallHosts {
         hosts.internet().publish(List.of(host));
     }
 
-    /** The host reaches no registry, so the compiler's image gets this machine's copy of what Maven would download. */
-    private void giveMavensFiles() {
-        host.sh("""
-                docker build -q -t docker.io/library/eclipse-temurin:25-jdk -f - "${MAVEN_USER_HOME:-$HOME/.m2}" <<END
-                FROM stand-in/eclipse-temurin
-                COPY . /maven
-                ENV MAVEN_USER_HOME=/maven MAVEN_ARGS="-o -Dmaven.repo.local=/maven/repository"
-                END
-                """);
-    }
-
     private static String firstCommand() throws IOException {
         return Guide.section(TUTORIAL, "Make the fleet").steps().getFirst();
     }
 
     private void installsByTheFirstCommand() throws IOException {
-        giveMavensFiles();
+        host.giveMavensFiles();
         long began = System.currentTimeMillis();
         String said = reader.type(host, firstCommand() + " 2>&1");
         System.out.printf("figure: the first command: %d s%n", (System.currentTimeMillis() - began) / 1_000);
