@@ -185,7 +185,7 @@ public final class RuntimeSocket {
     }
 
     /** Returns the socket's file; empty for a TCP socket. */
-    Optional<SocketFile> file() {
+    Optional<SocketPath> file() {
         return exchange instanceof SocketExchange.Connections connections ? connections.file() : Optional.empty();
     }
 
@@ -282,9 +282,9 @@ public final class RuntimeSocket {
                 }
             }
 
-            private Optional<SocketFile> file() {
+            private Optional<SocketPath> file() {
                 return target instanceof UnixDomainSocketAddress unix
-                        ? Optional.of(new SocketFile(kind, unix.getPath()))
+                        ? Optional.of(new SocketPath(kind, unix.getPath()))
                         : Optional.empty();
             }
 

@@ -35,7 +35,7 @@ final class SocketAccess {
     void failed(IOException why) {
         askedWorker = NO_WORKER;
         // systemd removes the RuntimeDirectory of a HAProxy that has ended.
-        boolean ended = met && socket.file().filter(SocketFile::lacksDirectory).isPresent();
+        boolean ended = met && socket.file().filter(SocketPath::lacksDirectory).isPresent();
         fault = !ended && why instanceof SocketFault.Found found ? found.fault() : null;
     }
 
@@ -49,7 +49,7 @@ final class SocketAccess {
                 socket + " has level " + level + ", so HAProxy refuses every change of a weight, a drain or a primary",
                 SocketKind.RUNTIME.instruction(
                         socket.toString(),
-                        socket.file().map(SocketFile::options).orElse(""),
+                        socket.file().map(SocketPath::options).orElse(""),
                         false));
     }
 

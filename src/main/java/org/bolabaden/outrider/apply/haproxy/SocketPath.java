@@ -10,7 +10,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /** The file of a UNIX socket of HAProxy, which shows why a connection has failed. */
-record SocketFile(SocketKind kind, Path path) {
+record SocketPath(SocketKind kind, Path path) {
     private static final Path SELF = Path.of("/proc/self");
     private static final int ROOT = 0;
     private static final int TYPE_BITS = 0170000;
