@@ -3,7 +3,7 @@ package org.bolabaden.outrider.blackbox;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import static org.bolabaden.outrider.blackbox.SeedNode.RESOURCES;
+import static org.bolabaden.outrider.blackbox.SeedHost.RESOURCES;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -102,8 +102,10 @@ class SeedIT {
         assertThat(lint(node).lines().filter(line -> line.startsWith(PORT_IS_LEFT + node + ".bolabaden.org:6379")))
                 .hasSize(number == 3 ? 0 : 1);
 
-        node.put(RESOURCES.resolve("registry/good/services-seed-site.yaml"), "bolabaden/services.yaml");
-        assertThat(lint(node)).doesNotContain(PORT_IS_LEFT);
+        node.host().put(RESOURCES.resolve("registry/good/services-seed-site.yaml"), "bolabaden/services.yaml");
+        assertThat(lint(node))
+                .doesNotContain(PORT_IS_LEFT, "catchall")
+                .contains("request rates", "'haproxy: {socket: ");
 
         Files.delete(node.sidecar().directory().resolve("services.yaml"));
         Artefact.Ended imported = node.outrider(
@@ -117,19 +119,80 @@ class SeedIT {
         lint(node);
 
         // Lint reads it, and fetches nothing.
-        node.put(RESOURCES.resolve("registry/good/distribution-seed.yaml"), "bolabaden/distribution.yaml");
+        node.host().put(RESOURCES.resolve("registry/good/distribution-seed.yaml"), "bolabaden/distribution.yaml");
         lint(node);
     }
 
     @Test
-    void besideTheBuiltInTemplateHisCatchAllIsReportedForTakingEveryRequest() throws IOException {
-        node(3).put(RESOURCES.resolve("seed/traefik.yaml"), "traefik/dynamic/his.yaml");
-        node(3).sidecar()
-                .write(
-                        "watcher.yaml",
-                        "templates: [{input: 'builtin:traefik-http', output: /etc/traefik/dynamic/ours.yaml}]");
+    void lintAndStatusNameTheLineOfACatchAllThatASiteCannotPass() throws IOException {
+        SeedNode node = node(3);
+        Path his = node.host().etc("traefik/dynamic/his.yaml");
+        Files.writeString(his, Files.readString(his).replace("priority: 0", "priority: 100"));
+        String remedy = "'priority: 1' at /etc/traefik/dynamic/his.yaml:"
+                + (Files.readAllLines(his).indexOf("    catchall:") + 1);
+        node.startSite("dozzle", 9999);
+        node.sidecar().launch();
 
-        assertThat(lint(node(3))).contains("bolabaden.org loses its requests to your router 'catchall", "priority: 1");
+        assertThat(lint(node)).contains("'catchall@file' takes the requests for bolabaden.org", remedy);
+        node.sidecar().awaitAnswer();
+        eventually(
+                () -> assertThat(node.sidecar().get("/api/v1/overview").body()).contains(remedy));
+    }
+
+    @Test
+    void byHisReloadCommandAloneHaproxyFollowsAnEditADrainAndAFailover() throws IOException {
+        SeedNode node = node(3);
+        String registry = """
+                tcp:
+                  redis-main:
+                    port: 6379
+                    sentinel: {master: main, sentinels: [node3.bolabaden.org:26379]}
+                    backends: [node1.bolabaden.org:6379, node2.bolabaden.org:6379]
+                  notes: {port: 80, backends: [%s]}
+                """;
+        for (SeedNode one : all) {
+            one.startSite("notes", 8080);
+        }
+        startRedisWithASentinelOn(node);
+        node.sidecar().services(registry.formatted("node1.bolabaden.org:8080")).launch();
+        eventually(() -> assertThat(node.hasRenderedFiles()).isTrue());
+        node.startHaproxy();
+        eventually(() -> assertThat(node.redis()).isEqualTo("node1"));
+        Process session = node.start("session", "redis-cli", "blpop", "jobs", "0");
+        eventually(
+                () -> assertThat(node(1).output("redis-cli", "info", "clients")).contains("blocked_clients:1"));
+
+        node.sidecar().services(registry.formatted("node2.bolabaden.org:8080, node3.bolabaden.org:8080"));
+        eventually(() -> assertThat(node.page("notes")).isEqualTo("notes on node3"));
+
+        eventually(() -> assertThat(
+                        node.outrider("drain", "notes/node3.bolabaden.org:8080").exit())
+                .isZero());
+        eventually(() -> assertThat(node.page("notes")).isEqualTo("notes on node2"));
+        assertThat(session.isAlive()).as("a session outlasts reloads").isTrue();
+
+        nodes.network().linkDown("node1");
+        eventually(() -> assertThat(node.redis()).isEqualTo("node2"));
+        assertThat(node.output("redis-cli", "set", "key", "value")).isEqualTo("OK");
+        await("the end of the session to the silent primary")
+                .atMost(Sidecar.PATIENCE)
+                .until(() -> !session.isAlive());
+    }
+
+    private void startRedisWithASentinelOn(SeedNode node) throws IOException {
+        node(1).startRedis();
+        node(2).startRedis();
+        String primary = nodes.each("%2$s", " ").split(" ", 2)[0];
+        eventually(() -> assertThat(node(2).output("redis-cli", "replicaof", primary, "6379"))
+                .startsWith("OK"));
+        eventually(() ->
+                assertThat(node(1).output("redis-cli", "info", "replication")).contains("state=online"));
+        Path file = Files.writeString(directory.resolve("sentinel.conf"), """
+                protected-mode no
+                sentinel monitor main %s 6379 1
+                sentinel down-after-milliseconds main 3000
+                """.formatted(primary));
+        node.start("sentinel", "redis-server", file.toString(), "--sentinel");
     }
 
     @Test

@@ -4,96 +4,38 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
-import java.util.Set;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.apply.haproxy.HaproxyVersion;
 import org.bolabaden.outrider.fleet.traefik.TraefikProcess;
 
-/**
- * One of the first user's nodes. Its programs see a host name and an /etc of their own, so that his files need no edit. The two
- * templates, which he leaves to be filled in, are copies of the built-in ones. {@code systemctl} is a script
- * that cannot reload Traefik, as the real one cannot.
- */
+/** One of the first user's nodes: a {@link SeedHost} with its programs. */
 final class SeedNode {
-    static final Path RESOURCES = Path.of("src/test/resources").toAbsolutePath();
-
-    private static final Path TEMPLATES = Path.of("src/main/resources/templates");
-    private static final Set<String> OWN =
-            Set.of("bolabaden", "haproxy", "traefik", "hosts", "hostname", "resolv.conf");
-
     private final NodesInNamespaces nodes;
     private final String name;
     private final Path home;
-    private final Path etc;
+    private final SeedHost host;
     private final Sidecar sidecar;
-    private final List<String> inside;
 
     SeedNode(NodesInNamespaces nodes, int number) throws IOException {
         this.nodes = nodes;
         name = NodesInNamespaces.name(number);
         home = nodes.home(number);
         sidecar = nodes.sidecar(number);
-        etc = Files.createDirectory(home.resolve("etc"));
         // A Docker host has such an interface. Without one, a test in a container would look like Outrider in a bridge
         // network.
         nodes.network().ip(name, "link add docker0 type bridge");
-        linkToTheMachinesEtc();
-        install();
-        Path enter = script("enter", """
-                mount --bind /etc %1$s/machine && mount --bind %1$s/etc /etc && hostname %2$s || exit 3
-                export PATH=%1$s:$PATH OUTRIDER_STATE_DIR=%1$s/state OUTRIDER_API_LISTEN=127.0.0.1:%3$d
-                exec "$@"
-                """.formatted(home, name, sidecar.port()));
-        script(
-                "systemctl",
-                "[ \"$2\" != traefik ] || { echo 'Job type reload is not applicable' >&2; exit 3; }\n[ \"$2\" != haproxy ] || [ ! -s %1$s ] || kill -USR2 $(cat %1$s)"
-                        .formatted(pidFile()));
-        inside = List.of("unshare", "--mount", "--uts", enter.toString());
-        sidecar.through(inside.toArray(String[]::new));
+        host = new SeedHost(
+                home,
+                name,
+                sidecar.directory(),
+                nodes.each("%2$s %1$s.bolabaden.org\n", ""),
+                "127.0.0.1:" + sidecar.port());
+        sidecar.through(host.inside());
     }
 
-    private void linkToTheMachinesEtc() throws IOException {
-        Path machine = Files.createDirectory(home.resolve("machine"));
-        try (Stream<Path> entries = Files.list(Path.of("/etc"))) {
-            for (Path entry : entries.map(Path::getFileName)
-                    .filter(one -> !OWN.contains(one.toString()))
-                    .toList()) {
-                Files.createSymbolicLink(etc.resolve(entry), machine.resolve(entry));
-            }
-        }
-        Files.writeString(etc.resolve("hosts"), "127.0.0.1 localhost\n" + nodes.each("%2$s %1$s.bolabaden.org\n", ""));
-    }
-
-    private void install() throws IOException {
-        Files.createSymbolicLink(etc.resolve("bolabaden"), sidecar.directory());
-        for (String directory : List.of("haproxy/haproxy.d", "traefik/dynamic", "bolabaden/templates")) {
-            Files.createDirectories(etc.resolve(directory));
-        }
-        put(RESOURCES.resolve("registry/good/services-seed.yaml"), "bolabaden/services.yaml");
-        put(RESOURCES.resolve("registry/good/watcher-seed.yaml"), "bolabaden/watcher.yaml");
-        put(RESOURCES.resolve("seed/observability.yaml"), "bolabaden/observability.yaml");
-        put(RESOURCES.resolve("seed/secrets.env"), "bolabaden/secrets.env");
-        put(TEMPLATES.resolve("traefik-http.qute"), "bolabaden/templates/traefik-http.tmpl");
-        put(TEMPLATES.resolve("haproxy-tcp.qute"), "bolabaden/templates/tcp.tmpl");
-    }
-
-    /** Copies a file to that place below the node's /etc. */
-    void put(Path file, String place) throws IOException {
-
-        Files.copy(file, etc.resolve(place), StandardCopyOption.REPLACE_EXISTING);
-    }
-
-    private Path script(String file, String text) throws IOException {
-        return Files.setPosixFilePermissions(
-                Files.writeString(home.resolve(file), "#!/bin/sh\n" + text + "\n"),
-                PosixFilePermissions.fromString("rwx------"));
-    }
-
-    private Path pidFile() {
-        return home.resolve("haproxy.pid");
+    SeedHost host() {
+        return host;
     }
 
     Sidecar sidecar() {
@@ -101,12 +43,12 @@ final class SeedNode {
     }
 
     Artefact.Ended outrider(String... arguments) {
-        return Artefact.through(nodes.network().on(name, inside), Path.of("/etc/bolabaden"), arguments);
+        return Artefact.through(nodes.network().on(name, List.of(host.inside())), Path.of("/etc/bolabaden"), arguments);
     }
 
     boolean hasRenderedFiles() {
         return Stream.of("haproxy/haproxy.d/bolabaden.cfg", "traefik/dynamic/bolabaden.yaml")
-                .allMatch(file -> Files.exists(etc.resolve(file)));
+                .allMatch(file -> Files.exists(host.etc(file)));
     }
 
     /** Starts Traefik and HAProxy, the latter with the rendered file alone. Returns HAProxy's process. */
@@ -117,13 +59,17 @@ final class SeedNode {
                 "--entrypoints.web.address=:80",
                 "--providers.file.directory=/etc/traefik/dynamic",
                 "--global.checknewversion=false");
+        return startHaproxy();
+    }
+
+    Process startHaproxy() {
         return start(
                 "haproxy",
                 HaproxyVersion.V2_6.program().toString(),
                 "-W",
                 "-db",
                 "-p",
-                pidFile().toString(),
+                host.pidFile().toString(),
                 "-f",
                 "/etc/haproxy/haproxy.d");
     }
@@ -147,6 +93,8 @@ final class SeedNode {
                 "redis-server",
                 "--protected-mode",
                 "no",
+                "--repl-diskless-sync-delay",
+                "0",
                 "--save",
                 "",
                 "--dir",
@@ -155,17 +103,13 @@ final class SeedNode {
                 name);
     }
 
-    private Process start(String log, String... command) {
-        return nodes.network()
-                .start(
-                        name,
-                        home.resolve(log + ".log"),
-                        Stream.concat(inside.stream(), Stream.of(command)).toArray(String[]::new));
+    Process start(String log, String... command) {
+        return nodes.network().start(name, home.resolve(log + ".log"), host.inside(command));
     }
 
     /** What this node answers for that host. */
-    String page(String host) throws IOException {
-        return output("curl", "-sS", "-m", "5", "-H", "Host: " + host, "http://127.0.0.1/");
+    String page(String site) throws IOException {
+        return output("curl", "-sS", "-m", "5", "-H", "Host: " + site, "http://127.0.0.1/");
     }
 
     /** The node whose Redis answers at this node's port 6379. */
@@ -174,7 +118,7 @@ final class SeedNode {
                 .replace("dbfilename\n", "");
     }
 
-    private String output(String... command) throws IOException {
+    String output(String... command) throws IOException {
         Process process = new ProcessBuilder(nodes.network().on(name, List.of(command)))
                 .redirectErrorStream(true)
                 .start();

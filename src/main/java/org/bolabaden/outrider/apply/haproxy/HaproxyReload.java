@@ -12,6 +12,7 @@ import java.util.SortedSet;
 import java.util.function.Consumer;
 import org.bolabaden.outrider.apply.render.Reload;
 import org.bolabaden.outrider.config.registry.NodeSettings.Template;
+import org.bolabaden.outrider.config.registry.Proxy;
 import org.bolabaden.outrider.support.process.Commands;
 
 /**
@@ -156,6 +157,15 @@ public final class HaproxyReload implements Reload {
     private Outcome live(ReloadVerifier newWorker, long from, long pid, Optional<String> failure) {
         Optional<String> unproven = newWorker.prove(pid, applier, ticks.nanos() + limit.toNanos());
         return new Outcome.Live(Duration.ofNanos(ticks.nanos() - from), unproven.or(() -> failure));
+    }
+
+    @Override
+    public boolean carriesStates(List<Template> templates) {
+        return runtime.isEmpty()
+                && (master.isPresent()
+                        || templates.stream()
+                                .anyMatch(template -> Proxy.of(template) == Proxy.HAPROXY
+                                        && !template.reload().isEmpty()));
     }
 
     @Override

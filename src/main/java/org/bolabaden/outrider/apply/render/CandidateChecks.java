@@ -108,8 +108,10 @@ record CandidateChecks(Map<Proxy, OutputCheck> checks) {
         return problems;
     }
 
+    /** Returns true if the file is checked as a built-in template's. A copy with a validate command may need files that only the command knows. */
     static boolean builtin(Template template) {
-        return template.isBuiltin();
+        return template.isBuiltin()
+                || (template.isBuiltinOrCopy() && template.validate().isEmpty());
     }
 
     private static Map<Template, List<String>> problems(

@@ -60,7 +60,7 @@ final class LastRenderings {
             return new RenderedOutput(template, file.get().text(), before.fingerprint, before.structure);
         }
         RenderedOutput rendered = render(template, model, record);
-        if (CandidateChecks.builtin(template)) {
+        if (template.isBuiltin()) {
             last.put(template, new Last(model, rendered.fingerprint(), rendered.structure()));
         }
         return rendered;
@@ -87,7 +87,7 @@ final class LastRenderings {
         try {
             // For Traefik's built-in file, hash the model instead of rendering it a second time. No reload depends on
             // this hash, only the history and an event.
-            String shape = Proxy.of(template) == Proxy.TRAEFIK && CandidateChecks.builtin(template)
+            String shape = Proxy.of(template) == Proxy.TRAEFIK && template.isBuiltin()
                     ? Integer.toString(bare.hashCode())
                     : renderer.render(template.input(), bare, kept.structure());
             return Optional.of(FileContent.of(shape).fingerprint());

@@ -19,7 +19,7 @@ record ModelCompletion(OutputStore store, CandidateChecks checking) {
                 template,
                 model,
                 new PreviousOutput(
-                        template.input(),
+                        template.kind(),
                         template.output(),
                         disk.map(FileContent::text),
                         () -> store.texts(template.output()),

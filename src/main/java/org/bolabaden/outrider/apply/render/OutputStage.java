@@ -15,6 +15,7 @@ import org.bolabaden.outrider.apply.render.model.TemplateModelBuilder;
 import org.bolabaden.outrider.apply.render.model.TraefikBeside;
 import org.bolabaden.outrider.config.registry.NodeSettings;
 import org.bolabaden.outrider.config.registry.Proxy;
+import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.Stage;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.plan.ServicePlan;
@@ -47,6 +48,7 @@ public final class OutputStage implements Stage, CauseSource {
     private final Worker worker;
     private final Object lock = new Object();
     private volatile List<OutputStatus> statuses = List.of();
+    private volatile List<Cause> catchAlls = List.of();
 
     // Only the stage's thread uses these fields.
     private final TemplateModelBuilder.Kept models = new TemplateModelBuilder.Kept();
@@ -72,6 +74,10 @@ public final class OutputStage implements Stage, CauseSource {
             return other != null && settings.equals(other.settings) && registryVersion.equals(other.registryVersion);
         }
 
+        List<Service> services() {
+            return plan.services().values().stream().map(ServicePlan::service).toList();
+        }
+
         public boolean samePrimaries(@Nullable Wanted other) {
             return other != null && plan.primaries().equals(other.plan.primaries());
         }
@@ -84,7 +90,11 @@ public final class OutputStage implements Stage, CauseSource {
         void await(long plan) throws InterruptedException;
     }
 
-    private record Round(Wanted wanted, boolean forced, List<CompletableFuture<List<OutputStatus>>> waiting) {}
+    private record Round(Wanted wanted, boolean forced, List<CompletableFuture<List<OutputStatus>>> waiting) {
+        Outputs.Mode mode() {
+            return forced ? Outputs.Mode.FORCE : waiting.isEmpty() ? Outputs.Mode.NORMAL : Outputs.Mode.ASKED;
+        }
+    }
 
     /**
      * Creates the stage; {@link #start()} begins the work.
@@ -168,7 +178,7 @@ public final class OutputStage implements Stage, CauseSource {
      */
     private OutputStatus noted(OutputStatus status) {
         List<String> notes = traefik.notes();
-        boolean builtin = status.template().isBuiltin();
+        boolean builtin = status.template().isBuiltinOrCopy();
         return notes.isEmpty()
                         || !builtin
                         || Proxy.of(status.template()) != Proxy.TRAEFIK
@@ -203,11 +213,7 @@ public final class OutputStage implements Stage, CauseSource {
     }
 
     private void reportLoginFaults(Wanted now) {
-        List<String> faults = LoginFile.faultsOf(
-                now.plan().services().values().stream()
-                        .map(ServicePlan::service)
-                        .toList(),
-                now.settings());
+        List<String> faults = LoginFile.faultsOf(now.services(), now.settings());
         loginFaults
                 .update(faults)
                 .begun()
@@ -225,10 +231,15 @@ public final class OutputStage implements Stage, CauseSource {
                             round.wanted().plan(),
                             traefik,
                             models),
-                    round.forced() ? Outputs.Mode.FORCE : Outputs.Mode.NORMAL);
+                    round.mode());
+            if (outputs.isUnfinished()) {
+                locked(() -> pace = pace.wanted(false, pace.undecided(), System.nanoTime()));
+            }
             if (statuses.stream().noneMatch(status -> status.state() == OutputStatus.State.CHECKING)) {
                 delivered.accept(round.wanted().plan().sequence());
             }
+            catchAlls =
+                    traefik.catchAlls(round.wanted().settings(), round.wanted().services());
             round.waiting().forEach(done -> done.complete(statuses));
         } catch (RuntimeException | Error fault) {
             round.waiting().forEach(done -> done.completeExceptionally(fault));
@@ -259,6 +270,6 @@ public final class OutputStage implements Stage, CauseSource {
 
     @Override
     public List<Cause> causes(Instant now) {
-        return outputs.causes(now);
+        return Stream.concat(outputs.causes(now).stream(), catchAlls.stream()).toList();
     }
 }

@@ -62,12 +62,15 @@ public final class Outputs implements AutoCloseable {
     private final ProxyReload reloading;
     private final LastRenderings renderings;
     private final ExposedOutputs exposed;
+    private final SteeringByReload steering;
     private volatile Runnable lateVerdict = () -> {};
 
     /** How an update treats rendered files that a user has edited. */
     public enum Mode {
         /** Edited files are left alone and reported. */
         NORMAL,
+        /** The same at an operator's request: no change waits for the pause between two reloads. */
+        ASKED,
         /**
          * Edited files are overwritten, and their content is kept in the history. Recent failures are tried again at
          * once.
@@ -110,6 +113,7 @@ public final class Outputs implements AutoCloseable {
             Duration limit) {
         this.renderer = renderer;
         this.renderings = new LastRenderings(renderer);
+        this.steering = new SteeringByReload(renderer, clock);
         this.store = store;
         this.clock = clock;
         this.reports = new OutputEvents(events, metrics);
@@ -148,21 +152,26 @@ public final class Outputs implements AutoCloseable {
         Map<Template, TemplateModel> used = new HashMap<>();
         validations.retain(templates);
         renderings.retain(templates);
+        steering.begin(templates);
+        boolean byReload = reloading.carriesStates(templates);
         for (Template template : templates) {
             current = List.of(template);
             if (validations.pending(template)) {
                 continue;
             }
-            decide(template, used.computeIfAbsent(template, models), mode).ifPresent(action -> {
-                switch (action) {
-                    case OutputAction.Settled settled -> standing.add(settled(settled));
-                    case OutputAction.Due next -> due.add(next);
-                    case OutputAction.Held held -> hold(held);
-                }
-            });
+            decide(template, used.computeIfAbsent(template, models), mode, byReload)
+                    .ifPresent(action -> {
+                        switch (action) {
+                            case OutputAction.Settled settled -> standing.add(settled(settled));
+                            case OutputAction.Due next -> due.add(next);
+                            case OutputAction.Held held -> hold(held);
+                        }
+                    });
         }
         current = due.stream().map(next -> next.rendered().template()).toList();
-        standing.addAll(committing.commit(due, templates));
+        List<WrittenOutput> committed = committing.commit(due, templates);
+        steering.wrote(committed);
+        standing.addAll(committed);
         current = standing.stream()
                 .filter(WrittenOutput::needsReload)
                 .map(WrittenOutput::template)
@@ -176,6 +185,11 @@ public final class Outputs implements AutoCloseable {
         current = List.of();
         retries.retain(templates.stream().map(Template::output).collect(Collectors.toSet()));
         return reports.statuses(templates);
+    }
+
+    /** Returns true if the last update has put a change off, to spare HAProxy a reload. */
+    synchronized boolean isUnfinished() {
+        return steering.isUnfinished();
     }
 
     /** The files that a template included when it was last rendered, and those that it did not find. Thread-safe. */
@@ -203,9 +217,9 @@ public final class Outputs implements AutoCloseable {
      * Renders a template and decides what to do with its output. It is empty if the rendering has failed, or the same
      * attempt failed a moment ago.
      */
-    private Optional<OutputAction> decide(Template template, TemplateModel model, Mode mode) {
+    private Optional<OutputAction> decide(Template template, TemplateModel model, Mode mode, boolean byReload) {
         Path output = template.output();
-        if (mode == Mode.NORMAL && runsAway(template, model)) {
+        if (mode != Mode.FORCE && runsAway(template, model)) {
             return Optional.empty();
         }
         try {
@@ -213,15 +227,19 @@ public final class Outputs implements AutoCloseable {
             OutputRecord known = store.record(output);
             OutputRecord record = completing.withUsersEdit(template, known, file);
             TemplateModel whole = completing.complete(template, model, file, mode == Mode.FORCE);
-            RenderedOutput rendered = renderings.of(template, whole, record, file);
+            RenderedOutput text = renderings.of(template, whole, record, file);
+            RenderedOutput rendered = byReload ? text.withoutSocket() : text;
             OutputAction action =
                     OutputAction.of(rendered, record, file, mode == Mode.FORCE, disk -> checking.lost(rendered, disk));
             if (!record.equals(known) && action instanceof OutputAction.Settled) {
                 // The user has edited their part of the file. Treat it as changed, so that the edit is validated.
                 action = new OutputAction.Due(rendered, record, file, OutputAction.Origin.US);
             }
-            boolean tooSoon = action instanceof OutputAction.Due && mode == Mode.NORMAL && waits(rendered);
-            return tooSoon ? Optional.empty() : Optional.of(action);
+            boolean tooSoon = action instanceof OutputAction.Due && mode != Mode.FORCE && waits(rendered);
+            if (tooSoon) {
+                return Optional.empty();
+            }
+            return rendered.byReload() ? steering.adapt(action, whole, mode != Mode.NORMAL) : Optional.of(action);
         } catch (TemplateException mistake) {
             if (mistake.runaway()) {
                 retries.failed(output, rendering(template, model), clock.instant());

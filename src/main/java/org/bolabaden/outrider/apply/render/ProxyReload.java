@@ -46,6 +46,11 @@ record ProxyReload(
         return "reload " + rendered.mark();
     }
 
+    /** Returns true if HAProxy learns of servers' states by reloads alone. */
+    boolean carriesStates(List<Template> templates) {
+        return reloads.getOrDefault(Proxy.HAPROXY, byCommand).carriesStates(templates);
+    }
+
     private static String pending(RenderedOutput rendered) {
         return "pending " + rendered.mark();
     }
@@ -101,6 +106,10 @@ record ProxyReload(
                 case Reload.Outcome.Idle idle -> live(output, Optional.empty());
                 case Reload.Outcome.Failed failed
                 when output.rendered().proxy() == Proxy.TRAEFIK -> watched(output, failed.reason());
+                // The old file must not come back: a HAProxy that starts from it would offer an earlier primary.
+                case Reload.Outcome.Failed failed
+                when output.rendered().byReload() && !output.isRestructured() ->
+                    pending(output, "is written, but HAProxy was not reloaded: " + failed.reason());
                 case Reload.Outcome.Failed failed -> failed(output, failed.reason());
                 case Reload.Outcome.Cut cut
                 when output.needsReload() ->
@@ -166,10 +175,7 @@ record ProxyReload(
             notRun(output, missing);
             return;
         }
-        boolean restructured = !output.before()
-                .structure()
-                .equals(Optional.of(output.rendered().structure()));
-        if (output.now() && (restructured || troubled)) {
+        if (output.now() && (output.isRestructured() || troubled)) {
             Event event = Event.info("output_written").reason(path + ": " + output.summary());
             reports.finish(
                     OutputResult.live(output.template(), took.map(event::took).orElse(event)), clock.instant());

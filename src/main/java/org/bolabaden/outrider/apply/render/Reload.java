@@ -64,4 +64,9 @@ public interface Reload {
     default List<String> missing(String text) {
         return List.of();
     }
+
+    /** Returns true if there is a way to reload the proxy, and no runtime socket that tells it of servers' states. */
+    default boolean carriesStates(List<Template> templates) {
+        return false;
+    }
 }

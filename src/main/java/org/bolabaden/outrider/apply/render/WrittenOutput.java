@@ -46,4 +46,9 @@ record WrittenOutput(
         return replaced.map(old -> Diffs.summary(old.text(), rendered.text()))
                 .orElseGet(() -> "new, " + rendered.text().lines().count() + " lines");
     }
+
+    /** Returns true if more has changed than servers and their states. */
+    boolean isRestructured() {
+        return !before.structure().equals(Optional.of(rendered.structure()));
+    }
 }

@@ -55,7 +55,7 @@ public record ForeignConfiguration(
                 .orElse(files);
     }
 
-    private static ForeignConfiguration of(
+    static ForeignConfiguration of(
             TraefikConfig config, Optional<TraefikVersion> version, NodeSettings.Traefik settings, boolean all) {
         return new ForeignConfiguration(
                 version,

@@ -16,9 +16,17 @@ import org.bolabaden.outrider.fleet.traefik.model.Rule;
  * @param ownTls true if it has TLS options, which Traefik drops when a second router for the host has others
  * @param priority the router with the higher one takes a request
  * @param present false if the router is remembered but gone
+ * @param overlap whether a catch-all listens where Outrider's routers serve
  */
 public record ForeignRouter(
-        String name, String text, Rule rule, List<String> middlewares, boolean ownTls, int priority, boolean present) {
+        String name,
+        String text,
+        Rule rule,
+        List<String> middlewares,
+        boolean ownTls,
+        int priority,
+        boolean present,
+        Overlap overlap) {
     /**
      * The prefix of a placeholder in {@code middlewares} for a Traefik configuration key that Outrider does not know.
      * Like an undefined middleware, the placeholder counts as a guard.
@@ -27,6 +35,14 @@ public record ForeignRouter(
 
     // The prefix of a TCP router's name, and of the placeholder in {@code middlewares} that describes its guard.
     private static final String TCP = "?tcp ";
+
+    /** At how many of the entry points of Outrider's routers a router competes with them. */
+    public enum Overlap {
+        NONE,
+        /** At some of them, or it depends on settings that only Traefik's API shows. */
+        SOME,
+        ALL
+    }
 
     public ForeignRouter {
         middlewares = List.copyOf(middlewares);
@@ -45,7 +61,8 @@ public record ForeignRouter(
                 middlewares,
                 ownTls,
                 priority == 0 ? text.length() : priority,
-                true);
+                true,
+                Overlap.ALL);
     }
 
     /**
@@ -105,6 +122,15 @@ public record ForeignRouter(
 
     /** Returns a copy of the router that is marked as gone. */
     ForeignRouter away() {
-        return new ForeignRouter(name, text, rule, middlewares, ownTls, priority, false);
+        return new ForeignRouter(name, text, rule, middlewares, ownTls, priority, false, overlap);
+    }
+
+    ForeignRouter with(Overlap known) {
+        return new ForeignRouter(name, text, rule, middlewares, ownTls, priority, present, known);
+    }
+
+    /** Returns true if the router has no priority or 0. */
+    boolean isRankedByLength() {
+        return priority == text.length();
     }
 }

@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.bolabaden.outrider.apply.traefik.ForeignRouter.Overlap;
 import org.bolabaden.outrider.config.registry.NodeSettings;
 import org.bolabaden.outrider.fleet.traefik.TraefikApi;
 import org.bolabaden.outrider.fleet.traefik.model.ChainResolver;
@@ -29,11 +30,13 @@ import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
  */
 public final class ForeignRouters {
     private final TraefikConfig config;
+    private final NodeSettings.Traefik settings;
     private final List<EntryPoint> ours;
     private final Map<String, Set<String>> listening = new HashMap<>();
 
     private ForeignRouters(TraefikConfig config, NodeSettings.Traefik settings) {
         this.config = config;
+        this.settings = settings;
         this.ours = entryPointsOfOurs(config, settings);
         config.http()
                 .routers()
@@ -116,12 +119,41 @@ public final class ForeignRouters {
                 .distinct()
                 .toList();
 
-        return ForeignRouter.of(
+        ForeignRouter merged = ForeignRouter.of(
                 String.join(" > ", names),
                 rule(routers, passage),
                 middlewares,
                 root.hasOwnTlsOptions(),
                 root.priority());
+        return merged.isCatchAll() ? merged.with(overlap(root, steps)) : merged;
+    }
+
+    private Overlap overlap(Router root, List<Step> steps) {
+        boolean tls = root.tlsOptions().isPresent();
+        Optional<String> named = settings.httpsEntryPoint().or(settings::httpEntryPoint);
+        if (named.isPresent()) {
+            return root.entryPoints().isEmpty() || root.entryPoints().contains(named.get())
+                    ? overlapByTls(tls)
+                    : Overlap.NONE;
+        }
+        Set<String> at = listening.getOrDefault(root.shortName(), Set.of());
+        if (at.isEmpty()
+                || (!ours.isEmpty() && ours.stream().map(EntryPoint::name).allMatch(at::contains))) {
+            return overlapByTls(tls);
+        }
+        // The usual redirection from port 80 sends visitors on to Outrider's routers.
+        return at.size() == 1
+                        && steps.stream().anyMatch(step -> step.middleware().redirects())
+                ? Overlap.NONE
+                : Overlap.SOME;
+    }
+
+    /** An entry point may give TLS to a router that has none. Only the API shows that. */
+    private Overlap overlapByTls(boolean tls) {
+        if (tls == settings.httpsEntryPoint().isPresent()) {
+            return Overlap.ALL;
+        }
+        return tls || ours.isEmpty() ? Overlap.SOME : Overlap.NONE;
     }
 
     private static boolean mayGuard(Middleware middleware) {
@@ -165,6 +197,7 @@ public final class ForeignRouters {
         List<String> middlewares = Stream.concat(one.middlewares().stream(), other.middlewares().stream())
                 .distinct()
                 .toList();
-        return new ForeignRouter(one.name(), one.text(), one.rule(), middlewares, one.ownTls(), one.priority(), true);
+        return new ForeignRouter(
+                one.name(), one.text(), one.rule(), middlewares, one.ownTls(), one.priority(), true, one.overlap());
     }
 }

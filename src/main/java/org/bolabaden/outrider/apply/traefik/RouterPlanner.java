@@ -48,6 +48,7 @@ final class RouterPlanner {
     private final ForeignConfiguration existing;
 
     private final TraefikRules rules;
+    private final CatchAllFloor floor;
     private final Map<String, List<ForeignRouter>> byHost = new HashMap<>();
     private final List<ForeignRouter> wildcardRouters = new ArrayList<>();
     private final List<Note> notes = new ArrayList<>();
@@ -57,8 +58,9 @@ final class RouterPlanner {
             NodeSettings.Traefik settings,
             ForeignConfiguration existing,
             List<ForeignRouter> before,
-            TraefikRules rules) {
-        this.rules = rules;
+            Collection<Service> services) {
+        this.rules = new TraefikRules(services);
+        this.floor = new CatchAllFloor(existing, services);
         this.settings = settings;
         this.existing = existing;
 
@@ -102,7 +104,7 @@ final class RouterPlanner {
             NodeSettings.Traefik settings,
             ForeignConfiguration existing,
             List<ForeignRouter> before) {
-        RouterPlanner planner = new RouterPlanner(settings, existing, before, new TraefikRules(services));
+        RouterPlanner planner = new RouterPlanner(settings, existing, before, services);
         Map<ServiceName, OfService> routers = new HashMap<>();
         services.stream()
                 .filter(service ->
@@ -120,6 +122,7 @@ final class RouterPlanner {
                                 .reduce(existing.entrances().lowestRedirect(), Math::min),
                         routers,
                         planner::isGuarded,
+                        host -> planner.floor.above(List.of(host), ("Host(`" + host + "`)").length()),
                         existing.entrances().names(),
                         existing.entrances().secure(),
                         existing.takenNames(),
@@ -259,23 +262,8 @@ final class RouterPlanner {
                 .rule(rules.ofNames(service))
                 .length();
         RouterRanking.Rank rank = new RouterRanking(service, hosts, taking, existing, notes::add).rank(length);
-        noteLongCatchAll(service, Math.max(length, rank.priority()));
-        return new OfService(true, guarding.isEmpty(), harmless && rank.alone(), rank.priority(), except, middlewares);
-    }
-
-    /** Users write {@code priority: 0} to put a catch-all last. Traefik then ranks it by the length of its rule. */
-    private void noteLongCatchAll(Service service, int ourPriority) {
-        wildcardRouters.stream()
-                .filter(router -> router.present() && router.isCatchAll() && !isGuard(router))
-                .filter(router -> router.priority() == router.text().length() && router.priority() > ourPriority)
-                .findFirst()
-                .ifPresent(
-                        router -> notes.add(
-                                new Note(
-                                        service.name().value(),
-                                        false,
-                                        "loses its requests to " + router.shown()
-                                                + ", a catch-all with no priority or 0, so that Traefik ranks it by its long rule; give it 'priority: 1'")));
+        int priority = Math.max(rank.priority(), floor.above(hosts, rank.priority() == 0 ? length : rank.priority()));
+        return new OfService(true, guarding.isEmpty(), harmless && rank.alone(), priority, except, middlewares);
     }
 
     /**

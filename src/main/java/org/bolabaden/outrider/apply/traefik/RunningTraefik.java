@@ -3,9 +3,12 @@ package org.bolabaden.outrider.apply.traefik;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -22,9 +25,11 @@ import org.bolabaden.outrider.config.registry.Section;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.TraefikVersion;
 import org.bolabaden.outrider.fleet.traefik.ApiHealth;
+import org.bolabaden.outrider.fleet.traefik.ProviderFiles;
 import org.bolabaden.outrider.fleet.traefik.TraefikApi;
 import org.bolabaden.outrider.fleet.traefik.TraefikPoller;
 import org.bolabaden.outrider.fleet.traefik.TraefikSnapshot;
+import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
 import org.bolabaden.outrider.support.observe.FaultTracker;
@@ -53,6 +58,9 @@ public final class RunningTraefik implements TraefikBeside {
     private volatile Optional<Deadline> firstAsked = Optional.empty();
     // Only the poller's thread uses this field.
     private Optional<Taken> taken = Optional.empty();
+    // Only the thread that renders uses this field.
+    private final Map<NodeSettings.Template, CatchAllCauses> catchAlls = new HashMap<>();
+
     // The next two fields are guarded by this object's lock.
     private TraefikMemory memory;
     private final FaultTracker<Note> reportedNotes = new FaultTracker<>();
@@ -242,7 +250,28 @@ public final class RunningTraefik implements TraefikBeside {
     }
 
     private static boolean isOurs(NodeSettings.Template template) {
-        return Proxy.of(template) == Proxy.TRAEFIK && template.isBuiltin();
+        return Proxy.of(template) == Proxy.TRAEFIK && template.isBuiltinOrCopy();
+    }
+
+    /** Leaves a built-in template's file out if Traefik's API answers. The front door then judges what Traefik has loaded. */
+    @Override
+    public List<Cause> catchAlls(NodeSettings configured, Collection<Service> services) {
+        catchAlls.keySet().retainAll(configured.templates());
+        return configured.templates().stream()
+                .filter(template -> !(around.all() && isOurs(template)))
+                .flatMap(template ->
+                        catchAlls(template, () -> CatchAllCauses.text(template.output()), services).stream())
+                .collect(Collectors.toMap(Cause::key, cause -> cause, (first, _) -> first, TreeMap::new))
+                .values()
+                .stream()
+                .toList();
+    }
+
+    /** Returns a cause for each catch-all that takes sites from that text of a template's output. */
+    public List<Cause> catchAlls(NodeSettings.Template template, Supplier<String> text, Collection<Service> services) {
+        return ProviderFiles.isProvided(template.output())
+                ? catchAlls.computeIfAbsent(template, CatchAllCauses::new).of(text, settings.get(), services, around)
+                : List.of();
     }
 
     @Override

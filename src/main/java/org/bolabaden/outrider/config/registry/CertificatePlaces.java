@@ -48,7 +48,7 @@ public final class CertificatePlaces {
 
     private static Optional<Path> output(NodeSettings settings, String input) {
         return settings.templates().stream()
-                .filter(template -> template.input().equals(input))
+                .filter(template -> template.kind().equals(input))
                 .findFirst()
                 .map(template -> template.output().toAbsolutePath().normalize());
     }

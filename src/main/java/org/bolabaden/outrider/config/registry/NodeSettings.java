@@ -92,8 +92,9 @@ public record NodeSettings(
      * @param output the file to write
      * @param validate a command that validates the new file, run without a shell; empty: none
      * @param reload a command that makes the proxy read the file, run without a shell; empty: none
+     * @param kind the {@code builtin:…} that this template is, or is a copy of; for any other template its input
      */
-    public record Template(String input, Path output, List<String> validate, List<String> reload) {
+    public record Template(String input, Path output, List<String> validate, List<String> reload, String kind) {
         /** What a built-in template's name begins with. */
         public static final String BUILTIN = "builtin:";
 
@@ -105,6 +106,16 @@ public record NodeSettings(
             reload = List.copyOf(reload);
         }
 
+        /** Creates a template that is no copy of a built-in one. */
+        public Template(String input, Path output, List<String> validate, List<String> reload) {
+            this(input, output, validate, reload, input);
+        }
+
+        public boolean isBuiltinOrCopy() {
+            return kind.startsWith(BUILTIN);
+        }
+
+        /** Returns true if the template's text is part of Outrider, so that no user can have edited it. */
         public boolean isBuiltin() {
             return input.startsWith(BUILTIN);
         }

@@ -14,13 +14,13 @@ public enum Proxy {
     OTHER;
 
     /**
-     * Finds the program that reads a template's output. A built-in template's name says it. Among the user's templates,
+     * Finds the program that reads a template's output. A built-in template's name says it, also for a copy. Among other templates,
      * a {@code .cfg} file is HAProxy's, and a YAML file below a directory with {@code traefik} in its name is
      * Traefik's.
      */
     public static Proxy of(Template template) {
-        if (template.isBuiltin()) {
-            return template.input().startsWith("traefik", Template.BUILTIN.length()) ? TRAEFIK : HAPROXY;
+        if (template.isBuiltinOrCopy()) {
+            return template.kind().startsWith("traefik", Template.BUILTIN.length()) ? TRAEFIK : HAPROXY;
         }
         String name = template.output().getFileName().toString().toLowerCase(Locale.ROOT);
         if (name.endsWith(".cfg")) {

@@ -41,7 +41,7 @@ final class RenderedHaproxyFile {
 
     static RenderedHaproxyFile read(NodeSettings settings) {
         return new RenderedHaproxyFile(settings.templates().stream()
-                .filter(template -> template.isBuiltin() && Proxy.of(template) == Proxy.HAPROXY)
+                .filter(template -> template.isBuiltinOrCopy() && Proxy.of(template) == Proxy.HAPROXY)
                 .map(RenderedHaproxyFile::text)
                 .collect(Collectors.joining("\n")));
     }

@@ -85,7 +85,7 @@ public final class ProviderFiles {
     static List<Path> rendered(List<Template> templates) {
         return templates.stream()
                 .filter(template -> Proxy.of(template) == Proxy.TRAEFIK)
-                .filter(template -> template.isBuiltin())
+                .filter(template -> template.isBuiltinOrCopy())
                 .map(template -> template.output().toAbsolutePath().normalize())
                 .toList();
     }
@@ -99,6 +99,17 @@ public final class ProviderFiles {
                 .flatMap(directory -> files(directory, 1))
                 .filter(file -> !ours.contains(file) && !OWN_FILES.contains(String.valueOf(file.getFileName())))
                 .distinct()
+                .toList();
+    }
+
+    /** Returns the other files that Traefik reads together with that output, except Outrider's small files and its history. */
+    public static List<Path> beside(Path output, Path stateDir) {
+        Path own = output.toAbsolutePath().normalize();
+        Path history = Template.historyIn(stateDir).toAbsolutePath().normalize();
+        return files(own.resolveSibling(""), 1)
+                .filter(file -> !file.equals(own)
+                        && !file.startsWith(history)
+                        && !OWN_FILES.contains(String.valueOf(file.getFileName())))
                 .toList();
     }
 

@@ -155,7 +155,7 @@ public final class FrontDoorStage implements Stage, CauseSource {
      */
     private Optional<Path> liveFile() {
         return inputs.outputs().get().stream()
-                .filter(output -> output.template().input().equals("builtin:traefik-http"))
+                .filter(output -> output.template().kind().equals("builtin:traefik-http"))
                 .filter(output ->
                         output.state() == OutputStatus.State.LIVE || output.state() == OutputStatus.State.CHECKING)
                 .map(output -> output.template().output())

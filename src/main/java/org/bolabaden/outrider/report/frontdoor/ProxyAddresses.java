@@ -24,10 +24,9 @@ final class ProxyAddresses {
 
     /** Returns where HAProxy takes HTTPS, or empty if Outrider writes no HTTPS bind for it. */
     static Optional<Endpoint> ofHaproxy(NodeSettings settings) {
-        boolean bound =
-                settings.templates().stream().anyMatch(one -> one.input().equals(HAPROXY_HTTP))
-                        && (settings.haproxy().certificate().isPresent()
-                                || settings.certificates().isPresent());
+        boolean bound = settings.templates().stream().anyMatch(one -> one.kind().equals(HAPROXY_HTTP))
+                && (settings.haproxy().certificate().isPresent()
+                        || settings.certificates().isPresent());
         if (!bound) {
             return Optional.empty();
         }

@@ -180,7 +180,7 @@ public record Stages(
     public Optional<String> deadEdge() {
         Map<String, String> dead = deadProxies();
         boolean haproxyIsEdge =
-                settings().templates().stream().anyMatch(one -> one.input().equals("builtin:haproxy-http"));
+                settings().templates().stream().anyMatch(one -> one.kind().equals("builtin:haproxy-http"));
         return (haproxyIsEdge ? Stream.of(Facts.TRAEFIK, Facts.HAPROXY) : Stream.of(Facts.TRAEFIK))
                 .filter(dead::containsKey)
                 .findFirst()

@@ -61,8 +61,8 @@ public final class UnrenderedServices {
         return switch (Proxy.of(template)) {
             case TRAEFIK -> http;
             case HAPROXY ->
-                template.isBuiltin()
-                        ? http == template.input().endsWith("-http")
+                template.isBuiltinOrCopy()
+                        ? http == template.kind().endsWith("-http")
                         : !http
                                 && templates.stream()
                                                 .filter(other -> Proxy.of(other) == Proxy.HAPROXY)

@@ -136,7 +136,7 @@ class HeldPortsTest {
                 new PoolModel("peers", true, List.of()),
                 null,
                 "",
-                new RoutersModel(true, true, true, 0, "", List.of(), List.of(), "", null, null, ""),
+                new RoutersModel(true, true, true, 0, "", List.of(), List.of(), "", null, null, "", 0),
                 SiteModel.PLAIN);
     }
 }

@@ -39,6 +39,7 @@ final class OutputsFixture {
     final SimpleMeterRegistry meters = new SimpleMeterRegistry();
     Reload.Outcome outcome = new Reload.Outcome.Live(Duration.ofMillis(7));
     boolean crash;
+    boolean carriesStates;
     List<String> missing = List.of();
     private final Reload haproxy = new Reload() {
         @Override
@@ -49,6 +50,11 @@ final class OutputsFixture {
         @Override
         public List<String> missing(String text) {
             return missing;
+        }
+
+        @Override
+        public boolean carriesStates(List<Template> all) {
+            return carriesStates;
         }
     };
     List<String> problems = List.of();

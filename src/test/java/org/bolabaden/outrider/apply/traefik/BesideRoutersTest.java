@@ -90,6 +90,18 @@ class BesideRoutersTest {
     }
 
     @Test
+    void aCatchAllWithPriorityZeroTakesNoNameOfOursAndKeepsTheRest() throws IOException {
+        serve("", """
+                    rest: {rule: "%sHostRegexp(`^(.+)$`)", service: theirs, priority: 0}
+                """.formatted("Host(`one-of-many-nodes.example.org`) || ".repeat(12)), app());
+
+        assertThat(who(HOST, "/")).isEqualTo("ours");
+        assertThat(who(HOST, "/logo.png")).isEqualTo("ours");
+        assertThat(who(DIRECT, "/")).isEqualTo("ours");
+        assertThat(who("unknown.example.org", "/")).isEqualTo("theirs");
+    }
+
+    @Test
     void aLoginForSomePathsIsNotGoneRound() throws IOException {
         serve("", """
                     admin: {rule: "Host(`%s`) && PathPrefix(`/admin`)", service: theirs, middlewares: [auth]}

@@ -71,7 +71,9 @@ class SiteKindsTest {
     void aLoginHoldsInATemplateOfTheUsersOwn(@TempDir Path directory) throws Exception {
         ConfigurationDirectory files =
                 written(directory, "http", (ObjectNode) new YAMLMapper().readTree("middlewares: [auth@file]"));
-        Files.writeString(directory.resolve("own.qute"), Renderer.source("builtin:traefik-http"));
+        Files.writeString(
+                directory.resolve("own.qute"),
+                Renderer.source("builtin:traefik-http").replace("(builtin:traefik-http)", ""));
         Files.writeString(directory.resolve("watcher.yaml"), WATCHER.replace("builtin:traefik-http", "own.qute"));
 
         assertThat(rendered(files, "traefik-http")).contains("[\"auth@file\", \":retry\"]");

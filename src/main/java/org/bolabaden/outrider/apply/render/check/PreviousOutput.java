@@ -8,7 +8,7 @@ import java.util.function.Supplier;
 /**
  * The state of an output before this rendering.
  *
- * @param input the template, a file or {@code builtin:…}
+ * @param input the template's kind: {@code builtin:…} also for a copy, else its file
  * @param output the output's path
  * @param file its present text; empty if there is no such file
  * @param kept the texts in its history, the newest first; they are read on demand

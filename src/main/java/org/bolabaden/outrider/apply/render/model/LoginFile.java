@@ -45,7 +45,7 @@ public record LoginFile(Map<String, String> hashes, List<String> faults) {
     /** Returns the problems that the services' login files have for the proxies of this node. */
     public static List<String> faultsOf(Collection<Service> services, NodeSettings settings) {
         return settings.templates().stream()
-                .filter(template -> template.input().matches("builtin:.*-http"))
+                .filter(template -> template.kind().matches("builtin:.*-http"))
                 .map(Proxy::of)
                 .flatMap(proxy -> readAll(services, proxy).values().stream())
                 .flatMap(file -> file.faults.stream())

@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param layers parent and child routers that replace {@code own} to share one rate limit; null if there are none
  * @param refusal the routers that keep requests for its guarded paths from a container's router; null if it has none
  * @param twinEntryPoint the entry point at which each router has a copy with TLS; empty if there are no copies
+ * @param directPriority the priority of the router at {@code directHost}; 0 for the length of its rule
  */
 @RegisterForReflection
 public record RoutersModel(
@@ -31,7 +32,8 @@ public record RoutersModel(
         String tlsOptions,
         @Nullable RateLayer layers,
         @Nullable PathRefusal refusal,
-        String twinEntryPoint)
+        String twinEntryPoint,
+        int directPriority)
         implements ModelPart {
     public RoutersModel {
         middlewares = List.copyOf(middlewares);
@@ -61,6 +63,11 @@ public record RoutersModel(
         return layers != null && !layers.directRule().isEmpty();
     }
 
+    /** The priority of the router for static files, which must come before the service's own. */
+    public int staticPriority() {
+        return priority == 0 ? 0 : priority + 1;
+    }
+
     static RoutersModel alone(List<String> hosts) {
         return new RoutersModel(
                 true,
@@ -73,6 +80,7 @@ public record RoutersModel(
                 "",
                 null,
                 null,
-                "");
+                "",
+                0);
     }
 }

@@ -34,7 +34,8 @@ record RoutersModels(NodeSettings.Traefik settings, TraefikRouters routers, Trae
                 planned.tlsOptions(),
                 rate.isPresent() && hasChildRouters() ? rate.get() : null,
                 refusal(service, planned).orElse(null),
-                routers.twins().getOrDefault(service.name(), ""));
+                routers.twins().getOrDefault(service.name(), ""),
+                directHost.isEmpty() ? 0 : routers.directPriority().applyAsInt(directHost));
     }
 
     /**

@@ -4,6 +4,7 @@ import java.util.Collection;
 import java.util.List;
 import org.bolabaden.outrider.config.registry.NodeSettings;
 import org.bolabaden.outrider.config.registry.Service;
+import org.bolabaden.outrider.support.cause.Cause;
 
 /** The Traefik on this node, as far as Outrider's files for it depend on its routers from other sources. */
 public interface TraefikBeside {
@@ -29,4 +30,9 @@ public interface TraefikBeside {
 
     /** Returns the notes for the operator on the routers that were last planned, one line each. */
     List<String> notes();
+
+    /** Returns a cause for each catch-all that takes sites from the rendered files as they are on the disk. */
+    default List<Cause> catchAlls(NodeSettings configured, Collection<Service> services) {
+        return List.of();
+    }
 }

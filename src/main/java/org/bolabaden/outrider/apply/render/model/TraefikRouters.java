@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.NodeSettings;
@@ -21,6 +22,7 @@ import org.bolabaden.outrider.config.registry.TraefikVersion;
  * @param lowestOfUser the lowest priority among the user's routers and the entry points' redirections
  * @param services the plan for each service, by name; a missing service has no user's router beside it
  * @param guarded tells whether a router of the user's guards a host
+ * @param directPriority gives the priority of the router for a direct host; 0 for the length of its rule
  * @param entryPoints all entry points, if a router that names none would not listen at all of them; else none
  * @param secureEntryPoints the entry points that serve HTTPS; none if they are taken to be the default ones
  * @param takenNames which of the {@link #OFFERED_MIDDLEWARES} the user's files define or may define, and the names of
@@ -34,6 +36,7 @@ public record TraefikRouters(
         int lowestOfUser,
         Map<ServiceName, OfService> services,
         Predicate<String> guarded,
+        ToIntFunction<String> directPriority,
         List<String> entryPoints,
         List<String> secureEntryPoints,
         Set<String> takenNames,
@@ -55,6 +58,7 @@ public record TraefikRouters(
             Integer.MAX_VALUE,
             Map.of(),
             host -> false,
+            host -> 0,
             List.of(),
             List.of(),
             Set.of(),

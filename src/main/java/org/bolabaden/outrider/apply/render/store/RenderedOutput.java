@@ -10,8 +10,17 @@ import org.bolabaden.outrider.config.registry.Proxy;
  *
  * @param fingerprint the text's fingerprint
  * @param structure the fingerprint of the text without the parts that HAProxy takes over its runtime socket
+ * @param byReload true if HAProxy has no runtime socket, so that those parts need a reload too
  */
-public record RenderedOutput(Template template, String text, String fingerprint, String structure) {
+public record RenderedOutput(Template template, String text, String fingerprint, String structure, boolean byReload) {
+    public RenderedOutput(Template template, String text, String fingerprint, String structure) {
+        this(template, text, fingerprint, structure, false);
+    }
+
+    public RenderedOutput withoutSocket() {
+        return new RenderedOutput(template, text, fingerprint, structure, proxy() == Proxy.HAPROXY);
+    }
+
     public Path output() {
         return template.output();
     }
@@ -26,7 +35,7 @@ public record RenderedOutput(Template template, String text, String fingerprint,
      */
     public String mark() {
         return switch (proxy()) {
-            case HAPROXY -> structure;
+            case HAPROXY -> byReload ? fingerprint : structure;
             case TRAEFIK, OTHER -> fingerprint;
         };
     }

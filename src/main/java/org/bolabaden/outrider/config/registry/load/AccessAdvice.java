@@ -104,7 +104,7 @@ public final class AccessAdvice {
     private void checkForwardedHeaders() {
         if (settings.haproxy().trustedProxies().isEmpty()
                 && settings.templates().stream()
-                        .anyMatch(template -> template.input().equals("builtin:haproxy-http"))) {
+                        .anyMatch(template -> template.kind().equals("builtin:haproxy-http"))) {
             warn(
                     "haproxy.trusted_proxies",
                     "is not set, so that any visitor can give applications a false address in X-Forwarded-For or X-Real-Ip,"

@@ -29,7 +29,7 @@ final class CertificateAdvice {
         if (haproxy && settings.haproxy().socket().isEmpty()) {
             say.accept(
                     "haproxy.socket",
-                    "is not set, so that HAProxy gets a renewed certificate only with its next reload; expected its runtime socket");
+                    "is not set, so that HAProxy needs a reload for each renewed certificate; expected its runtime socket");
         }
     }
 }

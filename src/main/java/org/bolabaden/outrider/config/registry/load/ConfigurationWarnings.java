@@ -79,7 +79,7 @@ public final class ConfigurationWarnings {
 
     private void check(NodeSettings settings, Collection<Service> services) {
         Set<String> inputs =
-                settings.templates().stream().map(NodeSettings.Template::input).collect(Collectors.toSet());
+                settings.templates().stream().map(NodeSettings.Template::kind).collect(Collectors.toSet());
         NodeSettings.Traefik traefik = settings.traefik();
         if (inputs.contains("builtin:traefik-http")
                 && settings.discovery().isEmpty()

@@ -1,8 +1,6 @@
 package org.bolabaden.outrider.config.registry.load;
 
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -32,7 +30,6 @@ import org.bolabaden.outrider.support.names.HostName;
  */
 record OwnBinds(NodeSettings settings, Predicate<String> ownAddress, boolean apart, boolean bindsTcp) {
     private static final Set<String> ALL_ADDRESSES = Set.of("", "*", "0.0.0.0", "::");
-    private static final int LARGEST_TEMPLATE = 1 << 20;
     // The marker files that Docker and Podman put into containers.
     private static final List<Path> CONTAINER = List.of(Path.of("/.dockerenv"), Path.of("/run/.containerenv"));
     private static final Path INTERFACES = Path.of("/sys/class/net");
@@ -50,15 +47,10 @@ record OwnBinds(NodeSettings settings, Predicate<String> ownAddress, boolean apa
      * one that the backend does not use.
      */
     private static boolean bindsLikeBuiltIn(String input) {
-        if (input.startsWith("builtin:") || !Files.isRegularFile(Path.of(input))) {
-            return false;
-        }
-        try (InputStream template = Files.newInputStream(Path.of(input))) {
-            return new String(template.readNBytes(LARGEST_TEMPLATE), StandardCharsets.UTF_8)
-                    .contains("haproxy.tcpBinds(");
-        } catch (IOException reportedByTheRenderer) {
-            return false;
-        }
+        return !input.startsWith("builtin:")
+                && TemplateKinds.text(Path.of(input))
+                        .filter(text -> text.contains("haproxy.tcpBinds("))
+                        .isPresent();
     }
 
     /** Returns the local backends whose address and port HAProxy would bind itself. */
@@ -88,7 +80,7 @@ record OwnBinds(NodeSettings settings, Predicate<String> ownAddress, boolean apa
     }
 
     private boolean rendered(String template) {
-        return settings.templates().stream().anyMatch(one -> one.input().equals(template));
+        return settings.templates().stream().anyMatch(one -> one.kind().equals(template));
     }
 
     private boolean isOf(String bind, Endpoint backend) {

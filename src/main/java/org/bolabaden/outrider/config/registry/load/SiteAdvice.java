@@ -17,7 +17,7 @@ final class SiteAdvice {
     /** Reports each warning with the path of its key. */
     static void tell(NodeSettings settings, Collection<Service> services, BiConsumer<String, String> say) {
         List<String> inputs =
-                settings.templates().stream().map(NodeSettings.Template::input).toList();
+                settings.templates().stream().map(NodeSettings.Template::kind).toList();
         Set<Integer> byName = services.stream()
                 .filter(service -> !service.site().reach().hosts().isEmpty())
                 .flatMap(service -> service.port().stream().boxed())

@@ -43,7 +43,11 @@ final class TemplateSchema {
             "a mapping with input and output",
             List.of(INPUT, OUTPUT, VALIDATE, RELOAD),
             fields -> new Template(
-                    fields.value(INPUT), fields.value(OUTPUT), fields.list(VALIDATE), fields.list(RELOAD)));
+                    fields.value(INPUT),
+                    fields.value(OUTPUT),
+                    fields.list(VALIDATE),
+                    fields.list(RELOAD),
+                    TemplateKinds.of(fields.value(INPUT), fields.value(OUTPUT))));
 
     private TemplateSchema() {}
 

@@ -69,7 +69,7 @@ public final class OwnEdgeFacts {
     /** Returns the HAProxy file that contains the PROXY hop; empty if Outrider drives no HAProxy with such a file. */
     public static Optional<Path> haproxyFile(NodeSettings settings) {
         return settings.templates().stream()
-                .filter(template -> template.input().equals("builtin:haproxy-tcp")
+                .filter(template -> template.kind().equals("builtin:haproxy-tcp")
                         && settings.haproxy().socket().isPresent())
                 .map(NodeSettings.Template::output)
                 .findFirst();

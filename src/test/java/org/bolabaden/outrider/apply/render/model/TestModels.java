@@ -56,7 +56,7 @@ public final class TestModels {
                 new PoolModel("peers", true, List.of(server)),
                 null,
                 "",
-                new RoutersModel(true, true, true, 0, "", List.of(), List.of(), "", null, null, ""),
+                new RoutersModel(true, true, true, 0, "", List.of(), List.of(), "", null, null, "", 0),
                 SiteModel.PLAIN);
     }
 }
