@@ -323,8 +323,8 @@ public final class RuntimeApplier implements Stage {
             replaysLeft = 0;
             fullPassAt = ticks.inStep(pauses * FULL_PASS) + ticks.nanos();
         }
-        access.answered(found.worker());
         found(found.worker());
+        access.answered(found.worker());
     }
 
     /** Makes HAProxy match the plan, and returns true if it did so without a command. */

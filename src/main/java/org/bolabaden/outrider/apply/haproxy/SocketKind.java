@@ -32,7 +32,7 @@ enum SocketKind {
             case RUNTIME ->
                 "Write 'stats socket " + (address + " " + options).strip()
                         + " level admin' under 'global' in haproxy.cfg, and "
-                        + (newFile ? "restart HAProxy: a reload keeps the old socket." : "reload HAProxy.");
+                        + (newFile ? "restart HAProxy: a reload does not renew the socket." : "reload HAProxy.");
             case MASTER -> "Start HAProxy with '-W -S " + address + "," + options.replace(' ', ',') + "'.";
         };
     }

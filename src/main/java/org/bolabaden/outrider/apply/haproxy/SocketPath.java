@@ -60,8 +60,9 @@ record SocketPath(SocketKind kind, Path path) {
         return new SocketFault(
                 SocketFault.Type.MISSING,
                 why,
-                kind.instruction(path.toString(), "mode 660", false) + " If that is done, see that " + kind.key()
-                        + " in watcher.yaml is right and that containers share the socket's directory, and start HAProxy anew.");
+                "See that HAProxy runs, that " + kind.key()
+                        + " in watcher.yaml is right, and that containers share the directory. If so, HAProxy lacks the socket. "
+                        + kind.instruction(path.toString(), "mode 660", true));
     }
 
     /** A HAProxy that is not root can give its socket to no other group, and Outrider should not join root's. */
