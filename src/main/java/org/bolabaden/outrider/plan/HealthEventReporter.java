@@ -91,11 +91,14 @@ public final class HealthEventReporter implements Stage {
 
     /**
      * Emits an event for each service that entered or left panic mode, in which so few backends are up that those that
-     * are down get requests too.
+     * are down get requests too, and for each weight that latency has changed.
      */
     public void planned(Plan before, Plan after) {
         after.services().forEach((name, service) -> {
             ServicePlan was = before.services().get(name);
+            if (was != null) {
+                WeightEvents.between(was, service).forEach(events::emit);
+            }
             boolean panicked = was != null && was.panic().isPresent();
             if (panicked != service.panic().isPresent()) {
                 Event event = service.panic()

@@ -78,7 +78,8 @@ final class PoolWeights {
         Applied applied = latency.get(server.backend().id());
         ServerPlan shared = applied == null || applied.share().equals(Percent.FULL)
                 ? server
-                : server.sharing(applied.share(), applied.share() + " of its weight: " + applied.evidence());
+                : server.sharing(applied.share(), applied.share() + " of its weight: " + applied.evidence())
+                        .with(ServerPlan.Caveat.SLOW);
         return ramped(shared);
     }
 

@@ -46,6 +46,8 @@ public record ServerPlan(
         NEVER_PASSED,
         /** The server's check passes with an answer that Traefik takes for a failure, such as 401. */
         UNUSUAL_ANSWER,
+        /** The server answers more slowly than its pool, so it has only a share of its weight. */
+        SLOW,
         /** No check of the server has finished yet. */
         UNCHECKED,
         /**

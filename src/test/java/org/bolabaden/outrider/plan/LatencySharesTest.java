@@ -45,6 +45,23 @@ class LatencySharesTest {
     }
 
     @Test
+    void aWeightThatFallsOrReturnsIsAnEvent() {
+        assertThat(events(pool(10, 10, 10), pool(10, 10, 20))).containsExactly("weight_changed 100 50");
+        assertThat(events(pool(10, 10, 20), pool(10, 10, 20))).isEmpty();
+        assertThat(events(pool(10, 10, 20), pool(10, 10, 10))).containsExactly("weight_changed 50 100");
+    }
+
+    private static List<String> events(Situation before, Situation after) {
+        return WeightEvents.between(before.service("site"), after.service("site")).stream()
+                .map(event -> String.join(
+                        " ",
+                        event.name(),
+                        event.from().orElseThrow(),
+                        event.to().orElseThrow()))
+                .toList();
+    }
+
+    @Test
     void nobodyGetsLessThanTheFloorAndNobodyMoreThanHisWeight() {
         assertThat(weights(pool(1, 10, 1_000))).containsExactly(100, 100, 25);
     }

@@ -193,7 +193,8 @@ public final class EventNames {
             "traefik_metrics_recovered",
             "traefik_slow",
             "traefik_slow_ended",
-            "traefik_up");
+            "traefik_up",
+            "weight_changed");
 
     private EventNames() {}
 }
