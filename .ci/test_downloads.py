@@ -136,7 +136,8 @@ class DownloadsTest(unittest.TestCase):
 
     def test_takes_the_traefik_whose_checksum_its_release_has(self):
         self.answer_as_github()
-        self.program("dpkg", "echo arm64")
+        self.program("uname", "echo aarch64")
+        self.program("dpkg", "exit 127")
         self.server.file = archive({"LICENSE.md": "", "traefik": "#!/bin/sh\n"})
         line = "{}  traefik_v3.6.12_linux_{}.tar.gz\n"
         self.server.checksums = line.format("0" * 64, "arm64")
