@@ -16,6 +16,10 @@ import java.nio.charset.StandardCharsets;
 import org.bolabaden.outrider.report.stages.Stages;
 import org.bolabaden.outrider.support.observe.PrometheusTextWriter;
 import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.enums.SchemaType;
+import org.eclipse.microprofile.openapi.annotations.media.Content;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 
 /** {@code /metrics}: the meters of Micrometer, then the series of backends and services, written as they are read. */
@@ -35,6 +39,10 @@ public class MetricsResource {
     @Blocking
     @Produces(TextFormat.CONTENT_TYPE_004)
     @Operation(summary = "Metrics for Prometheus")
+    @APIResponse(
+            responseCode = "200",
+            description = "OK",
+            content = @Content(schema = @Schema(type = SchemaType.STRING)))
     public StreamingOutput metrics() {
         return this::write;
     }
