@@ -10,7 +10,8 @@ import picocli.CommandLine.Option;
 /** {@code outrider demo} runs three nodes on this machine, so that a user can watch a failover. */
 @Command(
         name = "demo",
-        description = "Runs three nodes on this machine, each with a proxy, Outrider and applications, until Ctrl-C.")
+        description =
+                "Runs three nodes on this machine, shows their failovers in a tour, and keeps them up until Ctrl-C.")
 final class DemoCommand extends BaseCommand {
     @Option(names = "--directory", paramLabel = "DIR", description = "Where its files go (default: a temporary one)")
     private @Nullable Path directory;
@@ -24,8 +25,15 @@ final class DemoCommand extends BaseCommand {
             description = "${COMPLETION-CANDIDATES} (default: traefik if it is on the PATH)")
     private @Nullable DemoProxy proxy;
 
+    @Option(names = "--once", description = "Stop after the tour, with exit code 1 if a step failed")
+    private boolean once;
+
     @Override
     public Integer call() throws Exception {
-        return new Demo(terminal().out(), directory, seconds, proxy).run() ? FINE : BAD_USAGE;
+        return switch (new Demo(terminal().out(), new Demo.Options(directory, seconds, proxy, once)).run()) {
+            case FINE -> FINE;
+            case TOUR_FAILED -> UNHEALTHY;
+            case NOT_STARTED -> BAD_USAGE;
+        };
     }
 }

@@ -7,11 +7,13 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import org.bolabaden.outrider.blackbox.Artefact;
 import org.bolabaden.outrider.blackbox.Debian;
 import org.bolabaden.outrider.deployment.ManualPage.Example;
 import org.bolabaden.outrider.fleet.traefik.TraefikProcess;
+import org.bolabaden.outrider.support.process.Programs;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -35,8 +37,15 @@ class DemoIT {
                 .toList();
     }
 
-    private void start(Path programs) throws IOException {
-        ProcessBuilder builder = new ProcessBuilder(Artefact.command("demo", "--directory", directory.toString()))
+    /** Starts the demo with only these programs on its PATH. */
+    private void start(List<Path> installed, String... options) throws IOException {
+        Path programs = Files.createDirectory(directory.resolve("programs"));
+        for (Path program : installed) {
+            Files.createSymbolicLink(programs.resolve(program.getFileName()), program);
+        }
+        List<String> command = new ArrayList<>(Artefact.command("demo", "--directory", directory.toString()));
+        command.addAll(List.of(options));
+        ProcessBuilder builder = new ProcessBuilder(command)
                 .redirectErrorStream(true)
                 .redirectOutput(directory.resolve("printed").toFile());
         builder.environment().put("PATH", programs.toString());
@@ -78,14 +87,39 @@ class DemoIT {
         awaitRows(before, rows);
     }
 
-    @Test
-    void everyNodeServesTheLabelsAndFollowsTheThreeThingsToTry() throws IOException {
-        List<String> shown = shown("demo");
-        start(TraefikProcess.program().getParent());
-        awaitRows(0, shown.get(1));
+    /** Leaves out what differs from run to run: the figures, which node is elected, and whether a check or Traefik notices a kill first. */
+    private String withoutMeasurements(String text) {
+        return text.replace(directory.toString(), "/tmp/demo")
+                .replaceAll("backend_absent(.*)absent", "backend_down$1down")
+                .replaceAll("\\S+ ->", "BEFORE ->")
+                .replaceAll("(?m)^ +\\S+ +via .*\n", "")
+                .replaceAll("\\d+", "N");
+    }
 
-        assertThat(printed().replace(directory.toString(), "/tmp/demo").replaceFirst("kill -9 \\d+", "kill -9 4711"))
-                .contains(shown.getFirst());
+    /** A terminal signals all processes at once, and the demo may be the last one to notice. */
+    private void pressCtrlC() throws InterruptedException {
+        demo.children().forEach(ProcessHandle::destroy);
+        leavesNoProcess();
+    }
+
+    @Test
+    void givesTheTourThenFollowsTheThingsToTryAndEndsQuietly() throws IOException, InterruptedException {
+        List<String> shown = shown("demo");
+        start(List.of(
+                TraefikProcess.program(),
+                Programs.need("haproxy", "haproxy"),
+                Programs.need("redis-server", "redis-server")));
+        await().atMost(PATIENCE.multipliedBy(2))
+                .untilAsserted(() -> assertThat(printed()).contains("Ctrl-C"));
+
+        assertThat(withoutMeasurements(printed()))
+                .contains(withoutMeasurements(shown("tour").getFirst()), withoutMeasurements(shown.getFirst()));
+        assertThat(printed())
+                .contains("node2 serves all visitors", "4 steps passed")
+                .containsPattern(" [1-9]\\d* of \\d+ writes failed");
+        String elected = printed().replaceFirst("(?s).*node(\\d) takes all writes.*", "$1");
+        assertThat(directory.resolve("node" + elected + "/redis.log")).content().contains("MASTER MODE enabled");
+        awaitRows(printed().indexOf("Ctrl-C"), shown.get(1));
         assertThat(directory.resolve("node1/containers/wiki.labels"))
                 .hasContent(shown("labels").getFirst());
         assertThat(type("curl")).endsWith("node3\n");
@@ -96,20 +130,39 @@ class DemoIT {
                                 .toString())
                         .containsPattern("node3, http +PROXY, with the visitor's address")
                         .doesNotContain("warning"));
-        await().atMost(PATIENCE)
-                .untilAsserted(() -> assertThat(Artefact.runIn(directory.resolve("node2"), "status", "wiki.local")
-                                .out())
-                        .contains("uptime: 100.0 % in 24 hours"));
         tryOut("sed", shown.get(2));
         tryOut("kill", shown.get(3));
         tryOut("mv", shown.get(4));
+        String wiki = Artefact.runIn(directory.resolve("node2"), "status", "wiki.local")
+                .out();
+
+        pressCtrlC();
+        assertThat(printed()).endsWith("Stopping the nodes.\n");
+        assertThat(printed().lines().filter(line -> line.contains(" died")))
+                .allMatch(line -> line.contains("container-demo@node1"));
+        assertThat(wiki).contains("uptime: 100.0 % in 24 hours");
     }
 
     @Test
-    void withoutTraefikItSaysSoAndRunsHaproxy() throws IOException {
-        start(Files.createDirectory(directory.resolve("no-programs")));
-        awaitRows(0, "dozzle.local  via node1: node3        via node2: node3        via node3: node3");
+    void withoutTraefikAndRedisItSaysSoAndRunsTheOtherSteps() throws IOException, InterruptedException {
+        start(List.of(Programs.need("haproxy", "haproxy")), "--once");
 
-        assertThat(printed()).startsWith(shown("without-traefik").getFirst());
+        assertThat(demo.waitFor()).as(this::printed).isZero();
+        assertThat(printed())
+                .startsWith("demo: no Traefik 3 is on the PATH")
+                .contains("dozzle.local  via node1: node3        via node2: node3        via node3: node3")
+                .contains("Its weight in HAProxy fell", "node2 serves all visitors")
+                .doesNotContain("died", "Ctrl-C");
+        assertThat(withoutMeasurements(printed()))
+                .contains(withoutMeasurements(shown("left-out").getFirst()));
+    }
+
+    @Test
+    void onceFailsIfAStepHasNotPassed() throws IOException, InterruptedException {
+        Path broken = Files.createSymbolicLink(directory.resolve("haproxy"), Programs.need("false", "coreutils"));
+        start(List.of(broken), "--once", "--proxy", "haproxy", "--seconds", "1");
+
+        assertThat(demo.waitFor()).as(this::printed).isEqualTo(1);
+        assertThat(printed()).contains("Not finished", "via node1: no answer").doesNotContain("steps passed");
     }
 }

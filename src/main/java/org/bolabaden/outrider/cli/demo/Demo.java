@@ -8,116 +8,136 @@ import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.LocalTime;
-import java.time.ZoneId;
 import java.time.temporal.ChronoUnit;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.time.Deadline;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Runs the demo: starts three nodes on this machine, shows which node answers each request, and stops them in the end.
- */
+/** Runs the demo: starts three nodes on this machine, gives the tour, shows who answers while the user plays, and stops them. */
 public final class Demo {
-    private static final long ROUND_MS = 500;
+    /** How long an application that was slowed down needs for an answer. */
+    public static final Duration SLOW_ANSWER = Duration.ofMillis(500);
 
-    private final PrintWriter out;
-    private final @Nullable Path wanted;
-    private final int seconds;
-    private final @Nullable DemoProxy proxy;
+    private static final Duration ROUND = Duration.ofMillis(500);
+
+    private final DemoOutput out;
+    private final Options options;
+    private final DemoProcesses processes;
+    private volatile boolean keepsFiles;
 
     /**
-     * Creates the demo without starting it.
+     * What the user has asked for.
      *
-     * @param directory where its files go; null for a temporary directory that is removed in the end
-     * @param seconds how long it runs; 0 to run until Ctrl-C
+     * @param directory where the files go; null for a temporary directory, which is removed in the end unless a step failed
+     * @param seconds how long the demo runs at most; 0 for no limit
      * @param proxy the nodes' proxy; null for Traefik if this machine has it, else HAProxy
+     * @param once whether the demo ends after the tour
      */
-    public Demo(PrintWriter out, @Nullable Path directory, int seconds, @Nullable DemoProxy proxy) {
-        this.out = out;
-        this.wanted = directory;
-        this.seconds = seconds;
-        this.proxy = proxy;
+    public record Options(
+            @Nullable Path directory, int seconds, @Nullable DemoProxy proxy, boolean once) {}
+
+    /** How the demo has ended. It has printed the reason. */
+    public enum Outcome {
+        FINE,
+        TOUR_FAILED,
+        NOT_STARTED
     }
 
-    /** Runs the demo until it ends. If it cannot start, prints the reason and returns false. */
-    public boolean run() throws IOException, InterruptedException {
+    /** Creates the demo without starting it. */
+    public Demo(PrintWriter writer, Options options) {
+        this.options = options;
+        out = new DemoOutput(writer);
+        processes = new DemoProcesses(out::printWithTime);
+        keepsFiles = options.directory() != null;
+    }
+
+    /** Runs the demo until it ends. Its processes are stopped when this program exits. */
+    public Outcome run() throws IOException, InterruptedException {
+        Path wanted = options.directory();
         Path directory = (wanted == null
                         ? Files.createTempDirectory("outrider-demo-")
                         : Files.createDirectories(wanted))
                 .toAbsolutePath();
-        DemoProcesses processes = new DemoProcesses(this::say);
-        Runtime.getRuntime().addShutdownHook(Thread.ofPlatform().unstarted(() -> end(processes, directory)));
+        Runtime.getRuntime().addShutdownHook(Thread.ofPlatform().unstarted(() -> end(directory)));
+        DemoPrograms programs = DemoPrograms.find();
         List<DemoNode> nodes = DemoNode.three(directory);
-        Optional<DemoFleet> found = fleet(directory, nodes).filter(fleet -> areFree(nodes, fleet.ports()));
-        if (found.isEmpty()) {
-            return false;
+        Optional<DemoFleet> fleet = fleet(programs, directory, nodes);
+        Optional<DemoRedis> redis = programs.whyNoRedis().isEmpty()
+                ? programs.redis().map(program -> new DemoRedis(program, nodes))
+                : Optional.empty();
+        if (fleet.isEmpty()
+                || !areFree(nodes, fleet.get().ports())
+                || (redis.isPresent() && !areFree(nodes, DemoRedis.PORTS))) {
+            return Outcome.NOT_STARTED;
         }
-        DemoFleet fleet = found.get();
-        fleet.start(processes);
-        out.printf(
-                "%n%s%nLogs are in %s. Ctrl-C stops everything.%n%n",
-                fleet.explanation(processes), directory.resolve("node*/*.log"));
-        watch(fleet, nodes);
-        return true;
+        out.print(fleet.get().introduction());
+        if (redis.isPresent()) {
+            out.print("Each node also has a Redis and a Sentinel.");
+        }
+        return show(RunningDemo.start(fleet.get(), redis, processes), programs, directory);
     }
 
-    private Optional<DemoFleet> fleet(Path directory, List<DemoNode> nodes) {
-        if (proxy != null) {
-            return fleet(proxy, directory, nodes);
-        }
-        return fleet(DemoProxy.traefik, directory, nodes).or(() -> {
-            out.println(
-                    "demo: without Traefik it cannot show containers' labels, and shows HAProxy with services.yaml");
-            return fleet(DemoProxy.haproxy, directory, nodes);
-        });
-    }
-
-    private Optional<DemoFleet> fleet(DemoProxy kind, Path directory, List<DemoNode> nodes) {
-        Optional<DemoFleet> fleet = kind.fleet(directory, nodes);
-        if (fleet.isEmpty()) {
-            out.println("demo: " + kind.missing());
-        }
-        return fleet;
-    }
-
-    private void watch(DemoFleet fleet, List<DemoNode> nodes) throws InterruptedException {
-        say("starting, which takes some seconds, and up to a minute without a native executable");
-        DemoClient traffic = new DemoClient(nodes);
-        Deadline end = Deadline.after(Duration.ofSeconds(seconds));
-        while (seconds == 0 || !end.hasPassed()) {
-            String news = traffic.round(fleet.hosts());
-            if (!news.isEmpty()) {
-                say("who answers:\n" + news);
+    private Optional<DemoFleet> fleet(DemoPrograms programs, Path directory, List<DemoNode> nodes) {
+        if (options.proxy() != DemoProxy.haproxy) {
+            if (programs.traefik().isPresent()) {
+                return Optional.of(new TraefikFleet(programs.traefik().get(), programs.haproxy(), directory, nodes));
             }
-            Thread.sleep(ROUND_MS);
+            out.print("demo: " + DemoPrograms.NO_TRAEFIK);
+        }
+        if (options.proxy() == DemoProxy.traefik) {
+            return Optional.empty();
+        }
+        if (programs.haproxy().isEmpty()) {
+            out.print("demo: " + DemoPrograms.NO_HAPROXY + ", so the nodes have no proxy: install the package haproxy");
+        }
+        return programs.haproxy().map(haproxy -> new HaproxyFleet(haproxy, directory, nodes));
+    }
+
+    private Outcome show(RunningDemo demo, DemoPrograms programs, Path directory)
+            throws IOException, InterruptedException {
+        Deadline end = Deadline.after(
+                options.seconds() == 0 ? ChronoUnit.FOREVER.getDuration() : Duration.ofSeconds(options.seconds()));
+        boolean passed = new Tour(demo, out, end).run(programs);
+        Path logs = directory.resolve("node*/*.log");
+        if (!passed && !end.hasPassed()) {
+            keepsFiles = true;
+            out.print("\nThe tour has failed. The logs stay in " + logs + ".");
+        }
+        if (options.once()) {
+            return passed ? Outcome.FINE : Outcome.TOUR_FAILED;
+        }
+        if (!end.hasPassed()) {
+            processes.startKilled();
+            out.print("\n" + demo.invitation() + "\nLogs are in " + logs + ". Ctrl-C stops everything.\n");
+            watch(demo, end);
+        }
+        return Outcome.FINE;
+    }
+
+    private void watch(RunningDemo demo, Deadline end) throws InterruptedException {
+        String last = "";
+        while (!end.hasPassed()) {
+            String table = demo.answers().text();
+            // The pause comes first, so that the requests that Ctrl-C has broken are not shown.
+            Thread.sleep(ROUND);
+            if (!table.equals(last)) {
+                out.printWithTime("who answers:\n" + table);
+            }
+            last = table;
         }
     }
 
-    private synchronized void say(String text) {
-        out.println(LocalTime.now(ZoneId.systemDefault()).truncatedTo(ChronoUnit.SECONDS) + "  " + text);
-        out.flush();
-    }
-
-    private void end(DemoProcesses processes, Path directory) {
+    private void end(Path directory) {
         if (processes.hasStarted()) {
-            out.println("\nstopping everything");
+            out.printLast("\nStopping the nodes.");
         }
-        out.flush();
         processes.close();
-        if (wanted == null) {
-            delete(directory);
-        }
-    }
-
-    private static void delete(Path directory) {
-        try (Stream<Path> files = Files.walk(directory)) {
-            files.sorted(Comparator.reverseOrder())
-                    .forEach(file -> file.toFile().delete());
+        try {
+            if (!keepsFiles) {
+                DemoFiles.remove(directory);
+            }
         } catch (IOException left) {
             throw new UncheckedIOException("cannot remove " + directory, left);
         }
@@ -130,7 +150,7 @@ public final class Demo {
                     probe.setReuseAddress(true);
                     probe.bind(new InetSocketAddress(place.host(), place.port()));
                 } catch (IOException inUse) {
-                    out.println("demo: " + place + " is in use: is another demo running?");
+                    out.print("demo: " + place + " is in use: stop the other demo, or the program that listens there");
                     return false;
                 }
             }

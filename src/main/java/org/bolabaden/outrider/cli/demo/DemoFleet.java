@@ -2,18 +2,30 @@ package org.bolabaden.outrider.cli.demo;
 
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 
-/** The demo's three nodes, which all run Traefik or all run HAProxy. */
+/** The demo's three nodes, whose visitors all reach a Traefik or all reach a HAProxy. */
 sealed interface DemoFleet permits HaproxyFleet, TraefikFleet {
+    List<DemoNode> nodes();
+
     /** The ports that each node needs at its address. */
     List<Integer> ports();
 
-    /** Writes the files and starts the processes. */
-    void start(DemoProcesses processes) throws IOException;
+    /** Writes the files, with a service for the Redis if there is one, and starts the proxies, Outriders and applications. */
+    void start(DemoProcesses processes, Optional<DemoRedis> redis) throws IOException;
 
-    /** Returns the introduction for the user: what runs, where to look and what to try. */
-    String explanation(DemoProcesses processes);
+    /** Tells the user what runs. */
+    String introduction();
+
+    /** Returns commands for the user that work only with this proxy. */
+    String thingsToTry(DemoProcesses processes);
 
     /** Returns the host names that the demo's simulated visitor should request now. */
     List<String> hosts();
+
+    /** Returns what a node calls its process of the site that has two copies. */
+    String siteJob();
+
+    /** Returns the beginning of the event by which a node says that it has learnt of the sites. */
+    String firstEvent();
 }

@@ -1,5 +1,6 @@
 package org.bolabaden.outrider.cli.demo;
 
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -66,7 +67,30 @@ record DemoNode(int number, Path directory) {
                 state_dir: state
                 api: {listen: "%s"}
                 peers: {list: [%s]}
+                health_checks: {latency_weights: on, timeout: 2s}
                 """.formatted(name(), api(), peers);
+    }
+
+    /** Returns a regular expression for this node in an event or a metric, which have its name or its address. */
+    String pattern() {
+        return "(" + name() + "|" + address() + ")";
+    }
+
+    Path haproxySocket() {
+        return directory.resolve("haproxy.sock");
+    }
+
+    /** The backend of that name answers slowly while this file exists. */
+    Path slowFile(String backend) {
+        return directory.resolve(backend + ".slow");
+    }
+
+    /** Removes what the programs of an earlier demo have stored. Outrider would rightly refuse the first primary as a stale one. */
+    void forgetEarlierRun(String slowBackend) throws IOException {
+        for (String stored : List.of("state", DemoRedis.NAME, "conf.d/outrider.cfg", "dynamic/outrider.yaml")) {
+            DemoFiles.remove(directory.resolve(stored));
+        }
+        DemoFiles.remove(slowFile(slowBackend));
     }
 
     /** What the demo calls a process of this node. */
@@ -84,10 +108,18 @@ record DemoNode(int number, Path directory) {
 
     /** A server that answers with this node's name. */
     DemoProcesses.Job backend(String what, String address, int port) {
-        return new DemoProcesses.Job(
-                job(what),
-                OwnCommand.with("demo-backend", "--address=" + address, "--port=" + port, "--name=" + name()),
-                directory.resolve(what + ".log"),
-                BACKEND_BACK_AFTER);
+        return server(
+                what,
+                OwnCommand.with(
+                        "demo-backend",
+                        "--address=" + address,
+                        "--port=" + port,
+                        "--name=" + name(),
+                        "--slow-file=" + slowFile(what)));
+    }
+
+    /** A process whose death causes a failover. */
+    DemoProcesses.Job server(String what, List<String> command) {
+        return new DemoProcesses.Job(job(what), command, directory.resolve(what + ".log"), BACKEND_BACK_AFTER);
     }
 }

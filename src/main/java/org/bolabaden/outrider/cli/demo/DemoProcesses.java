@@ -13,10 +13,13 @@ import java.util.function.Consumer;
 /** Starts the demo's processes, starts again those that die after a pause, and stops all of them in the end. */
 final class DemoProcesses implements AutoCloseable {
     private static final Duration PATIENCE = Duration.ofSeconds(3);
+    // Ctrl-C reaches all processes of the terminal, and some have ended before the demo hears of it.
+    private static final Duration SIGNAL_DELAY = Duration.ofSeconds(1);
 
     private final Consumer<String> say;
-    // Access "processes" and "stopping" only while synchronized on this object.
+    // Access the following fields only while synchronized on this object.
     private final Map<String, Process> processes = new HashMap<>();
+    private final Map<String, Job> jobs = new HashMap<>();
     private boolean stopping;
 
     /**
@@ -48,21 +51,37 @@ final class DemoProcesses implements AutoCloseable {
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(job.log().toFile()))
                 .redirectInput(ProcessBuilder.Redirect.from(new File("/dev/null")))
                 .start();
+        jobs.put(job.name(), job);
         processes.put(job.name(), process);
         Thread.ofVirtual().name("demo-" + job.name()).start(() -> watchOver(job, process));
     }
 
     /** Ends the job of that name for good. */
     synchronized void stop(String name) {
+        jobs.remove(name);
+        kill(name);
+    }
+
+    /** Kills the job's process and waits for its end. It stays dead until {@link #startKilled}. */
+    synchronized void kill(String name) {
         Process process = processes.remove(name);
         if (process != null) {
-            process.destroyForcibly();
+            process.destroyForcibly().onExit().join();
+        }
+    }
+
+    synchronized void startKilled() throws IOException {
+        for (Job job : List.copyOf(jobs.values())) {
+            if (!processes.containsKey(job.name())) {
+                start(job);
+            }
         }
     }
 
     private void watchOver(Job job, Process process) {
         try {
             process.waitFor();
+            Thread.sleep(SIGNAL_DELAY);
             if (isWanted(job, process)) {
                 say("%s (pid %d) died; it is started again in %d s"
                         .formatted(job.name(), process.pid(), job.restartAfter().toSeconds()));
@@ -104,10 +123,20 @@ final class DemoProcesses implements AutoCloseable {
     @Override
     public synchronized void close() {
         stopping = true;
-        processes.values().forEach(Process::destroy);
-        for (Process process : processes.values()) {
+        // The Outriders go first, or they would log the end of everything else as failures.
+        end(processes.entrySet().stream()
+                .filter(job -> job.getKey().startsWith("outrider@"))
+                .map(Map.Entry::getValue)
+                .toList());
+        end(List.copyOf(processes.values()));
+    }
+
+    private static void end(List<Process> running) {
+        running.forEach(Process::destroy);
+        for (Process process : running) {
             try {
                 if (!process.waitFor(PATIENCE.toMillis(), TimeUnit.MILLISECONDS)) {
+                    process.descendants().forEach(ProcessHandle::destroyForcibly);
                     process.destroyForcibly();
                 }
             } catch (InterruptedException stopped) {

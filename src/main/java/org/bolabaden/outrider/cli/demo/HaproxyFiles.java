@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 
 /** Writes what the demo with HAProxy reads: one services.yaml for all, and two files for each node. */
 final class HaproxyFiles {
@@ -11,14 +12,19 @@ final class HaproxyFiles {
 
     private HaproxyFiles() {}
 
-    static void write(Path directory, List<DemoNode> nodes) throws IOException {
-        Files.writeString(directory.resolve("services.yaml"), services(nodes));
+    static void write(Path directory, List<DemoNode> nodes, Optional<DemoRedis> redis) throws IOException {
+        Files.writeString(
+                directory.resolve("services.yaml"),
+                services(nodes) + redis.map(DemoRedis::service).orElse(""));
         for (DemoNode node : nodes) {
-            Path socket = Files.createDirectories(node.directory()).resolve("haproxy.sock");
+            Files.createDirectories(node.directory());
+            Path socket = node.haproxySocket();
             Files.writeString(
                     node.directory().resolve("watcher.yaml"),
                     node.watcher(nodes) + "haproxy: {socket: " + socket + "}\n");
-            Files.writeString(node.directory().resolve("haproxy.cfg"), haproxy(node, socket));
+            Files.writeString(
+                    node.directory().resolve("haproxy.cfg"),
+                    haproxy(node, socket) + (redis.isPresent() ? redis(node) : ""));
         }
     }
 
@@ -26,7 +32,7 @@ final class HaproxyFiles {
         StringBuilder yaml =
                 new StringBuilder("# The one file that all three nodes read. Edit it while the demo runs.\n");
         yaml.append(DemoNode.registry(nodes)).append("http:\n");
-        append(yaml, DemoService.SITE, "check: {path: /_healthz, expect: {status: 200, body: ok}}", nodes);
+        append(yaml, DemoService.SITE, DemoService.SITE_CHECK, nodes);
         append(yaml, DemoService.DOZZLE, "check: {path: /_healthz}", nodes);
         yaml.append("tcp:\n");
         append(yaml, DemoService.ECHO, "port: " + ECHO_PORT, nodes);
@@ -40,12 +46,20 @@ final class HaproxyFiles {
                 .forEach(node -> yaml.append("      - {host: %s, port: %d}%n".formatted(node.name(), service.port())));
     }
 
+    private static String redis(DemoNode node) {
+        return """
+                listen %s
+                    mode tcp
+                    bind %s:%d
+                """.formatted(DemoRedis.NAME, node.address(), DemoRedis.PORT);
+    }
+
     // This haproxy.cfg has no server lines: the sidecar adds the servers at run time, in the state that their checks
     // give them.
     private static String haproxy(DemoNode node, Path socket) {
         return """
                 global
-                    stats socket %s mode 600 level admin
+                    stats socket "%s" mode 600 level admin
                 defaults
                     mode http
                     balance roundrobin

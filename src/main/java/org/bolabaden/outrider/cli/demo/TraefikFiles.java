@@ -3,10 +3,10 @@ package org.bolabaden.outrider.cli.demo;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
+import java.util.Optional;
 
-/** Writes what the demo with Traefik reads. No file but the labels names an application. */
+/** Writes what the demo with Traefik reads. Only the labels say where an application runs. */
 final class TraefikFiles {
     static final int TRAEFIK_API_PORT = 8001;
     static final int HAPROXY_PORT = 8002;
@@ -17,12 +17,19 @@ final class TraefikFiles {
 
     private TraefikFiles() {}
 
-    static void writeRegistry(Path directory, List<DemoNode> nodes) throws IOException {
+    static void writeRegistry(Path directory, List<DemoNode> nodes, Optional<DemoRedis> redis) throws IOException {
+        String sites = """
+                # The sites come from the labels in node*/containers. Private names are meant to be served by all nodes here.
+                discovery: {names: ["*", "*.local"]}
+                http:
+                  # Latency weights need a check that is sent regularly.
+                  %s: {%s}
+                """.formatted(DemoService.SITE.name(), DemoService.SITE_CHECK);
         Files.writeString(
                 directory.resolve("services.yaml"),
-                "# Only the nodes. The services come from the labels in node*/containers.\n"
-                        + DemoNode.registry(nodes)
-                        + "# Private names are meant to be served by all nodes here.\ndiscovery: {names: [\"*\", \"*.local\"]}\n");
+                DemoNode.registry(nodes)
+                        + sites
+                        + redis.map(it -> "tcp:\n" + it.service()).orElse(""));
     }
 
     static void writeLabels(DemoNode node) throws IOException {
@@ -44,8 +51,8 @@ final class TraefikFiles {
                 """.formatted(node.address(), TRAEFIK_API_PORT, DemoNode.EDGE_PORT, HOP_PORT);
         String haproxy = """
                   - {input: "builtin:haproxy-tcp", output: conf.d/outrider.cfg}
-                haproxy: {socket: '%1$s/haproxy.sock', master_socket: '%1$s/master.sock'}
-                """.formatted(node.directory().toString().replace("'", "''"));
+                haproxy: {socket: '%1$s/haproxy.sock', master_socket: '%1$s/master.sock', tcp_bind: %2$s}
+                """.formatted(node.directory().toString().replace("'", "''"), node.address());
         Files.writeString(
                 node.directory().resolve("watcher.yaml"),
                 node.watcher(nodes) + discovery + (withHaproxy ? haproxy : ""));
@@ -68,8 +75,7 @@ final class TraefikFiles {
 
     /** The rendered files have the key of the PROXY hop. */
     private static Path closedDirectory(DemoNode node, String name) throws IOException {
-        return Files.setPosixFilePermissions(
-                Files.createDirectories(node.directory().resolve(name)), PosixFilePermissions.fromString("rwxr-x---"));
+        return DemoFiles.closedDirectory(node.directory().resolve(name));
     }
 
     /** Writes the static configuration of the node's Traefik, and returns the file's path. */

@@ -1,0 +1,181 @@
+package org.bolabaden.outrider.cli.demo;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.time.Instant;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Predicate;
+import org.bolabaden.outrider.cli.demo.TourWait.MissedException;
+import org.bolabaden.outrider.support.time.Deadline;
+
+/**
+ * Breaks things while clients use every node, and tells what happens. A step passes only when the clients, an event and a metric all
+ * show its result. The last node is the witness: it has no copy of the site, so its proxy chooses between those of the other two.
+ */
+final class Tour {
+    private static final String SITE = DemoService.SITE.name();
+    private static final int FULL_WEIGHT = 100;
+    /** The slower of two backends keeps at least half of its weight. A busy machine alone can take a few points. */
+    private static final int LOW_WEIGHT = 75;
+
+    private final RunningDemo demo;
+    private final DemoOutput out;
+    private final TourWait wait;
+    private final DemoNode victim;
+    private final TourWitness witness;
+    private int steps;
+    private int passed;
+
+    private interface Action {
+        void run() throws MissedException, IOException;
+    }
+
+    Tour(RunningDemo demo, DemoOutput out, Deadline end) {
+        this.demo = demo;
+        this.out = out;
+        wait = new TourWait(end);
+        victim = demo.nodes().getFirst();
+        witness = new TourWitness(demo.nodes().getLast());
+    }
+
+    /** Runs the steps that these programs allow. Returns false at the first one that fails. What it has killed stays dead. */
+    boolean run(DemoPrograms programs) throws IOException {
+        out.print("Clients ask every node, and never retry. Weights, events and metrics are read from "
+                + witness.node().name() + ".");
+        try {
+            step("Every node serves every name.", Optional.empty(), this::serveAllNames);
+            step("A backend slows down, and its weight falls.", programs.whyNoWeights(), this::slowBackendDown);
+            step("A backend is killed, and its visitors move.", Optional.empty(), this::killBackend);
+            step("The Redis primary is killed, and the writes follow.", programs.whyNoRedis(), this::killPrimary);
+        } catch (MissedException missed) {
+            tell(String.valueOf(missed.getMessage()));
+            out.print(demo.answers().text());
+            return false;
+        } finally {
+            Files.deleteIfExists(victim.slowFile(demo.fleet().siteJob()));
+        }
+        String leftOut = passed == steps ? "" : ", " + (steps - passed) + " left out";
+        out.print("\n" + passed + " steps passed in " + seconds(demo.began(), System.nanoTime()) + leftOut + ".");
+        return true;
+    }
+
+    private void step(String title, Optional<String> obstacle, Action action) throws MissedException, IOException {
+        steps++;
+        out.print("\n" + steps + ". " + title);
+        if (obstacle.isPresent()) {
+            tell("Left out: " + obstacle.get() + ".");
+        } else {
+            action.run();
+            passed++;
+        }
+    }
+
+    private void serveAllNames() throws MissedException {
+        tell("The nodes are starting ...");
+        String metric = metric("outrider_service_healthy_backends", 2, SITE);
+        AnswerTable table = wait.forValue(
+                "every node to answer", () -> Optional.of(demo.answers()).filter(AnswerTable::allServed));
+        String took = seconds(demo.began(), System.nanoTime());
+        out.print(table.text());
+        List<String> names = demo.names();
+        AtomicInteger turn = new AtomicInteger();
+        try (SteadyClients clients = new SteadyClients(
+                demo.nodes(), node -> demo.ask(node, names.get(turn.getAndIncrement() % names.size())))) {
+            wait.forValue("steady answers", clients::steadySince);
+            tell("All answer " + took + " after the start. Since then " + clients.failures("requests"));
+        }
+        show(event(Instant.EPOCH, demo.fleet().firstEvent()), metric);
+    }
+
+    private void slowBackendDown() throws MissedException, IOException {
+        // The first answers of a cold backend may have cost it some weight.
+        int before = weight("the backend's full weight in HAProxy", weight -> weight == FULL_WEIGHT);
+        try (SteadyClients clients = clientsOf(SITE)) {
+            Instant since = Instant.now();
+            long began = System.nanoTime();
+            Files.writeString(victim.slowFile(demo.fleet().siteJob()), "");
+            tell("%s on %s now needs %d ms for an answer ..."
+                    .formatted(SITE, victim.name(), Demo.SLOW_ANSWER.toMillis()));
+            int after = weight("a lower weight in HAProxy", weight -> weight > 0 && weight <= LOW_WEIGHT);
+            tell("Its weight in HAProxy fell from %d to %d after %s. %s"
+                    .formatted(before, after, seconds(began, System.nanoTime()), clients.failures("requests")));
+            String metric = metric("outrider_backend_weight", after, SITE, victim.pattern());
+            show(event(since, "weight_changed " + SITE + " " + victim.pattern()), metric);
+        }
+    }
+
+    private void killBackend() throws MissedException {
+        try (SteadyClients clients = clientsOf(SITE)) {
+            Instant since = Instant.now();
+            tell("kill -9 of " + SITE + " on " + victim.name() + " ...");
+            long began = kill(victim.job(demo.fleet().siteJob()), clients);
+            String event = event(since, "backend_(down|absent) " + SITE + " " + victim.pattern());
+            String metric = metric("outrider_service_healthy_backends", 1, SITE);
+            long moved = wait.forValue("the visitors to move", clients::steadySince);
+            tell("%s serves all visitors after %s. %s"
+                    .formatted(clients.servers(), seconds(began, moved), clients.failures("requests")));
+            show(event, metric);
+        }
+    }
+
+    private void killPrimary() throws MissedException {
+        DemoRedisClient redis = demo.redis().orElseThrow();
+        wait.until("the Sentinels to know each other and both replicas", redis::canFailOver);
+        DemoNode old = wait.forValue("a primary", redis::primary);
+        Instant since = Instant.now();
+        try (SteadyClients clients = clientsOf(DemoRedis.NAME)) {
+            tell("kill -9 of Redis on %s. The Sentinels wait %d s before they vote ..."
+                    .formatted(old.name(), DemoRedis.DOWN_AFTER.toSeconds()));
+            long began = kill(old.job(DemoRedis.NAME), clients);
+            long moved = wait.forValue("the writes to move", clients::steadySince);
+            tell("%s takes all writes after %s. %s Confirmed writes lost: %d."
+                    .formatted(
+                            clients.servers(), seconds(began, moved), clients.failures("writes"), redis.lostWrites()));
+        }
+        String next = wait.forValue("the new primary", redis::primary).pattern();
+        show(
+                event(since, "primary_switched " + DemoRedis.NAME + " " + next),
+                metric("outrider_sentinel_primary", 1, next));
+    }
+
+    /** Kills the process under running clients, and returns the {@link System#nanoTime} of that. */
+    private long kill(String job, SteadyClients clients) throws MissedException {
+        wait.until("answers before the kill", clients::areServed);
+        long began = System.nanoTime();
+        demo.processes().kill(job);
+        clients.startOver();
+        return began;
+    }
+
+    private SteadyClients clientsOf(String name) {
+        return new SteadyClients(demo.nodes(), node -> demo.ask(node, name));
+    }
+
+    private int weight(String expected, Predicate<Integer> wanted) throws MissedException {
+        return wait.forValue(expected, () -> witness.weight(SITE, victim).filter(wanted));
+    }
+
+    private String event(Instant since, String pattern) throws MissedException {
+        return wait.forValue("the event " + pattern, () -> witness.event(since, pattern));
+    }
+
+    private String metric(String name, int value, String... labels) throws MissedException {
+        return wait.forValue(name + " to be " + value, () -> witness.metric(name, value, labels));
+    }
+
+    private void show(String event, String metric) {
+        tell("event:  " + event);
+        tell("metric: " + metric);
+    }
+
+    private void tell(String line) {
+        out.print("    " + line);
+    }
+
+    private static String seconds(long fromNanos, long toNanos) {
+        return String.format(Locale.ROOT, "%.1f s", (toNanos - fromNanos) / 1e9);
+    }
+}

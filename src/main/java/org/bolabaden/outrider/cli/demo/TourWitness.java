@@ -1,0 +1,78 @@
+package org.bolabaden.outrider.cli.demo;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.apply.haproxy.RuntimeSocket;
+import org.bolabaden.outrider.support.json.JsonTrees;
+
+/** Reads what one node's Outrider and HAProxy say. An answer is empty while they do not say it, or do not answer. */
+record TourWitness(DemoNode node) {
+    private static final Duration TIMEOUT = Duration.ofSeconds(5);
+    // Columns of HAProxy's "show servers state".
+    private static final int BACKEND = 1;
+    private static final int ADDRESS = 4;
+    private static final int WEIGHT = 7;
+
+    /** Returns the last event since then whose line, "NAME SERVICE BACKEND: CHANGE OR REASON", begins with a match of the pattern. */
+    Optional<String> event(Instant since, String pattern) {
+        try {
+            return JsonTrees.parse(get("/api/v1/events?limit=200"))
+                    .valueStream()
+                    .filter(event ->
+                            !Instant.parse(event.path("ts").asText()).isBefore(since.truncatedTo(ChronoUnit.MILLIS)))
+                    .map(TourWitness::line)
+                    .filter(Pattern.compile("^" + pattern).asPredicate())
+                    .reduce((earlier, later) -> later);
+        } catch (IOException cutShort) {
+            return Optional.empty();
+        }
+    }
+
+    private static String line(JsonNode event) {
+        String detail = event.hasNonNull("to")
+                ? event.path("from").asText() + " -> " + event.path("to").asText()
+                : event.path("reason").asText();
+        return Stream.of("event", "service", "backend")
+                .filter(event::hasNonNull)
+                .map(field -> event.path(field).asText())
+                .collect(Collectors.joining(" ", "", ": " + detail));
+    }
+
+    /** Returns the line of /metrics that has this name, this value, and a match of each pattern in its labels. */
+    Optional<String> metric(String name, int value, String... labels) {
+        return get("/metrics")
+                .lines()
+                .filter(line -> line.startsWith(name + "{") && line.matches(".* " + value + "(\\.0)?"))
+                .filter(line -> Stream.of(labels)
+                        .allMatch(label -> Pattern.compile(label).matcher(line).find()))
+                .findFirst();
+    }
+
+    /** Returns the weight that HAProxy has for the site's server on that node. */
+    Optional<Integer> weight(String site, DemoNode owner) {
+        try {
+            return new RuntimeSocket(node.haproxySocket().toString(), TIMEOUT)
+                    .say("show servers state")
+                    .lines()
+                    .map(line -> line.split(" ", -1))
+                    .filter(row ->
+                            row.length > WEIGHT && row[BACKEND].contains(site) && row[ADDRESS].equals(owner.address()))
+                    .map(row -> Integer.valueOf(row[WEIGHT]))
+                    .findFirst();
+        } catch (IOException reloading) {
+            return Optional.empty();
+        }
+    }
+
+    private String get(String path) {
+        DemoAnswer answer = DemoRequests.get(node.api(), node.api().toString(), path);
+        return answer.served() ? answer.text() : "[]";
+    }
+}
