@@ -51,6 +51,8 @@ public final class ProbeEngine implements Stage {
         this.workers = workers;
         this.loop = new ProbeLoop(settings, workers, listener, counters, events);
         this.thread = Thread.ofPlatform()
+                // RE2/J may take a frame for each step of an expression, which overflows a JVM's usual stack of 1 MiB.
+                .stackSize(8 << 20)
                 .name("probe")
                 .daemon()
                 .uncaughtExceptionHandler((dead, bug) ->

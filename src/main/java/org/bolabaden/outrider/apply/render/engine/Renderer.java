@@ -22,6 +22,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 import org.bolabaden.outrider.apply.render.model.TemplateModel;
 import org.bolabaden.outrider.apply.render.text.ErrorText;
 import org.bolabaden.outrider.config.registry.NodeSettings;
@@ -43,6 +44,8 @@ import org.bolabaden.outrider.support.observe.QuotableText;
 public final class Renderer {
     // A template's source may be as long as a rendered text. It is limited because the path may name a device.
     private static final int LONGEST_SOURCE = 16 << 20;
+    // A parsed tag takes up to a kilobyte.
+    private static final int MOST_TAGS = 50_000;
 
     private final RenderLimits limits;
     private final Map<String, Set<Path>> included = new ConcurrentHashMap<>();
@@ -130,6 +133,13 @@ public final class Renderer {
             if (source.length > LONGEST_SOURCE) {
                 throw new TemplateException(input + ": exceeds 16 MiB, expected a template");
             }
+            if (IntStream.range(0, source.length)
+                            .filter(at -> source[at] == '{')
+                            .count()
+                    > MOST_TAGS) {
+                throw new TemplateException(
+                        input + ": has more than " + MOST_TAGS + " tags, expected fewer: use a loop");
+            }
             return StandardCharsets.UTF_8
                     .newDecoder()
                     .decode(ByteBuffer.wrap(source))
@@ -162,8 +172,7 @@ public final class Renderer {
         }
     }
 
-    private static Engine engine(
-            TemplateFiles files, MissingNames misses, RenderBudget budget, Optional<ServiceTexts> kept) {
+    private Engine engine(TemplateFiles files, MissingNames misses, RenderBudget budget, Optional<ServiceTexts> kept) {
         EngineBuilder builder = Engine.builder().addDefaults();
         builder.addSectionHelper(
                 new BudgetedSection(new LoopSectionHelper.Factory(), context -> LoopSection.of(budget, kept, context)));
@@ -171,7 +180,9 @@ public final class Renderer {
         builder.addSectionHelper(BudgetedSection.nested(new EvalSectionHelper.Factory(), budget));
         builder.addLocator(files);
         builder.addValueResolver(new ScopeLookup());
-        builder.addValueResolver(new ReflectionValueResolver());
+        ValueResolver methods = new ReflectionValueResolver();
+        builder.addValueResolver(new GrowingTexts(methods, limits));
+        builder.addValueResolver(methods);
         builder.addValueResolver(quoting("haproxy", Quoting::haproxy));
         builder.addValueResolver(quoting("yaml", Quoting::yaml));
         builder.addValueResolver(misses);

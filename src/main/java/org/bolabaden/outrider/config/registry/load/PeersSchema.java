@@ -21,12 +21,20 @@ final class PeersSchema {
     private static final Key<List<Peer>> LIST = Key.optional(
             "list",
             new ListSchema<>(
-                    MappingSchema.of(
-                            "a mapping such as {node: node2, url: \"http://10.8.0.2:9180\"}",
-                            List.of(NODE, URL),
-                            fields -> new Peer(new NodeName(fields.value(NODE)), fields.value(URL))),
-                    0,
-                    "a list of peers"),
+                            MappingSchema.of(
+                                    "a mapping such as {node: node2, url: \"http://10.8.0.2:9180\"}",
+                                    List.of(NODE, URL),
+                                    fields -> new Peer(new NodeName(fields.value(NODE)), fields.value(URL))),
+                            0,
+                            "a list of peers")
+                    .then((peers, where) -> {
+                        if (peers.value().size() > RegistryAssembly.MOST_NODES) {
+                            where.error(
+                                    peers.place(),
+                                    "more than " + RegistryAssembly.MOST_NODES + " peers, expected fewer");
+                        }
+                        return Optional.of(peers.value());
+                    }),
             "The other nodes and their URLs. Default: the other nodes in services.yaml, at port 9180.");
     private static final Key<Via> VIA = Key.optional(
                     "via",

@@ -38,12 +38,16 @@ final class RegistryAssembly {
     private static final int LARGEST = 30_000;
     private static final int SERVICE_SIZE = 2;
 
+    /** Every node keeps connections to every other, so their number has a limit of its own. */
+    static final int MOST_NODES = 1_000;
+
     private final NodeSettings settings;
     private final Problems problems;
     private final List<RawService> services = new ArrayList<>();
     private final Map<NodeName, Node> nodes = new LinkedHashMap<>();
     private final UniqueNames nodeNames;
     private final SharedPlaces places;
+    private final CheckMemory checkMemory;
     private Values defaults = Values.NONE;
     private DiscoverySchema.Written discovered = DiscoverySchema.Written.NOTHING;
     private boolean discovers;
@@ -60,6 +64,7 @@ final class RegistryAssembly {
         this.problems = problems;
         this.nodeNames = new UniqueNames("duplicate node", problems);
         this.places = new SharedPlaces(problems);
+        this.checkMemory = new CheckMemory(problems);
     }
 
     void add(RawRegistry file) {
@@ -76,6 +81,11 @@ final class RegistryAssembly {
                                 name,
                                 row.value().get(RegistrySchema.ADDRESS),
                                 row.value().list(MaintenanceSchema.KEY)));
+                if (nodes.size() == MOST_NODES + 1) {
+                    problems.add(
+                            row.name(),
+                            "more than " + MOST_NODES + " nodes, expected fewer; divide them into several groups");
+                }
             }
         });
         for (RawService service : file.services()) {
@@ -115,6 +125,7 @@ final class RegistryAssembly {
         for (Section section : Section.values()) {
             services.stream()
                     .filter(service -> service.section() == section && !LabelledHosts.has(service))
+                    .takeWhile(_ -> !checkMemory.isExhausted())
                     .forEach(service -> build(service, lookup, built)
                             .map(made ->
                                     made.withPortConflicts(binds.among(made.section(), made.port(), made.backends())))
@@ -142,6 +153,7 @@ final class RegistryAssembly {
                 new LabelledHosts(discovers || settings.discovery().isPresent(), nodes.keySet(), lookup, problems);
         services.stream()
                 .filter(LabelledHosts::has)
+                .takeWhile(_ -> !checkMemory.isExhausted())
                 .forEach(service -> hosts.add(
                         service, service.keys().located(ServiceSchema.CHECK).map(own -> check(service, lookup))));
         return hosts.all();
@@ -236,7 +248,10 @@ final class RegistryAssembly {
     }
 
     private Check single(RawCheck check, CheckKind kind, RawService service, NodeLookup lookup) {
-        return check.resolve(kind, service.name(), settings.healthChecks().schedule(), lookup::addressOf, problems);
+        Check made =
+                check.resolve(kind, service.name(), settings.healthChecks().schedule(), lookup::addressOf, problems);
+        checkMemory.add(service, made);
+        return made;
     }
 
     private static Backend backend(

@@ -30,6 +30,10 @@ import org.bolabaden.outrider.support.observe.QuotableText;
 /** Reads services.yaml and everything that it includes, once; each instance is one load. */
 public final class RegistryLoader {
     private static final int MOST_FILES = 2_000;
+    // The limits of all files together. The largest registry, with a line for each backend, has 2 MiB and 200,000
+    // values.
+    private static final int MOST_MIB = 32;
+    private static final int MOST_VALUES = 3 * YamlReader.MOST_VALUES;
 
     /** The kind of directory that the registry's files are read from. */
     public enum Origin {
@@ -57,6 +61,8 @@ public final class RegistryLoader {
     private final Set<Path> begun = new HashSet<>();
     private final Set<Path> watched = new TreeSet<>();
     private final TreeMap<String, byte[]> contents = new TreeMap<>();
+    private long bytes;
+    private long values;
 
     RegistryLoader(
             Origin origin,
@@ -96,19 +102,32 @@ public final class RegistryLoader {
 
     private void read(Path file, MappingSchema<RawRegistry> form, List<Path> chain) {
         watched.add(file);
-        Optional<SourceFile> source = assembly.isTooLarge() ? Optional.empty() : SourceFile.read(file, problems);
+        Optional<SourceFile> source =
+                assembly.isTooLarge() || isTooLarge() ? Optional.empty() : SourceFile.read(file, problems);
         if (source.isEmpty()) {
             return;
         }
         begun.add(realPath(file).orElse(file));
         contents.put(base.relativize(file).toString(), source.get().bytes());
         Optional<RawRegistry> written = decode(source.get(), form, !chain.isEmpty());
+        bytes += source.get().bytes().length;
+        if (isTooLarge()) {
+            problems.add(
+                    SourcePosition.startOf(file),
+                    "the registry is too large from here on, expected at most " + MOST_MIB + " MiB and " + MOST_VALUES
+                            + " values in all its files");
+            return;
+        }
         List<Path> deeper = new ArrayList<>(chain);
         deeper.add(file);
         written.ifPresent(content -> {
             assembly.add(content);
             content.keys().list(RegistrySchema.INCLUDE).forEach(include -> include(file, include, deeper));
         });
+    }
+
+    private boolean isTooLarge() {
+        return bytes > MOST_MIB << 20 || values > MOST_VALUES;
     }
 
     private Optional<RawRegistry> decode(SourceFile source, MappingSchema<RawRegistry> form, boolean included) {
@@ -121,11 +140,13 @@ public final class RegistryLoader {
         if (written.isPresent() && own.none()) {
             Optional<ServicesInText> all = text.orElseThrow()
                     .complete(written.get().services(), tree.orElseThrow().size(), linesWithFiles);
+            values += all.map(ServicesInText::mostValues).orElse(0);
             all.ifPresentOrElse(
                     services -> files.put(source.path(), services),
                     () -> problems.add(SourcePosition.startOf(source.path()), "must be read as a whole"));
             return all.map(services -> new RawRegistry(written.get().keys(), services.services()));
         }
+        values += tree.map(Yaml::size).orElse(0);
         if (!own.none()
                 && (included
                         ? ForeignFile.isNoPartOf(form, source, tree)

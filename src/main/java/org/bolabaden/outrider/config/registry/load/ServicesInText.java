@@ -44,6 +44,10 @@ final class ServicesInText {
         this.mostValues = mostValues;
     }
 
+    int mostValues() {
+        return mostValues;
+    }
+
     List<RawService> services() {
         return entries.stream().map(Entry::service).toList();
     }

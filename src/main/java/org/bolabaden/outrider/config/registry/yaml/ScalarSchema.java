@@ -8,6 +8,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import org.bolabaden.outrider.config.registry.ValueLimitException;
 import org.bolabaden.outrider.config.registry.yaml.Yaml.Scalar;
 import org.bolabaden.outrider.support.observe.QuotableText;
 
@@ -108,11 +109,18 @@ public record ScalarSchema<T>(
             where.unexpected(value, expected);
             return Optional.empty();
         }
-        Optional<T> decoded = parse(scalar.text());
-        if (decoded.isEmpty()) {
+        try {
+            Optional<T> decoded = parser.apply(scalar.text());
+            if (decoded.isEmpty()) {
+                refuse(scalar, where);
+            }
+            return decoded;
+        } catch (ValueLimitException beyond) {
+            where.error(scalar.place(), String.valueOf(beyond.getMessage()));
+        } catch (IllegalArgumentException invalid) {
             refuse(scalar, where);
         }
-        return decoded;
+        return Optional.empty();
     }
 
     private void refuse(Scalar scalar, DecodeContext where) {

@@ -36,6 +36,8 @@ public final class YamlComposer<V> {
 
     private static final int SMALLEST_BUFFER = 1_024;
     private static final int MOST_BUFFERS = 32;
+    // An alias of one long text counts as one value, but each use of it may be copied.
+    private static final int MOST_ALIASED_MIB = 16;
 
     private final Parser events;
     private final ScalarResolver resolver;
@@ -45,6 +47,9 @@ public final class YamlComposer<V> {
     // Shares equal strings, because most texts in a large file are repeated.
     private final Map<String, Word> words = new HashMap<>();
     private int values;
+    // The characters of all scalars so far, and how many of them came from aliases.
+    private long characters;
+    private long aliasedCharacters;
     private int depth;
     // The deepest nesting level reached inside the innermost open anchor.
     private int reached;
@@ -85,8 +90,9 @@ public final class YamlComposer<V> {
      * @param value empty until the end of the anchored value has been read
      * @param size the number of values in it
      * @param height the number of levels in it
+     * @param characters the length of all its scalars
      */
-    private record Anchored<V>(Event begin, Optional<V> value, int size, int height) {}
+    private record Anchored<V>(Event begin, Optional<V> value, int size, int height, long characters) {}
 
     /** A scalar's text, and the tag that it has when it is written without quotes. */
     private record Word(String text, Tag plain) {}
@@ -152,11 +158,15 @@ public final class YamlComposer<V> {
         if (anchor.isEmpty()) {
             return written(event);
         }
-        anchors.put(anchor.get(), new Anchored<>(event, Optional.empty(), 0, 0));
+        anchors.put(anchor.get(), new Anchored<>(event, Optional.empty(), 0, 0, 0));
+        long charactersBefore = characters;
         int outside = reached;
         reached = depth;
         V value = written(event);
-        anchors.put(anchor.get(), new Anchored<>(event, Optional.of(value), values - before, reached - depth));
+        anchors.put(
+                anchor.get(),
+                new Anchored<>(
+                        event, Optional.of(value), values - before, reached - depth, characters - charactersBefore));
         reached = Math.max(reached, outside);
         return value;
     }
@@ -171,12 +181,18 @@ public final class YamlComposer<V> {
         if (values > mostValues) {
             throw refused(alias, "more than " + mostValues + " values, expected fewer (do aliases multiply?)");
         }
+        characters += anchored.characters();
+        aliasedCharacters += anchored.characters();
+        if (aliasedCharacters > MOST_ALIASED_MIB << 20) {
+            throw refused(alias, "the aliases stand for more than " + MOST_ALIASED_MIB + " MiB of text, expected less");
+        }
         return anchored.value()
                 .orElseThrow(() -> refused(anchored.begin(), "refers to itself, expected a value that ends"));
     }
 
     private V written(NodeEvent event) {
         if (event instanceof ScalarEvent scalar) {
+            characters += scalar.getValue().length();
             return builder.scalar(at(scalar), word(scalar).text(), tag(scalar));
         }
         reach(++depth, event);

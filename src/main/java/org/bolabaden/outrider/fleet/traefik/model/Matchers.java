@@ -5,6 +5,7 @@ import com.google.re2j.PatternSyntaxException;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import org.bolabaden.outrider.config.registry.RegexSize;
 import org.bolabaden.outrider.fleet.traefik.model.Rule.Answer;
 import org.bolabaden.outrider.fleet.traefik.model.Rule.Matcher;
 
@@ -38,12 +39,14 @@ final class Matchers {
     }
 
     /**
-     * Returns false if the regular expression is too long or could hang RE2/J, which loops for ever when it folds the
+     * Returns false if the regular expression is too large or could hang RE2/J, which loops for ever when it folds the
      * case of some non-ASCII letters. Such a pattern is not compiled, and counts as a possible match.
      */
     private static boolean isSafeToCompile(String pattern) {
         boolean beyondAscii = pattern.contains("\\x{") || pattern.chars().anyMatch(c -> c > 0x7f);
-        return pattern.length() <= LONGEST_PATTERN && !(beyondAscii && pattern.contains("(?"));
+        return pattern.length() <= LONGEST_PATTERN
+                && RegexSize.of(pattern) <= RegexSize.MOST
+                && !(beyondAscii && pattern.contains("(?"));
     }
 
     static Optional<String> namedHost(Matcher matcher) {
