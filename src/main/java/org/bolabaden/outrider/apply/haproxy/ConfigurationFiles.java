@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.apply.render.check.OutputCheck;
 import org.bolabaden.outrider.support.files.DirectoryListing;
+import org.bolabaden.outrider.support.files.FileContent;
 
 /**
  * Finds the running HAProxy's configuration files. It tries {@code haproxy.config} first, then the {@code -f} arguments
@@ -76,7 +77,7 @@ public final class ConfigurationFiles {
             boolean ours = true;
             boolean changed = false;
             for (Path file : files(named)) {
-                String one = Files.readString(file, StandardCharsets.ISO_8859_1);
+                String one = new String(FileContent.of(file).bytes(), StandardCharsets.ISO_8859_1);
                 text.append(one).append('\n');
                 if (!OutputCheck.isOurs(one) && !outputs.contains(file)) {
                     ours = false;

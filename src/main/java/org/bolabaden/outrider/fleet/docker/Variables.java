@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.bolabaden.outrider.support.files.FileContent;
 
 /**
  * Fills in the variables of a Compose file as Compose does: from the environment, else from {@code .env} beside the
@@ -31,7 +32,9 @@ record Variables(Map<String, String> known) {
         try {
             Path file = directory.resolve(".env");
             if (Files.isRegularFile(file)) {
-                Files.readAllLines(file).stream()
+                FileContent.of(file)
+                        .text()
+                        .lines()
                         .map(ASSIGNMENT::matcher)
                         .filter(line -> line.matches() && !environment.containsKey(line.group(1)))
                         .forEach(variables::assign);
@@ -79,9 +82,10 @@ record Variables(Map<String, String> known) {
             String other = text.substring(start.end(), Math.max(start.end(), from - 1));
             Optional<String> value =
                     Optional.ofNullable(known.get(name)).filter(set -> !operator.startsWith(":") || !set.isEmpty());
-            if (depth < DEEPEST && operator.endsWith(value.isPresent() ? "+" : "-")) {
+            boolean tooMuch = depth >= DEEPEST || filled.length() > text.length() + LONGEST;
+            if (!tooMuch && operator.endsWith(value.isPresent() ? "+" : "-")) {
                 filled.append(fill(other, unset, depth + 1));
-            } else if (depth >= DEEPEST || (value.isEmpty() && !operator.endsWith("+"))) {
+            } else if (tooMuch || (value.isEmpty() && !operator.endsWith("+"))) {
                 unset.accept(name);
                 filled.append(text, start.start(), from);
             } else {

@@ -12,7 +12,6 @@ import io.vertx.core.http.HttpClientOptions;
 import io.vertx.core.http.HttpClientResponse;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.RequestOptions;
-import io.vertx.core.net.PemKeyCertOptions;
 import io.vertx.core.parsetools.RecordParser;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
@@ -27,6 +26,7 @@ import org.bolabaden.outrider.support.observe.PrintableText;
 import org.bolabaden.outrider.support.secret.Login;
 import org.bolabaden.outrider.support.secret.SecretFile;
 import org.bolabaden.outrider.support.tls.HostRoots;
+import org.bolabaden.outrider.support.tls.VertxPemFiles;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -229,10 +229,7 @@ final class Etcd {
                     .setMaxPoolSize(4)
                     .setConnectTimeout(millis);
             options.setTrustOptions(HostRoots.options(settings.caFile()));
-            settings.credentials()
-                    .ifPresent(own -> options.setKeyCertOptions(new PemKeyCertOptions()
-                            .addCertPath(own.certificate().toString())
-                            .addKeyPath(own.key().toString())));
+            settings.credentials().ifPresent(own -> options.setKeyCertOptions(VertxPemFiles.credentials(own)));
             open = vertx.createHttpClient(options);
             client = open;
         }

@@ -1,7 +1,6 @@
 package org.bolabaden.outrider.fleet.routing;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -10,6 +9,7 @@ import org.bolabaden.outrider.config.registry.Hops;
 import org.bolabaden.outrider.config.registry.NodeMark;
 import org.bolabaden.outrider.config.registry.NodeSettings;
 import org.bolabaden.outrider.config.registry.Proxy;
+import org.bolabaden.outrider.support.files.FileContent;
 
 /**
  * The values that a node without state reads back from the file that it has rendered for HAProxy. The two proxies never load their files
@@ -48,7 +48,7 @@ final class RenderedHaproxyFile {
 
     private static String text(NodeSettings.Template template) {
         try {
-            return Files.readString(template.output());
+            return FileContent.of(template.output()).text();
         } catch (IOException notRendered) {
             return "";
         }

@@ -1,8 +1,6 @@
 package org.bolabaden.outrider.fleet.traefik;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Optional;
@@ -10,6 +8,7 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.CertificatePlaces;
 import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.NodeSettings;
+import org.bolabaden.outrider.support.files.FileContent;
 
 /**
  * Looks for a Traefik entry point for HTTPS that leaves TLS to its routers ({@link HttpsEntryPoint}). Not thread-safe.
@@ -68,9 +67,7 @@ final class HttpsEntryPointSearch {
 
     private static boolean namesCertificate(Path file) {
         try {
-            return new String(Files.readAllBytes(file), StandardCharsets.UTF_8)
-                    .toLowerCase(Locale.ROOT)
-                    .contains("certfile");
+            return FileContent.of(file).text().toLowerCase(Locale.ROOT).contains("certfile");
         } catch (IOException unreadable) {
             return false;
         }

@@ -21,6 +21,7 @@ import org.bolabaden.outrider.config.registry.NodeSettings.Template;
 import org.bolabaden.outrider.config.registry.Proxy;
 import org.bolabaden.outrider.fleet.traefik.model.FileAdapter;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
+import org.bolabaden.outrider.support.files.FileContent;
 
 /** Reads the user's files in the directories to which Outrider writes for Traefik. Not thread-safe. */
 public final class ProviderFiles {
@@ -73,7 +74,7 @@ public final class ProviderFiles {
     /** Returns the file's text; empty if the file cannot be opened. */
     private static Optional<String> text(Path file) {
         try {
-            return Optional.of(new String(Files.readAllBytes(file), StandardCharsets.UTF_8));
+            return Optional.of(new String(FileContent.of(file).bytes(), StandardCharsets.UTF_8));
         } catch (NoSuchFileException removed) {
             return Optional.of("");
         } catch (IOException unreadable) {

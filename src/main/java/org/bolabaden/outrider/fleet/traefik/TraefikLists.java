@@ -20,6 +20,7 @@ import java.util.stream.Collectors;
 import org.bolabaden.outrider.config.registry.NodeSettings;
 import org.bolabaden.outrider.fleet.traefik.model.ApiAdapter;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
+import org.bolabaden.outrider.support.files.FileVersion;
 import org.bolabaden.outrider.support.observe.LastResult;
 import org.bolabaden.outrider.support.time.Deadline;
 
@@ -56,7 +57,7 @@ public final class TraefikLists {
     private Optional<Whole> whole = Optional.empty();
     private final LastResult<TraefikConfig> adapted = new LastResult<>();
 
-    private Map<Path, Long> files = Map.of();
+    private Map<Path, FileVersion> files = Map.of();
     private Deadline filesLoaded = Deadline.now();
 
     /**
@@ -178,9 +179,8 @@ public final class TraefikLists {
     }
 
     private boolean hasEditedFiles(List<NodeSettings.Template> templates) {
-        Map<Path, Long> before = files;
-        files = ProviderFiles.ofOthers(templates).stream()
-                .collect(Collectors.toMap(file -> file, file -> file.toFile().lastModified()));
+        Map<Path, FileVersion> before = files;
+        files = ProviderFiles.ofOthers(templates).stream().collect(Collectors.toMap(file -> file, FileVersion::of));
         if (!files.equals(before)) {
             filesLoaded = Deadline.after(TAKES_A_FILE);
         }

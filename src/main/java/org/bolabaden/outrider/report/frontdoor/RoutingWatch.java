@@ -1,7 +1,6 @@
 package org.bolabaden.outrider.report.frontdoor;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collections;
@@ -17,6 +16,7 @@ import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 import org.bolabaden.outrider.health.budget.EdgeBudget;
 import org.bolabaden.outrider.report.frontdoor.RouterTable.Fate;
 import org.bolabaden.outrider.support.cause.StepFault;
+import org.bolabaden.outrider.support.files.FileContent;
 import org.bolabaden.outrider.support.time.Deadline;
 import org.jspecify.annotations.Nullable;
 
@@ -117,7 +117,7 @@ final class RoutingWatch {
 
     private static String text(Path file) {
         try {
-            return Files.readString(file);
+            return FileContent.of(file).text();
         } catch (IOException missing) {
             return "";
         }

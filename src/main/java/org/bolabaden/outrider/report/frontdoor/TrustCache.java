@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.bolabaden.outrider.support.files.FileVersion;
 import org.bolabaden.outrider.support.time.Deadline;
 
 /** Remembers which certificate chains a known authority has signed, since finding that out reads files. Not thread-safe. */
@@ -13,7 +14,7 @@ final class TrustCache {
 
     private final Map<ShownChain, Boolean> trusted = new HashMap<>();
     private List<Path> files = List.of();
-    private List<Long> modified = List.of();
+    private List<FileVersion> versions = List.of();
     private Deadline outdated = Deadline.after(KEPT);
 
     /**
@@ -22,11 +23,10 @@ final class TrustCache {
      * @return true if the answers were forgotten
      */
     boolean follow(List<Path> authorities) {
-        List<Long> times =
-                authorities.stream().map(file -> file.toFile().lastModified()).toList();
-        if (!authorities.equals(files) || !times.equals(modified) || outdated.hasPassed()) {
+        List<FileVersion> now = authorities.stream().map(FileVersion::of).toList();
+        if (!authorities.equals(files) || !now.equals(versions) || outdated.hasPassed()) {
             files = authorities;
-            modified = times;
+            versions = now;
             outdated = Deadline.after(KEPT);
             trusted.clear();
             return true;

@@ -2,8 +2,6 @@ package org.bolabaden.outrider.report.stages;
 
 import java.io.File;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
@@ -18,6 +16,8 @@ import org.bolabaden.outrider.config.registry.Proxy;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.Section;
 import org.bolabaden.outrider.config.registry.Service;
+import org.bolabaden.outrider.support.files.FileContent;
+import org.bolabaden.outrider.support.files.FileVersion;
 import org.bolabaden.outrider.support.observe.LastResult;
 
 /**
@@ -79,15 +79,14 @@ public final class UnrenderedServices {
                 .toList();
         return words.of(
                 files.stream()
-                        .map(file -> List.of(file, file.lastModified(), file.length()))
+                        .map(file -> List.of(file, FileVersion.of(file.toPath())))
                         .toList(),
                 () -> files.stream().flatMap(file -> wordsOf(file.toPath())).collect(Collectors.toSet()));
     }
 
     private static Stream<String> wordsOf(Path file) {
         try {
-            return BETWEEN_NAMES.splitAsStream(
-                    new String(Files.readAllBytes(file), StandardCharsets.UTF_8).toLowerCase(Locale.ROOT));
+            return BETWEEN_NAMES.splitAsStream(FileContent.of(file).text().toLowerCase(Locale.ROOT));
         } catch (IOException missing) {
             return Stream.empty();
         }

@@ -4,9 +4,11 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.Optional;
@@ -15,6 +17,8 @@ import org.jspecify.annotations.Nullable;
 /** The bytes of a file, and their fingerprint. */
 public final class FileContent {
     private static final int REPLACEMENT = 0xfffd;
+    // This is twice the size of the largest file that a template may render.
+    private static final int LARGEST_MIB = 32;
 
     private final byte[] bytes;
     // The hash is computed when first needed. A race is harmless, since two threads compute the same value.
@@ -28,10 +32,20 @@ public final class FileContent {
         return new FileContent(text.getBytes(StandardCharsets.UTF_8));
     }
 
+    /** Reads a file that must exist. A device, a pipe or a huge file is refused, so that a wrong path cannot fill the memory. */
+    public static FileContent of(Path file) throws IOException {
+        BasicFileAttributes found = Files.readAttributes(file, BasicFileAttributes.class);
+        if ((found.isOther() && !Files.isSameFile(file, Path.of("/dev/null"))) || found.size() > LARGEST_MIB << 20) {
+            throw new FileSystemException(
+                    file.toString(), null, "not a regular file of at most " + LARGEST_MIB + " MiB");
+        }
+        return new FileContent(Files.readAllBytes(file));
+    }
+
     /** Reads a file's present content; empty if there is no such file. */
     public static Optional<FileContent> read(Path file) throws IOException {
         try {
-            return Optional.of(new FileContent(Files.readAllBytes(file)));
+            return Optional.of(of(file));
         } catch (NoSuchFileException missing) {
             return Optional.empty();
         }

@@ -4,7 +4,6 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.WorkerExecutor;
 import io.vertx.core.net.NetClientOptions;
-import io.vertx.core.net.PemKeyCertOptions;
 import io.vertx.core.net.SocketAddress;
 import java.time.Duration;
 import java.util.List;
@@ -17,6 +16,7 @@ import org.bolabaden.outrider.support.secret.Login;
 import org.bolabaden.outrider.support.secret.SecretFile;
 import org.bolabaden.outrider.support.tls.HostRoots;
 import org.bolabaden.outrider.support.tls.HostnameVerification;
+import org.bolabaden.outrider.support.tls.VertxPemFiles;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -90,11 +90,7 @@ public record RedisConnector(
                 .setHostnameVerificationAlgorithm("HTTPS")
                 .setSslEngineOptions(new HostnameVerification(target.serverName()));
         tcp.setTrustOptions(HostRoots.options(target.tls().ca()));
-        target.tls()
-                .credentials()
-                .ifPresent(own -> tcp.setKeyCertOptions(new PemKeyCertOptions()
-                        .addCertPath(own.certificate().toString())
-                        .addKeyPath(own.key().toString())));
+        target.tls().credentials().ifPresent(own -> tcp.setKeyCertOptions(VertxPemFiles.credentials(own)));
     }
 
     private Future<Optional<String>> password(ConnectionTarget target) {

@@ -1,10 +1,10 @@
 package org.bolabaden.outrider.support.tls;
 
-import io.vertx.core.net.PemTrustOptions;
 import io.vertx.core.net.TrustOptions;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.net.Socket;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
@@ -52,7 +52,8 @@ public final class HostRoots extends X509ExtendedTrustManager {
     private Optional<SSLSocketFactory> sockets = Optional.empty();
 
     /** The verifier for chains with certain issuers; it is empty if the host has no such root. */
-    private record Loaded(List<PemFiles.Stamp> stamps, Optional<X509ExtendedTrustManager> verifier) {}
+    private record Loaded(
+            List<PemFiles.Stamp> stamps, List<Path> unreadable, Optional<X509ExtendedTrustManager> verifier) {}
 
     HostRoots(Supplier<RootFiles> host) {
         this.host = host;
@@ -65,8 +66,7 @@ public final class HostRoots extends X509ExtendedTrustManager {
 
     /** Returns the same for a client of Vert.x, which reads the file itself when it connects. */
     public static TrustOptions options(Optional<Path> caFile) {
-        return caFile.<TrustOptions>map(file -> new PemTrustOptions().addCertPath(file.toString()))
-                .orElseGet(() -> TrustOptions.wrap(SHARED));
+        return caFile.<TrustOptions>map(VertxPemFiles::authorities).orElseGet(() -> TrustOptions.wrap(SHARED));
     }
 
     /**
@@ -130,8 +130,10 @@ public final class HostRoots extends X509ExtendedTrustManager {
         RootFiles files = host.get();
         List<PemFiles.Stamp> stamps = files.stamps();
         Loaded known = loaded.get(names);
-        if (known == null || !known.stamps().equals(stamps)) {
-            known = new Loaded(stamps, load(files, names));
+        if (known == null
+                || !known.stamps().equals(stamps)
+                || known.unreadable().stream().anyMatch(Files::isReadable)) {
+            known = new Loaded(stamps, files.unreadable(), load(files, names));
             if (loaded.size() >= MOST_CHAINS) {
                 loaded.clear();
             }

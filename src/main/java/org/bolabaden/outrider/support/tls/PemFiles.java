@@ -141,6 +141,13 @@ public final class PemFiles {
         }
     }
 
+    /** Refuses a file that exists, but is no regular file of a size that PEM files have. */
+    static void requirePlain(Purpose purpose, Path file) {
+        if (Files.exists(file)) {
+            var _ = stamp(purpose, file);
+        }
+    }
+
     private static Stamp stamp(Purpose purpose, Path file) {
         try {
             BasicFileAttributes attributes = Files.readAttributes(file, BasicFileAttributes.class);

@@ -95,6 +95,13 @@ record RootFiles(Optional<Path> bundle, List<Path> directories, boolean named) {
         return count;
     }
 
+    /** Returns the files and directories that this user may not read. */
+    List<Path> unreadable() {
+        return Stream.concat(directories.stream().filter(Files::exists), files().stream())
+                .filter(path -> !Files.isReadable(path))
+                .toList();
+    }
+
     /** Lists each file once, although distributions have several links to it. */
     private Set<Path> files() {
         List<Path> all = new ArrayList<>(bundle.stream().toList());

@@ -52,6 +52,10 @@ final class IncludeWalk {
     }
 
     private void arrive(Path path, List<String> rest, int depth, Set<Path> found) throws IOException {
+        if (!Files.exists(path) && !Files.notExists(path)) {
+            // A directory above it is closed to this user. The path is watched, because that may be mended.
+            directories.add(path);
+        }
         if (rest.isEmpty()) {
             // A dangling link is returned too, so that an include does not vanish silently.
             if (Files.isSymbolicLink(path) || (Files.exists(path) && !Files.isDirectory(path))) {

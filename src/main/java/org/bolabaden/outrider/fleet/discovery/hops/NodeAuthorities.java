@@ -1,8 +1,6 @@
 package org.bolabaden.outrider.fleet.discovery.hops;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -14,6 +12,8 @@ import org.bolabaden.outrider.fleet.discovery.links.HopTestResult;
 import org.bolabaden.outrider.fleet.discovery.links.KnownHops;
 import org.bolabaden.outrider.fleet.discovery.own.OwnEdgeFacts;
 import org.bolabaden.outrider.fleet.traefik.OwnFiles;
+import org.bolabaden.outrider.support.files.FileContent;
+import org.bolabaden.outrider.support.files.FileVersion;
 
 /**
  * The certificates of {@code discovery.ca_file} for the proxies, whose containers may see no other directory than that of their rendered
@@ -38,10 +38,10 @@ public final class NodeAuthorities {
             return "";
         }
         try {
-            List<Object> now = List.of(file.get(), Files.getLastModifiedTime(file.get()), Files.size(file.get()));
+            List<Object> now = List.of(file.get(), FileVersion.of(file.get()));
             if (!now.equals(stamp)) {
                 text = CERTIFICATE
-                        .matcher(Files.readString(file.get(), StandardCharsets.ISO_8859_1))
+                        .matcher(FileContent.of(file.get()).text())
                         .results()
                         .map(found -> found.group().replace("\r", "") + "\n")
                         .collect(Collectors.joining());
