@@ -24,6 +24,7 @@ import org.bolabaden.outrider.apply.render.text.ErrorText;
 import org.bolabaden.outrider.config.registry.NodeSettings.Template;
 import org.bolabaden.outrider.support.files.DirectoryListing;
 import org.bolabaden.outrider.support.files.FileContent;
+import org.bolabaden.outrider.support.files.ScratchDirectory;
 
 /** Renders and checks in a directory of its own, so that nothing changes and no output's directory need exist. */
 record DryRun(
@@ -83,8 +84,11 @@ record DryRun(
     }
 
     private Map<Template, List<String>> check(List<Template> templates, Map<Template, String> texts) {
+        if (texts.isEmpty()) {
+            return Map.of();
+        }
         try {
-            Path directory = Files.createTempDirectory("outrider-render");
+            Path directory = ScratchDirectory.create("outrider-render", store.stateDirectory());
             try {
                 List<Candidate> candidates = new ArrayList<>();
                 for (Template template : templates) {

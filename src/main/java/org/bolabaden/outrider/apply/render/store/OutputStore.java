@@ -48,6 +48,11 @@ public final class OutputStore {
         this.clock = clock;
     }
 
+    /** Returns the state directory, in which this store has its own. */
+    public Path stateDirectory() {
+        return directory.toAbsolutePath().resolveSibling("");
+    }
+
     /** The kept contents of an output, the newest first. */
     public List<Path> history(Path output) {
         return record(output).history().reversed().stream()

@@ -19,6 +19,7 @@ import org.bolabaden.outrider.config.registry.running.IntendedChange;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
 import org.bolabaden.outrider.support.files.AtomicFile;
 import org.bolabaden.outrider.support.files.DirectoryListing;
+import org.bolabaden.outrider.support.files.ScratchDirectory;
 import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 
 /** A change of the registry's files. It is loaded from a copy first, so a change that would be a mistake is never written. */
@@ -73,7 +74,7 @@ public final class RegistryEdit {
      * @throws IOException if they would have a mistake
      */
     public Registry after() throws IOException {
-        Path copy = Files.createTempDirectory("outrider-registry");
+        Path copy = ScratchDirectory.create("outrider-registry", settings.stateDir());
         try {
             for (Map.Entry<String, String> file : texts.entrySet()) {
                 Path path = copy.resolve(file.getKey());
