@@ -1,10 +1,12 @@
 package org.bolabaden.outrider.cli;
 
 import io.quarkus.runtime.annotations.RegisterForReflection;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Objects;
 import java.util.concurrent.Callable;
 import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
+import org.bolabaden.outrider.config.registry.load.FileKind;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -31,9 +33,22 @@ abstract class BaseCommand implements Callable<Integer> {
         return Terminal.of(spec());
     }
 
-    /** Returns the configuration directory that {@code --config} names. */
-    Path directory() {
+    /** Returns the value of {@code --config}. */
+    Path configOption() {
         return ((OutriderCommand) spec().root().userObject()).config();
+    }
+
+    /** Returns the configuration directory. {@code --config} may also name one of the files that Outrider looks for in it. */
+    Path directory() {
+        Path given = configOption();
+        if (FileKind.named(given).isPresent() && !Files.isDirectory(given)) {
+            return given.toAbsolutePath().resolveSibling("").normalize();
+        }
+        if (Files.exists(given) && !Files.isDirectory(given)) {
+            throw new IllegalArgumentException("--config is the file " + given
+                    + ", expected the directory that has services.yaml and watcher.yaml");
+        }
+        return given;
     }
 
     ConfigurationDirectory files() {

@@ -1,9 +1,10 @@
 package org.bolabaden.outrider.cli;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
 import org.bolabaden.outrider.support.observe.LibraryLog;
 import picocli.CommandLine;
@@ -23,9 +24,8 @@ public final class CommandLineInterface {
         line.setErr(new CommandOutput(System.err, codes));
         Help.colour(line, codes);
         line.setExecutionExceptionHandler((failure, command, parsed) -> {
-            String message = failure instanceof SidecarClient.NotRunningException && !Files.isDirectory(root.config())
-                    ? "outrider: there is no directory " + root.config()
-                            + ": name the one with watcher.yaml by --config or OUTRIDER_CONFIG"
+            String message = lacksConfiguration(failure, root)
+                    ? "outrider: " + FirstSteps.text(root.config())
                     : message(failure);
             command.getErr().println(message);
             if (wantsJson(parsed)) {
@@ -34,6 +34,18 @@ public final class CommandLineInterface {
             return BaseCommand.BAD_USAGE;
         });
         return line.execute(withCommand(line, args));
+    }
+
+    private static boolean lacksConfiguration(Exception failure, OutriderCommand root) {
+        Path registry = root.config().resolve("services.yaml");
+        boolean mayBeTheCause = failure instanceof SidecarClient.NotRunningException
+                || (failure instanceof ConfigurationException mistakes
+                        && mistakes.errors().stream()
+                                .allMatch(error -> error.file()
+                                        .toAbsolutePath()
+                                        .normalize()
+                                        .equals(registry.toAbsolutePath().normalize())));
+        return mayBeTheCause && new ConfigurationDirectory(root.config(), System.getenv()).isEmpty();
     }
 
     // Makes "run" the default command: "outrider --config DIR" means "outrider run --config DIR".

@@ -24,16 +24,19 @@ import org.bolabaden.outrider.apply.render.model.RateAdvice;
 import org.bolabaden.outrider.apply.render.model.TemplateModel;
 import org.bolabaden.outrider.apply.render.model.TemplateModelBuilder;
 import org.bolabaden.outrider.apply.traefik.RunningTraefik;
+import org.bolabaden.outrider.config.registry.DistributionSettings;
 import org.bolabaden.outrider.config.registry.NodeSettings;
 import org.bolabaden.outrider.config.registry.NodeSettings.Template;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
 import org.bolabaden.outrider.config.registry.load.ConfigurationWarnings;
+import org.bolabaden.outrider.config.registry.load.FileKind;
 import org.bolabaden.outrider.config.registry.load.ListenAdvice;
 import org.bolabaden.outrider.config.registry.load.NodeAdvice;
 import org.bolabaden.outrider.config.registry.load.UnreadRegistry;
 import org.bolabaden.outrider.config.registry.running.RegistryHistory;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationError;
+import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
 import org.bolabaden.outrider.health.drain.Drains;
 import org.bolabaden.outrider.health.replicas.RedisPools;
 import org.bolabaden.outrider.plan.Plan;
@@ -54,21 +57,19 @@ final class LintCommand extends JsonCommand {
     @Parameters(
             arity = "0..1",
             paramLabel = "DIR|FILE",
-            description = "Another configuration directory, or a single services.yaml")
+            description = "Another configuration directory, or one file, such as watcher.yaml")
     private @Nullable Path given;
 
     @Override
     public Integer call() throws Exception {
-        Path where = given != null ? given : directory();
-        ConfigurationDirectory files = Files.isRegularFile(where)
-                ? ConfigurationDirectory.ofFile(where, System.getenv())
-                : new ConfigurationDirectory(where, System.getenv());
+        Path where = given != null ? given : configOption();
+        ConfigurationDirectory files = LintTarget.of(where, configOption());
         List<Registry> read = new ArrayList<>();
         List<ConfigurationError> errors = new ArrayList<>(files.lint(read::add));
         if (errors.isEmpty()) {
             errors.addAll(outputs(where, files, read.stream().findFirst()));
             for (Registry registry : read) {
-                errors.addAll(unreachable(where, files.settings(), registry));
+                errors.addAll(unreachable(where, files, registry));
             }
         }
         ArrayNode rows = JsonNodeFactory.instance.arrayNode();
@@ -79,6 +80,9 @@ final class LintCommand extends JsonCommand {
                 .put("message", error.message()));
         tell(rows, errors.isEmpty(), terminal -> {
             errors.forEach(terminal::remark);
+            if (where.equals(configOption()) && FileKind.named(where).isEmpty() && files.isEmpty()) {
+                terminal.remark("outrider: " + FirstSteps.text(where));
+            }
             if (errors.isEmpty()) {
                 terminal.say(where + ": " + terminal.good("no mistake found"));
             }
@@ -91,9 +95,11 @@ final class LintCommand extends JsonCommand {
      * serve this node's containers. Without discovery only drains are not shared, so it is a warning. {@code outrider
      * run} starts in both cases.
      */
-    private List<ConfigurationError> unreachable(Path where, NodeSettings settings, Registry registry) {
+    private List<ConfigurationError> unreachable(Path where, ConfigurationDirectory files, Registry registry)
+            throws ConfigurationException {
+        NodeSettings settings = files.settings();
         // When only a services.yaml is checked, the node's settings are unknown.
-        List<String> lines = Files.isDirectory(where)
+        List<String> lines = Files.isDirectory(where) || where.equals(files.watcherFile())
                 ? ListenAdvice.of(settings, registry).stream().toList()
                 : List.of();
         if (settings.discovery().isEmpty()) {
@@ -101,7 +107,7 @@ final class LintCommand extends JsonCommand {
             return List.of();
         }
         return lines.stream()
-                .map(line -> new ConfigurationError(where.resolve("watcher.yaml"), 1, 1, line))
+                .map(line -> new ConfigurationError(files.watcherFile(), 1, 1, line))
                 .toList();
     }
 
@@ -110,7 +116,12 @@ final class LintCommand extends JsonCommand {
             throws Exception {
         NodeSettings settings = files.settings();
         if (fetched.isEmpty()) {
-            warn(List.of("the registry is not checked: no commit was fetched yet, 'outrider run' does that"));
+            boolean pulled =
+                    files.distribution().flatMap(DistributionSettings::git).isPresent();
+            warn(List.of("the registry is not checked: "
+                    + (pulled
+                            ? "no commit was fetched yet, 'outrider run' does that"
+                            : settings.source() + " does not exist")));
             warn(OpenToOthers.lines(where, files, settings, Registry.EMPTY));
             return List.of();
         }

@@ -8,7 +8,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ScopeType;
 
-/** The root command. It has the options that all commands share, and the list of commands. */
+/** The root command. It has the options that all commands share. */
 @Command(
         name = "outrider",
         mixinStandardHelpOptions = true,
@@ -24,42 +24,9 @@ import picocli.CommandLine.ScopeType;
         })
 public final class OutriderCommand extends BaseCommand {
 
-    private static final List<Class<?>> COMMANDS = List.of(
-            RunCommand.class,
-            LintCommand.class,
-            RenderCommand.class,
-            RollbackCommand.class,
-            SimulateCommand.class,
-            ProbeCommand.class,
-            StatusCommand.class,
-            ExplainCommand.class,
-            IncidentsCommand.class,
-            DiscoveredCommand.class,
-            ImportCommand.class,
-            CheckTraefikCommand.class,
-            FailoversCommand.class,
-            ForgetCommand.class,
-            ForgetPrimaryCommand.class,
-            DrainCommand.class,
-            UndrainCommand.class,
-            DrainsCommand.class,
-            RedeployCommand.class,
-            PeersCommand.class,
-            NodeCommand.class,
-            HostCommand.Upgrade.class,
-            HostCommand.Backup.class,
-            HostCommand.Restore.class,
-            HostCommand.Uninstall.class,
-            CertificatesCommand.class,
-            EventsCommand.class,
-            NotifyCommand.class,
-            DnsCommand.class,
-            SchemaCommand.class,
-            TemplateCommand.class,
-            DemoCommand.class,
-            DemoBackendCommand.class,
-            VersionCommand.class,
-            CompletionCommand.class);
+    private static final List<Class<?>> COMMANDS = CommandGroup.ALL.stream()
+            .flatMap(group -> group.commands().stream())
+            .toList();
 
     @Option(
             names = {"-c", "--config"},
@@ -76,6 +43,7 @@ public final class OutriderCommand extends BaseCommand {
     public CommandLine line(String... args) {
         CommandLine line = new CommandLine(this);
         named(List.of(args)).map(List::<Class<?>>of).orElse(COMMANDS).forEach(line::addSubcommand);
+        Help.group(line);
         return line;
     }
 
@@ -85,7 +53,7 @@ public final class OutriderCommand extends BaseCommand {
         return COMMANDS.stream()
                 .filter(command -> at < words.size()
                         && command.getAnnotation(Command.class).name().equals(words.get(at)))
-                .filter(command -> command != CompletionCommand.class)
+                .filter(command -> command != CompletionCommand.class && command != HelpCommand.class)
                 .findFirst();
     }
 

@@ -7,11 +7,16 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.function.ToIntFunction;
 import org.bolabaden.outrider.config.registry.NodeSettings;
 import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
+import org.bolabaden.outrider.config.registry.running.RegistryHistory;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
 import org.bolabaden.outrider.sidecar.Launch;
+import org.bolabaden.outrider.support.observe.EventJson;
+import org.bolabaden.outrider.support.observe.RecordedEvent;
+import org.bolabaden.outrider.support.process.Signals;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -34,13 +39,23 @@ final class RunCommand extends BaseCommand {
             description = "Start even if more than half of the services or backends are gone")
     private boolean force;
 
+    @Option(names = "--json", description = "Log JSON lines on a terminal too, as in a pipe or a container")
+    private boolean json;
+
     @Override
     public Integer call() throws Exception {
+        Signals signals = Signals.takeOver();
         ConfigurationDirectory files = files();
         NodeSettings settings = files.settings();
+        if (files.isEmpty()
+                && new RegistryHistory(files, settings.stateDir(), event -> {})
+                        .generations()
+                        .isEmpty()) {
+            throw new IllegalStateException(FirstSteps.text(directory()));
+        }
         StateLock lock = StateLock.take(settings.stateDir());
         try {
-            return endingCleanly(errors, stopRequested -> run(files, settings, stopRequested));
+            return endingCleanly(errors, stopRequested -> run(files, settings, signals, stopRequested));
         } finally {
             lock.close();
         }
@@ -91,7 +106,15 @@ final class RunCommand extends BaseCommand {
         }
     }
 
-    private int run(ConfigurationDirectory files, NodeSettings settings, BooleanSupplier stopRequested) {
+    private Function<RecordedEvent, String> logLine(NodeSettings settings) {
+        Terminal terminal = terminal().withPlainCodes();
+        return !json && TerminalLog.isWanted(terminal)
+                ? new TerminalLog(terminal, settings.api())::line
+                : new EventJson(settings.node().value())::line;
+    }
+
+    private int run(
+            ConfigurationDirectory files, NodeSettings settings, Signals signals, BooleanSupplier stopRequested) {
         int[] exit = {FINE};
         BiConsumer<Integer, Throwable> ended = (code, failure) -> {
             exit[0] = failure == null ? code : BAD_USAGE;
@@ -109,7 +132,8 @@ final class RunCommand extends BaseCommand {
                                         : "outrider: cannot start: " + message);
             }
         };
-        Launch.run(files, settings, force, () -> Quarkus.run(null, ended));
+        boolean shrinks = force || Boolean.parseBoolean(System.getenv("OUTRIDER_FORCE"));
+        Launch.run(files, settings, shrinks, signals, logLine(settings), () -> Quarkus.run(null, ended));
         return exit[0];
     }
 }

@@ -45,6 +45,11 @@ record Terminal(
         return new Terminal(err, err, errPeople, errPeople, errPeople && !noColour(), codes);
     }
 
+    /** Returns a terminal for colouring text that is printed past {@link CommandOutput}. The text must have no hidden characters. */
+    Terminal withPlainCodes() {
+        return new Terminal(out, err, people, errPeople, colours);
+    }
+
     // Asks Linux, because System.console() covers standard input and output together and differs between Java versions.
     static boolean isTerminal(int descriptor) {
         try {

@@ -2,11 +2,14 @@ package org.bolabaden.outrider.sidecar;
 
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import org.bolabaden.outrider.config.registry.DistributionSettings;
 import org.bolabaden.outrider.config.registry.NodeSettings;
 import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
 import org.bolabaden.outrider.config.registry.load.LoadedRegistry;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
+import org.bolabaden.outrider.support.observe.RecordedEvent;
+import org.bolabaden.outrider.support.process.Signals;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,12 +22,21 @@ public final class Launch {
     final ConfigurationDirectory files;
     final NodeSettings settings;
     final boolean force;
+    final Signals signals;
+    final Function<RecordedEvent, String> logLine;
     private @Nullable CompletableFuture<Optional<LoadedRegistry>> reading;
 
-    private Launch(ConfigurationDirectory files, NodeSettings settings, boolean force) {
+    private Launch(
+            ConfigurationDirectory files,
+            NodeSettings settings,
+            boolean force,
+            Signals signals,
+            Function<RecordedEvent, String> logLine) {
         this.files = files;
         this.settings = settings;
         this.force = force;
+        this.signals = signals;
+        this.logLine = logLine;
         this.reading = CompletableFuture.supplyAsync(
                 this::read, Thread.ofPlatform().daemon().name("first-reading")::start);
     }
@@ -33,10 +45,18 @@ public final class Launch {
      * Begins to read the registry, and runs Quarkus meanwhile.
      *
      * @param force true to accept the files however much of the previous registry they remove
+     * @param logLine makes an event's line for standard output
      * @param quarkus creates the stages on this thread
      */
-    public static void run(ConfigurationDirectory files, NodeSettings settings, boolean force, Runnable quarkus) {
-        ScopedValue.where(CURRENT, new Launch(files, settings, force)).run(quarkus);
+    public static void run(
+            ConfigurationDirectory files,
+            NodeSettings settings,
+            boolean force,
+            Signals signals,
+            Function<RecordedEvent, String> logLine,
+            Runnable quarkus) {
+        ScopedValue.where(CURRENT, new Launch(files, settings, force, signals, logLine))
+                .run(quarkus);
     }
 
     static Launch current() {

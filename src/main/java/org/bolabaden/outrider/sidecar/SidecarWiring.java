@@ -84,7 +84,7 @@ class SidecarWiring {
         Optional<LoadedRegistry> read = launch.takeRegistry();
         NodeSettings settings = launch.settings;
         String node = settings.node().value();
-        EventLog events = new EventLog(new EventJson(node), clock, System.out, file(settings.events()));
+        EventLog events = new EventLog(new EventJson(node), clock, System.out, launch.logLine, file(settings.events()));
         LibraryLog.replaceStandardError(events);
         // Notifications come first, so that they also report the faults that the start finds.
         Notifications notifications =
@@ -281,7 +281,7 @@ class SidecarWiring {
     }
 
     private RegistryWatcher registryWatcher() {
-        return new RegistryWatcher(
+        RegistryWatcher watcher = new RegistryWatcher(
                 () -> Stream.concat(
                                 stages.registry().watched().stream(),
                                 stages.outputs().templates(stages.settings()))
@@ -289,6 +289,9 @@ class SidecarWiring {
                 running::onFilesChanged,
                 stages.distribution()::settleTime,
                 stages.events());
+        // A signal before this line is not lost, because the watcher's first poll reads the files anyway.
+        Launch.current().signals.onHangup(watcher::requestReload);
+        return watcher;
     }
 
     private static Optional<EventFile> file(NodeSettings.Events wanted) {

@@ -84,6 +84,7 @@ class RedactionIT {
         commands.put("demo", List.of("demo --help"));
         commands.put("version", List.of("version"));
         commands.put("completion", List.of("completion"));
+        commands.put("help", List.of("help"));
         return commands;
     }
 

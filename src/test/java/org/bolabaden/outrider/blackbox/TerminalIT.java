@@ -2,10 +2,12 @@ package org.bolabaden.outrider.blackbox;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -117,6 +119,30 @@ class TerminalIT {
         public void close() {
             process.descendants().forEach(ProcessHandle::destroy);
             process.destroy();
+        }
+    }
+
+    @Test
+    void theLogIsForPeopleAndNamesThePageWhileItsFileKeepsTheJson() throws Exception {
+        sidecar.watcher("node: n1\nevents: {file: events.log}\n");
+        try (OnTerminal run = new OnTerminal("NO_COLOR=1", "run")) {
+            run.awaitShown("The status page is at http://127.0.0.1:" + sidecar.port() + "/");
+            run.awaitShown("warn   backend_down  zz-gone.example.org");
+            run.interrupt();
+
+            assertThat(run.shown).doesNotContain("{\"ts\"");
+            assertThat(Files.readAllLines(directory.resolve("events.log")))
+                    .isNotEmpty()
+                    .allMatch(line -> line.startsWith("{\"ts\""));
+        }
+    }
+
+    @Test
+    void theLogOfAContainerWithATerminalIsJson() throws Exception {
+        assumeTrue(System.getProperty("user.name").equals("root"), "only root makes a namespace of processes");
+        try (OnTerminal run = new OnTerminal("unshare --pid --kill-child --mount-proc", "run")) {
+            run.awaitShown("\"event\":\"started\"");
+            run.interrupt();
         }
     }
 

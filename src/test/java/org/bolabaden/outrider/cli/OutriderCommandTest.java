@@ -15,9 +15,9 @@ class OutriderCommandTest {
     }
 
     @Test
-    void eachCommandButCompletionIsBuiltAlone() {
+    void eachCommandButCompletionAndHelpIsBuiltAlone() {
         assertThat(built())
-                .filteredOn(name -> !name.equals("completion"))
+                .filteredOn(name -> !name.equals("completion") && !name.equals("help"))
                 .isNotEmpty()
                 .allSatisfy(name -> assertThat(built(name, "--help")).containsExactly(name));
     }
@@ -28,7 +28,7 @@ class OutriderCommandTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"completion", "--help", "stauts", "--config"})
+    @ValueSource(strings = {"completion", "help", "--help", "stauts", "--config"})
     void whatListsOrSuggestsCommandsHasThemAll(String word) {
         assertThat(built(word)).isEqualTo(built()).hasSizeGreaterThan(1);
     }

@@ -15,6 +15,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /**
  * The event log. It writes each event as one line, keeps the recent ones, and passes them to its followers. Events that
@@ -38,6 +39,7 @@ public final class EventLog implements EventSink, AutoCloseable {
     private final InstantSource clock;
     private final EventJson json;
     private final PrintStream out;
+    private final Function<RecordedEvent, String> outLine;
     private final Optional<EventFile> file;
     private final EventCounts counts = new EventCounts();
     // Guarded by the lock on the recent events.
@@ -67,9 +69,24 @@ public final class EventLog implements EventSink, AutoCloseable {
      * @param file where they go too
      */
     public EventLog(EventJson json, InstantSource clock, PrintStream out, Optional<EventFile> file) {
+        this(json, clock, out, json::line, file);
+    }
+
+    /**
+     * Creates the log and starts its writer.
+     *
+     * @param outLine makes the lines for {@code out}; the file always gets JSON
+     */
+    public EventLog(
+            EventJson json,
+            InstantSource clock,
+            PrintStream out,
+            Function<RecordedEvent, String> outLine,
+            Optional<EventFile> file) {
         this.clock = clock;
         this.json = json;
         this.out = out;
+        this.outLine = outLine;
         this.file = file;
         this.writer = Thread.ofPlatform().name("event-log").daemon().start(this::write);
     }
@@ -170,9 +187,8 @@ public final class EventLog implements EventSink, AutoCloseable {
     }
 
     private void write(RecordedEvent recorded) {
-        String line = json.line(recorded);
-        out.println(line);
-        file.flatMap(kept -> kept.append(line, recorded.at())).ifPresent(this::emit);
+        out.println(outLine.apply(recorded));
+        file.flatMap(kept -> kept.append(json.line(recorded), recorded.at())).ifPresent(this::emit);
     }
 
     private void reportDropped() {

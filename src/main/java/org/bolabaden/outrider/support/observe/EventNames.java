@@ -147,6 +147,7 @@ public final class EventNames {
             "registry_skew",
             "reload_failed",
             "reload_ignored",
+            "reload_requested",
             "removed_node_calls",
             "restart_needed",
             "route_back",

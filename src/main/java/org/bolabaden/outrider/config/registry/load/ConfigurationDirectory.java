@@ -2,6 +2,7 @@ package org.bolabaden.outrider.config.registry.load;
 
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.HashMap;
@@ -37,7 +38,8 @@ import org.bolabaden.outrider.support.files.DirectoryListing;
 public final class ConfigurationDirectory {
     private final Path directory;
     private final EnvironmentOverlay environment;
-    private final boolean distributed;
+    // The single file that is being checked, which takes the place of the usual file of its kind.
+    private final Map<FileKind, Path> given;
     private volatile Set<Path> registryPaths = Set.of();
     private volatile EarlierLoad lastGood = EarlierLoad.NONE;
 
@@ -48,26 +50,29 @@ public final class ConfigurationDirectory {
      * @param environment the process's variables; those named {@code OUTRIDER_…} override watcher.yaml
      */
     public ConfigurationDirectory(Path directory, Map<String, String> environment) {
-        this(directory, environment, true);
+        this(directory, environment, Map.of());
     }
 
-    private ConfigurationDirectory(Path directory, Map<String, String> environment, boolean distributed) {
+    private ConfigurationDirectory(Path directory, Map<String, String> environment, Map<FileKind, Path> given) {
         this.directory = directory;
         this.environment = new EnvironmentOverlay(Map.copyOf(environment));
-        this.distributed = distributed;
+        this.given = given;
     }
 
     /**
-     * Returns a directory for checking a single registry file, which ignores distribution.yaml.
+     * Returns the directory of a file, for checking that file in place of the usual one of its {@link FileKind}. A registry is then
+     * not taken from git, and the other kinds need no registry beside them.
      *
-     * @param file the registry file to use instead of the one that watcher.yaml names
      * @param environment the process's variables, as for the constructor
      */
     public static ConfigurationDirectory ofFile(Path file, Map<String, String> environment) {
         Map<String, String> with = new HashMap<>(environment);
-        with.put("OUTRIDER_SOURCE", file.toAbsolutePath().toString());
+        FileKind kind = FileKind.of(file);
+        if (kind == FileKind.SERVICES) {
+            with.put("OUTRIDER_SOURCE", file.toAbsolutePath().toString());
+        }
         return new ConfigurationDirectory(
-                file.toAbsolutePath().resolveSibling("").normalize(), with, false);
+                file.toAbsolutePath().resolveSibling("").normalize(), with, Map.of(kind, file));
     }
 
     /**
@@ -168,7 +173,11 @@ public final class ConfigurationDirectory {
         Problems problems = new Problems();
         NodeSettings settings = settings(problems);
         Optional<DistributionSettings> distribution = distribution(problems);
-        if (source(settings, distribution).isThere()) {
+        boolean settingsAlone = !given.isEmpty()
+                && !given.containsKey(FileKind.SERVICES)
+                && distribution.flatMap(DistributionSettings::git).isEmpty()
+                && Files.notExists(settings.source());
+        if (source(settings, distribution).isThere() && !settingsAlone) {
             Registry registry = registry(settings, problems).registry();
             if (problems.none()) {
                 found.accept(registry);
@@ -211,13 +220,22 @@ public final class ConfigurationDirectory {
         return all;
     }
 
-    private Path watcherFile() {
-        return directory.resolve("watcher.yaml");
+    /** Returns true if no configuration file exists at all, as before the first use. */
+    public boolean isEmpty() {
+        return Files.notExists(watcherFile())
+                && Files.notExists(distributionFile())
+                && !Files.isRegularFile(directory)
+                && Files.notExists(settings(new Problems()).source(), LinkOption.NOFOLLOW_LINKS);
+    }
+
+    /** Returns where watcher.yaml is, or would be. */
+    public Path watcherFile() {
+        return given.getOrDefault(FileKind.WATCHER, FileKind.WATCHER.in(directory));
     }
 
     /** Where distribution.yaml is, or would be. */
     public Path distributionFile() {
-        return directory.resolve("distribution.yaml");
+        return given.getOrDefault(FileKind.DISTRIBUTION, FileKind.DISTRIBUTION.in(directory));
     }
 
     private NodeSettings settings(Problems problems) {
@@ -294,7 +312,9 @@ public final class ConfigurationDirectory {
         return new RegistrySource(
                 directory,
                 settings,
-                distributed ? distribution.orElse(DistributionSettings.NONE) : DistributionSettings.NONE);
+                given.containsKey(FileKind.SERVICES)
+                        ? DistributionSettings.NONE
+                        : distribution.orElse(DistributionSettings.NONE));
     }
 
     private RegistryLoader loader(

@@ -7,6 +7,7 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -42,6 +43,8 @@ public final class RegistryWatcher implements Stage {
     private final Runnable changed;
     private final Supplier<Patience> patience;
     private final Worker worker;
+    private final EventSink events;
+    private final AtomicBoolean requested = new AtomicBoolean();
     private volatile Optional<FileEvents> hints = Optional.empty();
 
     // The stamps of the last poll, used only by the watcher's thread. The map starts empty, so that the first poll
@@ -84,6 +87,7 @@ public final class RegistryWatcher implements Stage {
         this.watched = watched;
         this.changed = changed;
         this.patience = patience;
+        this.events = events;
         this.worker = new Worker(
                 "registry-watcher",
                 LONGEST_TURN,
@@ -102,6 +106,11 @@ public final class RegistryWatcher implements Stage {
         atStart = present(poll());
         hints = FileEvents.open();
         worker.start();
+    }
+
+    /** Has the next poll report a change even if it sees none. Any thread may call this, and many calls make one report. */
+    public void requestReload() {
+        requested.set(true);
     }
 
     @Override
@@ -123,11 +132,15 @@ public final class RegistryWatcher implements Stage {
             begun = true;
             return FIRST_POLL;
         }
+        boolean asked = requested.getAndSet(false);
+        if (asked) {
+            events.emit(Event.info("reload_requested").reason("SIGHUP: the configuration files are read again"));
+        }
         Map<Path, FileStamp> now = poll();
-        boolean differs = differ(known, now);
+        boolean differs = asked || differ(known, now);
         known = differs ? settle(now) : now;
         if (differs) {
-            hints.ifPresent(events -> events.follow(known.keySet()));
+            hints.ifPresent(inotify -> inotify.follow(known.keySet()));
             changed.run();
         }
         if (hints.isEmpty() || differs) {
