@@ -84,13 +84,15 @@ final class LastRenderings {
      */
     private Optional<String> structure(Template template, TemplateModel model, Texts kept) {
         TemplateModel bare = TemplateModelBuilder.structureOf(model, kept.structures());
+        // The bare model has no servers, so its text does not show an edit of the template's line for a server.
+        String sources = template.isBuiltin() ? "" : renderer.sources(template.input());
         try {
             // For Traefik's built-in file, hash the model instead of rendering it a second time. No reload depends on
             // this hash, only the history and an event.
             String shape = Proxy.of(template) == Proxy.TRAEFIK && template.isBuiltin()
                     ? Integer.toString(bare.hashCode())
                     : renderer.render(template.input(), bare, kept.structure());
-            return Optional.of(FileContent.of(shape).fingerprint());
+            return Optional.of(FileContent.of(shape + sources).fingerprint());
         } catch (TemplateException needsStates) {
             return Optional.empty();
         }

@@ -113,7 +113,7 @@ public final class Outputs implements AutoCloseable {
             Duration limit) {
         this.renderer = renderer;
         this.renderings = new LastRenderings(renderer);
-        this.steering = new SteeringByReload(renderer, clock);
+        this.steering = new SteeringByReload(clock);
         this.store = store;
         this.clock = clock;
         this.reports = new OutputEvents(events, metrics);

@@ -19,22 +19,22 @@ import org.bolabaden.outrider.apply.render.model.TemplateModel;
  */
 final class ReloadPace {
     /** The pause before a verdict, drain or address. Meanwhile HAProxy's own check and its retries pass over a dead server. */
-    static final Duration FOR_STATES = Duration.ofSeconds(5);
+    private static final Duration FOR_STATES = Duration.ofSeconds(5);
 
     /** The pause before anything else. Slow start and weights by latency change a weight at nearly every check. */
-    static final Duration FOR_WEIGHTS = Duration.ofSeconds(30);
+    private static final Duration FOR_WEIGHTS = Duration.ofSeconds(30);
 
     /** HAProxy ignores the signal while it still loads, and the command succeeds all the same. So a reload this close to the last is repeated. */
-    static final Duration LOADING = Duration.ofSeconds(2);
+    private static final Duration LOADING = Duration.ofSeconds(2);
 
     private final Map<Path, Written> written = new HashMap<>();
 
     /** The inputs of a file, by how soon HAProxy must learn of their change. */
     record Inputs(List<?> urgent, List<?> states) {
-        /** Sorts the model's facts. {@code edition} changes with the template and with the file's structure. */
-        static Inputs of(String edition, TemplateModel model) {
+        /** Sorts the facts of a model, whose file has that structure. */
+        static Inputs of(String structure, TemplateModel model) {
             return new Inputs(
-                    List.of(edition, each(model, Inputs::urgent)),
+                    List.of(structure, each(model, Inputs::urgent)),
                     each(model, (_, server) -> List.of(server.state(), server.address(), server.weight() > 0)));
         }
 

@@ -9,7 +9,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.apply.render.engine.Renderer;
 import org.bolabaden.outrider.apply.render.model.HaproxyModel;
 import org.bolabaden.outrider.apply.render.model.TemplateModel;
 import org.bolabaden.outrider.apply.render.store.RenderedOutput;
@@ -18,15 +17,13 @@ import org.bolabaden.outrider.support.files.DirectoryListing;
 
 /** Adapts a round to a HAProxy without a runtime socket: it puts writes off by {@link ReloadPace}, and asks for reloads that no write causes. Not thread-safe. */
 final class SteeringByReload {
-    private final Renderer renderer;
     private final InstantSource clock;
     private final ReloadPace pace = new ReloadPace();
     private final Map<Path, ReloadPace.Inputs> due = new HashMap<>();
     private final Map<Path, List<String>> certificates = new HashMap<>();
     private boolean unfinished;
 
-    SteeringByReload(Renderer renderer, InstantSource clock) {
-        this.renderer = renderer;
+    SteeringByReload(InstantSource clock) {
         this.clock = clock;
     }
 
@@ -52,8 +49,7 @@ final class SteeringByReload {
 
     private boolean waits(OutputAction.Due next, TemplateModel model, boolean hurried) {
         RenderedOutput rendered = next.rendered();
-        ReloadPace.Inputs inputs = ReloadPace.Inputs.of(
-                rendered.structure() + renderer.sources(rendered.template().input()), model);
+        ReloadPace.Inputs inputs = ReloadPace.Inputs.of(rendered.structure(), model);
         due.put(rendered.output(), inputs);
         certificates.computeIfAbsent(rendered.output(), _ -> certificates(model.haproxy()));
         boolean waits = !hurried

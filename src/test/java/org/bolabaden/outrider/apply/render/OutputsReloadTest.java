@@ -399,4 +399,16 @@ class OutputsReloadTest {
         assertThat(structure.output()).hasContent("redis");
         assertThat(node.reloaded).isEmpty();
     }
+
+    @Test
+    void anEditOfTheTemplatesLineForAServerIsReloaded() throws IOException {
+        Template edited = node.template("edited.cfg", OutputsFixture.SOURCE);
+        node.all();
+        node.reloaded.clear();
+
+        Files.writeString(Path.of(edited.input()), OutputsFixture.SOURCE.replace(" weight", " send-proxy weight"));
+        node.all();
+
+        assertThat(node.reloaded).hasSize(1);
+    }
 }
