@@ -44,6 +44,9 @@ public final class RunningTraefik implements TraefikBeside {
     // The first rendering waits this long for Traefik's files. Otherwise it would be written as if Traefik had no other
     // routers.
     private static final Duration FIRST_READ = Duration.ofSeconds(3);
+    // The same with sites in services.yaml, which would go round a login or fall below a catch-all. On a busy machine
+    // the poller starts many seconds after the first plan.
+    private static final Duration FIRST_READ_FOR_SITES = Duration.ofSeconds(30);
 
     private final Supplier<NodeSettings> settings;
     private final Runnable changed;
@@ -239,10 +242,11 @@ public final class RunningTraefik implements TraefikBeside {
                         service.section() == Section.HTTP && service.route().isEmpty());
         Duration forAnswer =
                 mayBypass ? ApiHealth.FIRST_ANSWER : memory().oldRules().isEmpty() ? FIRST_READ : Duration.ZERO;
+        Duration forFiles = mayBypass ? FIRST_READ_FOR_SITES : FIRST_READ;
         Deadline began = firstAsked.orElseGet(Deadline::now);
         firstAsked = Optional.of(began);
         try {
-            var _ = read.await(began.plus(FIRST_READ).remaining().toNanos(), TimeUnit.NANOSECONDS)
+            var _ = read.await(began.plus(forFiles).remaining().toNanos(), TimeUnit.NANOSECONDS)
                     && settled.await(began.plus(forAnswer).remaining().toNanos(), TimeUnit.NANOSECONDS);
         } catch (InterruptedException stop) {
             Thread.currentThread().interrupt();
