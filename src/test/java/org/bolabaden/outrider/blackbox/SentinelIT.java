@@ -192,7 +192,11 @@ class SentinelIT {
 
         JsonNode offered = awaitOffered(next);
         assertThat(offered.path("service").asText()).isEqualTo("redis-main");
-        assertThat(offered.path("from").asText()).isEqualTo(old.endpoint());
+        // If the Sentinels' word comes before the new primary's own, no primary is offered in between.
+        JsonNode left = offered.path("from").asText().equals("none")
+                ? sidecar.awaitEvent("primary_withheld", _ -> true)
+                : offered;
+        assertThat(left.path("from").asText()).isEqualTo(old.endpoint());
         assertThat(offered.path("to").asText()).isEqualTo(next.endpoint());
         awaitServing(next);
         assertThat(written("after")).isEqualTo("OK");
