@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 class StopBySignalTest {
     @Test
     void theExitCodeIsZeroEvenIfAnotherHookEndsTheWorkBeforeOursHasStarted() throws Exception {

@@ -9,10 +9,12 @@ import java.util.List;
 import java.util.Map;
 import org.bolabaden.outrider.fleet.traefik.model.FileAdapter;
 import org.bolabaden.outrider.fleet.traefik.model.KeyTree;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What bootstrap.sh makes for the profile beside, of what {@code outrider check-traefik} has told it. */
+@Tag("slow")
 class BesideFilesTest {
     private static final String FACTS = """
             CONTAINER=proxy

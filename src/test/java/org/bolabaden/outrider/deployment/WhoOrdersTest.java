@@ -6,10 +6,12 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Whether bootstrap.sh leaves the certificates to Outrider or to Traefik's resolver. */
+@Tag("slow")
 class WhoOrdersTest {
     private static final String AUTHORITY = "https://127.0.0.1:9/directory";
 

@@ -10,9 +10,11 @@ import java.util.List;
 import org.bolabaden.outrider.fuzz.Judgement.Kind;
 import org.bolabaden.outrider.fuzz.ProxyFile.Proxy;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Uses deliberately broken parsers: a fault that the detector misses here, it would miss in real ones too. */
+@Tag("slow")
 class FailureDetectorTest {
     private static final byte[] INPUT = "input".getBytes(StandardCharsets.UTF_8);
 

@@ -19,9 +19,11 @@ import org.bolabaden.outrider.health.drain.DrainTarget;
 import org.bolabaden.outrider.health.verdicts.DecidingRule;
 import org.bolabaden.outrider.health.verdicts.Verdict.Status;
 import org.bolabaden.outrider.support.observe.LastResults;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The planner keeps the plan of a pool whose inputs are unchanged. A plan from nothing decides what must come out. */
+@Tag("untimed")
 class KeptPoolsTest {
     private static final List<Backend> BACKENDS = Stream.of("site", "shop", "wiki")
             .flatMap(service -> Stream.of(

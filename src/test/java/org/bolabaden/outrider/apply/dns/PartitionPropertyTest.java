@@ -21,12 +21,14 @@ import org.bolabaden.outrider.fleet.peers.NodeReport;
 import org.bolabaden.outrider.fleet.peers.Peers;
 import org.bolabaden.outrider.health.drain.LocalDrains;
 import org.bolabaden.outrider.health.verdicts.StatusSummary;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Nodes lose each other and their power, while all that run still reach the zone. The product's own majority says who is dead. The
  * zone takes changes without conditions, as Cloudflare's does, and a call ends before the nodes poll each other again.
  */
+@Tag("untimed")
 class PartitionPropertyTest {
     private static final int SEEDS = Integer.getInteger("outrider.partitions", 100);
     private static final Duration POLL = Duration.ofSeconds(20);

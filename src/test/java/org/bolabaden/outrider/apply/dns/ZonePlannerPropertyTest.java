@@ -9,9 +9,11 @@ import net.jqwik.api.Combinators;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
+import net.jqwik.api.Tag;
 import org.bolabaden.outrider.apply.dns.Fleet.Member;
 
 /** Whatever nodes do at the same instant, and wherever they crash. */
+@Tag("untimed")
 class ZonePlannerPropertyTest {
     private static final List<String> NAMES = List.of("node1", "node2", "node3", "node4");
 

@@ -10,11 +10,13 @@ import java.util.List;
 import java.util.Optional;
 import org.bolabaden.outrider.apply.render.check.Candidate;
 import org.bolabaden.outrider.support.process.Commands;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
+@Tag("slow")
 class ConfigurationCheckTest {
     private static final String DEFAULTS = "defaults\n  timeout connect 1s\n  timeout client 1s\n  timeout server 1s\n";
     private static final String GOOD = DEFAULTS + "frontend in\n  bind 127.0.0.1:8080\n  default_backend pool\n";

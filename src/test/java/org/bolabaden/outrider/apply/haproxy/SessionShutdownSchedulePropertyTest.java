@@ -15,13 +15,13 @@ import net.jqwik.api.Combinators;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
+import net.jqwik.api.Tag;
 import net.jqwik.api.constraints.LongRange;
 import org.bolabaden.outrider.apply.haproxy.SessionShutdownSchedule.Look;
 import org.bolabaden.outrider.apply.haproxy.SessionShutdownSchedule.Report;
 import org.bolabaden.outrider.config.registry.ServiceName;
-import org.junit.jupiter.api.Tag;
 
-@Tag("slow")
+@Tag("untimed")
 class SessionShutdownSchedulePropertyTest {
     private static final String POOL = "redis";
     private static final int SERVERS = 3;

@@ -16,10 +16,12 @@ import org.bolabaden.outrider.apply.render.model.TestModels;
 import org.bolabaden.outrider.config.registry.NodeSettings.Template;
 import org.bolabaden.outrider.config.registry.Proxy;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A template that runs away, or sets off a bug, costs its own output and is named. */
+@Tag("slow")
 class OutputsRunawayTest {
     private static final String RUNAWAY = "{#for a in 1000}{#for b in 1000}{b}{/for}{/for}";
 

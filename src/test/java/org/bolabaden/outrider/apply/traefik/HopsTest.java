@@ -14,10 +14,12 @@ import org.bolabaden.outrider.fleet.traefik.Asking;
 import org.bolabaden.outrider.fleet.traefik.TraefikProcess;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Nodes that send a request on to each other, though none of them has the container. */
+@Tag("slow")
 class HopsTest {
     private static final String HOST = "shop.example.org";
     private static final int NODES = 4;

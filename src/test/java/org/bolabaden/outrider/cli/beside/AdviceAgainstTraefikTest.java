@@ -19,10 +19,12 @@ import org.bolabaden.outrider.fleet.traefik.model.FileAdapter;
 import org.bolabaden.outrider.fleet.traefik.model.KeyTree;
 import org.bolabaden.outrider.support.process.FreePorts;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A real Traefik is started with a user's settings and the printed lines, in each form. It then has an API and trusts the nodes. */
+@Tag("slow")
 class AdviceAgainstTraefikTest {
     private final int port = FreePorts.next();
     private final String address = "127.0.0.1:" + port;

@@ -13,12 +13,14 @@ import java.util.Random;
 import java.util.stream.Stream;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Tag;
 import org.bolabaden.outrider.config.registry.Copies;
 import org.bolabaden.outrider.config.registry.NodeName;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.RouteGuard;
 
 /** What holds for any claims, of few applications, paths and times so that they meet. */
+@Tag("untimed")
 class NameOwnersPropertiesTest {
     private static final List<NodeName> NODES = List.of(ALDER, BIRCH, CEDAR);
     private static final int LAST_MINUTE = 6;

@@ -43,10 +43,12 @@ import org.bolabaden.outrider.support.tls.CheckTls;
 import org.bolabaden.outrider.support.tls.PemFiles;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** One handshake with a real TLS server serves all readers of the watcher. */
+@Tag("slow")
 class CertificateWatchTest {
     private static final String SHOP = "shop.example.org";
     private static final ServedName NAME = new ServedName(SHOP, SHOP, "/", true, Set.of());

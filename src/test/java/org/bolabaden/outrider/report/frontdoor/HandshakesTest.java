@@ -18,10 +18,12 @@ import org.bolabaden.outrider.health.budget.EdgeBudget;
 import org.bolabaden.outrider.report.frontdoor.Handshakes.Target;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The schedule of the handshakes, on a clock that the test moves. */
+@Tag("slow")
 class HandshakesTest {
     private static final Endpoint TRAEFIK = new Endpoint("127.0.0.1", 443);
     private static final Endpoint HAPROXY = new Endpoint("127.0.0.1", 8443);

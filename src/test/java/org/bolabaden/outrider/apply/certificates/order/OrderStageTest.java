@@ -35,10 +35,12 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Orders from a real Pebble, which asks a real BIND. */
+@Tag("slow")
 class OrderStageTest {
     private static final NameSet DOMAIN = NameSet.of("example.org", "*.example.org");
     // The one name that has an address in the zone.

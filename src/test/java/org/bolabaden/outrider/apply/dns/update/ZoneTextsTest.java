@@ -15,11 +15,13 @@ import java.util.Optional;
 import org.bolabaden.outrider.config.registry.DnsSettings;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.process.FreePorts;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
+@Tag("slow")
 class ZoneTextsTest {
     private static final ZoneTexts.Text OURS = new ZoneTexts.Text("_acme-challenge.example.org", "ours");
     private static final ZoneTexts.Text THEIRS = new ZoneTexts.Text("_acme-challenge.example.org", "theirs");

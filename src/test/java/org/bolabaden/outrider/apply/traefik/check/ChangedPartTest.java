@@ -17,10 +17,12 @@ import org.bolabaden.outrider.config.registry.NodeSettings.Template;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
 import org.bolabaden.outrider.config.registry.load.GeneratedRegistries;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A check that remembers the last file comes to the verdict of one that reads all of the next. */
+@Tag("untimed")
 class ChangedPartTest {
     @TempDir
     Path directory;

@@ -8,11 +8,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Random histories of four nodes with real files. A partition is a stretch in which a pair happens not to talk. */
+@Tag("untimed")
 class ReplicaPropertyTest {
     private static final int NODES = 4;
     private static final int STEPS = 60;

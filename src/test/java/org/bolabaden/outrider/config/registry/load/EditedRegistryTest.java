@@ -16,10 +16,12 @@ import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.ServiceName;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationError;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A running node decodes only the edited part of its registry. A node that starts on the same files decides what must come of it. */
+@Tag("untimed")
 class EditedRegistryTest {
     private static final List<String> LINES = List.of(
             "",

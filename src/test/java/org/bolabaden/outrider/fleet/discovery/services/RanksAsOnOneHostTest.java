@@ -14,6 +14,7 @@ import net.jqwik.api.Combinators;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
+import net.jqwik.api.Tag;
 import org.bolabaden.outrider.config.registry.EdgeScheme;
 import org.bolabaden.outrider.config.registry.NodeName;
 import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers;
@@ -22,6 +23,7 @@ import org.bolabaden.outrider.fleet.discovery.offers.Offers;
 import org.bolabaden.outrider.fleet.traefik.model.Rule;
 
 /** A node's labels and Outrider's routers together choose the container that one Traefik with all labels would choose. */
+@Tag("untimed")
 class RanksAsOnOneHostTest {
     private static final String HOST = "shop.example.org";
     private static final List<String> PATHS = List.of("/", "/a", "/a/b", "/a/b/c", "/d");
