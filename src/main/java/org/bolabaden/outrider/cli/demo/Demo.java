@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
+import org.bolabaden.outrider.support.files.ScratchDirectory;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.time.Deadline;
 import org.jspecify.annotations.Nullable;
@@ -56,9 +57,7 @@ public final class Demo {
     /** Runs the demo until it ends. Its processes are stopped when this program exits. */
     public Outcome run() throws IOException, InterruptedException {
         Path wanted = options.directory();
-        Path directory = (wanted == null
-                        ? Files.createTempDirectory("outrider-demo-")
-                        : Files.createDirectories(wanted))
+        Path directory = (wanted == null ? ScratchDirectory.create("outrider-demo-") : Files.createDirectories(wanted))
                 .toAbsolutePath();
         Runtime.getRuntime().addShutdownHook(Thread.ofPlatform().unstarted(() -> end(directory)));
         DemoPrograms programs = DemoPrograms.find();
