@@ -5,7 +5,9 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.bolabaden.outrider.health.verdicts.Isolation;
 import org.bolabaden.outrider.report.api.ServiceJson.Backend;
 import org.bolabaden.outrider.report.api.ServiceJson.Service;
@@ -95,6 +97,7 @@ final class StatusTable {
                 .ifPresent(commit -> out.println(terminal.faint("commit " + commit + " of branch "
                         + registry.branch().orElse("") + ", fetched "
                         + registry.fetchedAt().map(Instant::toString).orElse("never"))));
+        status.haproxy().steered().ifPresent(steered -> out.println(steered(steered, Math.max(causes, MOST_CAUSES))));
         status.drains().forEach(drain -> out.println(terminal.strong(DrainText.sentence(drain))));
         status.outputs().stream()
                 .filter(output -> output.state().equals("live"))
@@ -120,6 +123,16 @@ final class StatusTable {
                 ? terminal.good(
                         haproxy.version().orElse("") + " pid " + haproxy.pid().orElse(0L))
                 : terminal.bad("does not answer");
+    }
+
+    private static String steered(Map<String, String> backends, int most) {
+        return "Steered in HAProxy: "
+                + backends.entrySet().stream()
+                        .limit(most)
+                        .map(one -> one.getKey()
+                                + (one.getKey().equals(one.getValue()) ? "" : " (backend " + one.getValue() + ")"))
+                        .collect(Collectors.joining(", "))
+                + (backends.size() > most ? " and " + (backends.size() - most) + " more" : "");
     }
 
     private static String count(StatusJson.Counts counts) {

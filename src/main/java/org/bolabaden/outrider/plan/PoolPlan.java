@@ -146,6 +146,9 @@ final class PoolPlan {
         if (service.route().isPresent() && isPassedOver(backend)) {
             caveats.add(Caveat.PASSED_OVER);
         }
+        if (status == Status.DOWN && drainedBackends.isAway(backend)) {
+            caveats.add(Caveat.DRAINED);
+        }
         if (status == Status.UNVERIFIED) {
             caveats.add(Caveat.UNCHECKED);
         }

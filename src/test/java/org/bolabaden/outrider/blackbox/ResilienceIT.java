@@ -145,12 +145,12 @@ class ResilienceIT {
     }
 
     @Test
-    void sigtermEndsItCleanlyAndLeavesTheProxyAsItIs() {
+    void sigtermEndsItCleanlyAndGivesAHandWrittenServerWithoutACheckBack() {
         run(false);
 
         assertThat(sidecar.stop()).isZero();
 
-        assertThat(visitors().answerers(10)).containsExactly("good");
+        assertThat(visitors().answerers(10)).containsExactly("dead", "good");
         sidecar.awaitEvent("stopping", event -> true);
     }
 }

@@ -27,19 +27,24 @@ public final class CheckAdvice {
      */
     public static List<String> of(ActualState actual, Collection<Service> services) {
         ServerMapping mapping = ServerMatcher.bind(services, ServerMatcher::literal, actual, ServerMapping.NONE);
-        ProxyChecks checks = new ProxyChecks();
-        checks.observe(actual);
+
         List<String> lines = new ArrayList<>();
         for (Service service : services) {
             List<ServerState> down = service.backends().stream()
                     .flatMap(backend -> bound(backend, mapping, actual).stream()
-                            .filter(server -> !asksTheSame(backend.check(), server)))
-                    .filter(server -> server.checkedDown() && server.checkEnabled() && !checks.onlyConnect(server))
+                            .filter(server -> toSee(
+                                            service,
+                                            backend.check(),
+                                            server,
+                                            Optional.ofNullable(
+                                                    actual.serverStats().get(server.ref())))
+                                    .isPresent()))
+                    .filter(server -> server.checkedDown() && server.checkEnabled())
                     .toList();
             boolean otherServes = service.backends().stream()
                     .flatMap(backend -> bound(backend, mapping, actual).stream())
                     .anyMatch(ServerState::serving);
-            if (!down.isEmpty() && otherServes && service.primary().isEmpty()) {
+            if (!down.isEmpty() && otherServes) {
                 lines.add(
                         service.name() + ": HAProxy's own check holds " + names(down) + " down, which ours may not see."
                                 + " So that Outrider asks the same, write into services.yaml: "
@@ -54,6 +59,7 @@ public final class CheckAdvice {
         boolean asks = !server.checkedWhereItServes()
                 || row.map(ProxyChecks::result).filter(ProxyChecks::asks).isPresent();
         return asks
+                        && row.filter(ProxyChecks::passed).isEmpty()
                         && !ServerMapping.isOurs(server.ref().server())
                         && !asksTheSame(ours, server)
                         && service.primary().isEmpty()

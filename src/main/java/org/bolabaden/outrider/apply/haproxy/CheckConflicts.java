@@ -24,7 +24,11 @@ import org.jspecify.annotations.Nullable;
 final class CheckConflicts {
     static final Duration PATIENCE = Duration.ofSeconds(30);
 
+    // Either check may notice a death first. Ours has had its turn after two of its intervals and this time.
+    private static final Duration CONFIRMATION = Duration.ofSeconds(3);
+
     private final EventSink events;
+    private final Map<ServerRef, Long> failingSince = new HashMap<>();
     private final Map<ServerRef, Long> overruled = new HashMap<>();
     private final Set<ServerRef> disputed = new HashSet<>();
     private final Set<ServiceName> advised = new HashSet<>();
@@ -46,12 +50,17 @@ final class CheckConflicts {
     void observe(DesiredState desired, ActualState actual, Plan plan, long nowNanos) {
         Map<ServerRef, DesiredState.Server> ours = new HashMap<>();
         Set<ServerRef> now = new HashSet<>();
+        Set<ServerRef> stillFailing = new HashSet<>();
         for (DesiredState.Pool pool : desired.pools()) {
             List<DesiredState.Server> against = pool.servers().stream()
                     .filter(server -> disputed(server, actual))
                     .toList();
             if (pool.handWritten()) {
-                advise(against, actual, plan);
+                List<DesiredState.Server> failing = against.stream()
+                        .filter(server -> fails(server.ref(), actual))
+                        .toList();
+                failing.forEach(server -> stillFailing.add(server.ref()));
+                advise(failing, actual, plan, nowNanos);
                 continue;
             }
             pool.servers().forEach(server -> ours.put(server.ref(), server));
@@ -63,6 +72,7 @@ final class CheckConflicts {
         // End the conflicts in which HAProxy's check no longer holds the server down. Skip servers that we have just
         // forced up, since HAProxy has yet to check them again.
         disputed.removeIf(ref -> !now.contains(ref) && mayOverrule(ref, nowNanos) && settle(ref, ours.get(ref)));
+        failingSince.keySet().retainAll(stillFailing);
         overruled.keySet().removeIf(ref -> !actual.servers().containsKey(ref));
     }
 
@@ -74,24 +84,42 @@ final class CheckConflicts {
                         .isPresent();
     }
 
-    private void advise(List<DesiredState.Server> against, ActualState actual, Plan plan) {
+    private static boolean fails(ServerRef server, ActualState actual) {
+        ProxyStats row = actual.serverStats().get(server);
+        return row != null && !ProxyChecks.passed(row);
+    }
+
+    private boolean lasts(ServerRef server, Service service, long nowNanos) {
+        Duration interval =
+                service.backends().getFirst().check().common().schedule().interval();
+        return nowNanos - failingSince.computeIfAbsent(server, first -> nowNanos)
+                >= CONFIRMATION.plus(interval.multipliedBy(2)).toNanos();
+    }
+
+    private void advise(List<DesiredState.Server> against, ActualState actual, Plan plan, long nowNanos) {
         ServicePlan planned = against.isEmpty()
                 ? null
                 : plan.services().get(against.getFirst().backend().service());
-        if (planned == null || !advised.add(planned.service().name())) {
+        if (planned == null) {
             return;
         }
         Service service = planned.service();
         List<ServerState> down = against.stream()
+                .filter(server -> lasts(server.ref(), service, nowNanos))
                 .flatMap(server -> actual.server(server.ref()).stream())
                 .toList();
+        if (down.isEmpty() || !advised.add(service.name())) {
+            return;
+        }
         events.emit(Event.warn("haproxy_check_disagrees")
                 .service(service.name())
                 .change("up", "down")
                 .reason("HAProxy's own check holds " + CheckAdvice.names(down)
                         + " down while ours passes: it asks for more, and stands."
-                        + " Have Outrider ask the same, in services.yaml: "
-                        + CheckAdvice.remedy(service, down.getFirst())));
+                        + (planned.exclusive()
+                                ? ""
+                                : " Have Outrider ask the same, in services.yaml: "
+                                        + CheckAdvice.remedy(service, down.getFirst()))));
     }
 
     private void report(DesiredState.Server server) {

@@ -66,13 +66,10 @@ sealed interface Command {
 
     record EnableHealth(ServerRef server) implements Command {}
 
-    /** Pauses HAProxy's own check, so that it does not undo {@link HealthDown}. */
+    /** Pauses HAProxy's own check. */
     record DisableHealth(ServerRef server) implements Command {}
 
     record EnableAgent(ServerRef server) implements Command {}
-
-    /** Pauses the agent-check, which would bring the server up again too. */
-    record DisableAgent(ServerRef server) implements Command {}
 
     /** Marks the server down. If its check is enabled, it comes up again after {@code rise} checks have passed. */
     record HealthDown(ServerRef server) implements Command {}
@@ -102,7 +99,7 @@ sealed interface Command {
             case EnableHealth _ -> "enable health " + server();
             case DisableHealth _ -> "disable health " + server();
             case EnableAgent _ -> "enable agent " + server();
-            case DisableAgent _ -> "disable agent " + server();
+
             case HealthDown _ -> "set server " + server() + " health down";
             case HealthUp _ -> "set server " + server() + " health up";
             case CountSessions _ -> ProxyStats.servers(server().backend());

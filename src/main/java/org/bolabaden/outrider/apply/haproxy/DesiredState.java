@@ -86,6 +86,20 @@ record DesiredState(List<Pool> pools) {
             return caveats.contains(caveat);
         }
 
+        /** Returns a copy that is ready at its present address, although our checks do not say so. */
+        Server asIfUp(Weight share) {
+            return new Server(
+                    ref,
+                    backend,
+                    Admin.READY,
+                    share,
+                    Optional.empty(),
+                    port,
+                    initialWeight,
+                    backup,
+                    Set.of(Caveat.AS_IF_UP));
+        }
+
         /** Returns a copy of this server with the given state, weight and address. */
         Server with(Admin state, Weight share, Optional<InetAddress> where) {
             return new Server(ref, backend, state, share, where, port, initialWeight, backup, caveats);

@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.BackendId;
 import org.bolabaden.outrider.config.registry.NodeSettings;
 import org.bolabaden.outrider.config.registry.Proxy;
+import org.bolabaden.outrider.config.registry.Section;
 import org.bolabaden.outrider.config.registry.Stage;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.plan.Proxies;
@@ -29,6 +30,7 @@ public final class HaproxyStage implements Stage, CauseSource {
     private final RuntimeApplier applier;
     private final PassiveChecks passiveChecks;
     private final SessionCount sessions;
+    private final Set<Section> unrendered;
     private final HaproxyRequests requests;
     // True if HAProxy is the only proxy for which files are rendered.
     private final boolean onlyProxy;
@@ -63,6 +65,8 @@ public final class HaproxyStage implements Stage, CauseSource {
                 listeners.meeting(),
                 sessionShutdown,
                 Ticker.SYSTEM);
+        applier.rememberIn(settings.stateDir());
+        unrendered = Steering.unrendered(settings.templates());
         passiveChecks = new PassiveChecks(runtime, applier, listeners.suspicions(), events);
         sessions = new SessionCount(runtime, master, applier);
         requests = new HaproxyRequests(runtime, applier);
@@ -113,8 +117,9 @@ public final class HaproxyStage implements Stage, CauseSource {
 
     @Override
     public List<Cause> causes(Instant now) {
-        return applier.socketFault().filter(this::isMistake).map(fault -> SocketAccess.cause(fault, now)).stream()
-                .toList();
+        Optional<Cause> ofSocket =
+                applier.socketFault().filter(this::isMistake).map(fault -> SocketAccess.cause(fault, now));
+        return Stream.concat(ofSocket.stream(), differences(now)).toList();
     }
 
     /** Returns the counter of the clients' requests. */
@@ -139,6 +144,20 @@ public final class HaproxyStage implements Stage, CauseSource {
      */
     public Map<BackendId, SessionCount.Busy> busy(Set<BackendId> backends) throws IOException {
         return sessions.read(backends);
+    }
+
+    /** Returns which services are steered in a hand-written haproxy.cfg. */
+    public Steering steering() {
+        return applier.comparison()
+                .map(compared -> Steering.of(compared, unrendered))
+                .orElse(Steering.NONE);
+    }
+
+    /** Returns what differs between services.yaml and a hand-written haproxy.cfg. */
+    private Stream<Cause> differences(Instant now) {
+        return Stream.concat(
+                steering().causes(now),
+                applier.comparison().stream().flatMap(compared -> BackendDifferences.of(compared, now)));
     }
 
     /** Returns the source of HAProxy's traffic metrics for the plan's services. */

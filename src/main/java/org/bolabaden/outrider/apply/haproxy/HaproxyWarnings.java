@@ -83,8 +83,7 @@ final class HaproxyWarnings {
                     case Command.EnableHealth _ -> List.of("check off", "check on");
                     case Command.DisableHealth _ -> List.of("check on", "check off");
                     case Command.EnableAgent _ -> List.of("agent-check off", "agent-check on");
-                    case Command.DisableAgent _ -> List.of("agent-check on", "agent-check off");
-                    case Command.HealthDown _ -> List.of("up", "down");
+
                     case Command.DeleteServer _ -> List.of("present", "absent");
                     default -> List.of("absent", "present");
                 };

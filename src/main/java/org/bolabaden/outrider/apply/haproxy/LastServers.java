@@ -14,7 +14,8 @@ import org.bolabaden.outrider.plan.ServerPlan.Caveat;
  * Keeps the last serving servers of a pool in service. A plan goes by our checks, and does not see that HAProxy holds
  * their replacements down. So a serving server stays as it is while no other would serve, unless a check that had
  * passed before now finds it dead, or an operator forces it out. If HAProxy's own check in a user's file finds it
- * alive, only the operator can take it out. Pure.
+ * alive, only the operator can take it out. A hand-written server that we have taken out already is given back to
+ * that check when no other server is left. Pure.
  */
 final class LastServers {
     private LastServers() {}
@@ -34,6 +35,9 @@ final class LastServers {
         ruled.forEach(server -> backends.add(server.backend()));
         boolean othersServe = backends.stream()
                 .flatMap(backend -> members.getOrDefault(backend, List.of()).stream())
+
+                // An unlisted backup server may be a page of apologies, which replaces no server.
+                .filter(server -> !pool.handWritten() || !actual.backup(server.ref()))
                 .anyMatch(server -> !ruled.contains(server.ref()) && server.serving());
         return othersServe ? pool : held(pool, actual);
     }
@@ -62,11 +66,28 @@ final class LastServers {
         return contested || server.is(Caveat.UNPROVEN);
     }
 
+    private static Server kept(Server server, ServerState now, Pool pool) {
+        if (pool.handWritten() && server.ready() && server.weight().value() == 0) {
+            return server.with(Admin.READY, new Weight(now.initialWeight()), server.address());
+        }
+        if (!mayStay(server, now, pool)) {
+            return server;
+        }
+        if (pool.handWritten()
+                && server.admin() == Admin.MAINT
+                && now.checkEnabled()
+                && now.admin() == Admin.READY
+                && !server.is(Caveat.FORBIDDEN)
+                && !server.is(Caveat.DRAINED)) {
+            return server.asIfUp(new Weight(now.weight()));
+        }
+        return now.serving() ? server.with(now.admin(), new Weight(now.weight()), server.address()) : server;
+    }
+
     private static Pool held(Pool pool, ActualState actual) {
         List<Server> servers = pool.servers().stream()
                 .map(server -> actual.server(server.ref())
-                        .filter(now -> now.serving() && mayStay(server, now, pool))
-                        .map(now -> server.with(now.admin(), new Weight(now.weight()), server.address()))
+                        .map(now -> kept(server, now, pool))
                         .orElse(server))
                 .toList();
         // Put off removing serving servers that left the registry while any server of the pool awaits its first check.

@@ -12,13 +12,15 @@ import java.util.function.Predicate;
  * @param onlyConnects the servers whose check passes whenever sessions can connect
  * @param touched our changes to a user's own servers, which we may undo
  * @param drained the servers that are no longer listed and whose sessions need not be waited for any longer
+ * @param cannotHold the servers that do not stay down when they are marked down
  */
 record ObservedLimits(
         Set<String> fixedWeights,
         Predicate<ServerRef> mayForceUp,
         Predicate<ServerState> onlyConnects,
         OwnServerChanges touched,
-        Predicate<ServerRef> drained) {
+        Predicate<ServerRef> drained,
+        Predicate<ServerRef> cannotHold) {
     ObservedLimits {
         fixedWeights = Set.copyOf(fixedWeights);
     }

@@ -2,25 +2,24 @@ package org.bolabaden.outrider.apply.haproxy;
 
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import org.bolabaden.outrider.plan.ServerPlan.Admin;
+import org.bolabaden.outrider.plan.ServerPlan.Caveat;
 
 /**
  * Records our changes to servers that a user wrote by hand, because we undo only our own changes. A drain, maintenance
  * or weight that an operator set is left to the operator. Confined to the applier's thread.
  */
 final class OwnServerChanges {
-    // Stands for a weight of 100 %, which is the server's weight in its file.
-    private static final int WHOLE = -1;
-
     private final boolean rendersFiles;
-    private final Set<ServerRef> taken = new HashSet<>();
-    // The weight that we last gave each server.
-    private final Map<ServerRef, Integer> weighed = new HashMap<>();
-    private final Set<Command> resuming = new LinkedHashSet<>();
+    private final Map<ServerRef, OwnChange> changes = new HashMap<>();
+    // The servers in maintenance at a start without a record. Earlier releases kept replicas there, and saved nothing.
+    private final Set<ServerRef> unexplained = new HashSet<>();
 
     /**
      * Creates an empty record of changes.
@@ -31,63 +30,105 @@ final class OwnServerChanges {
         this.rendersFiles = rendersFiles;
     }
 
-    /** Forgets the checks that we paused, since a new worker starts with all configured checks on. */
-    void forgetPauses() {
-        resuming.clear();
+    boolean rendersFiles() {
+        return rendersFiles;
     }
 
-    /** Returns the commands that resume the checks that we have paused. */
-    List<Command> resuming() {
-        return List.copyOf(resuming);
+    OwnChange of(ServerRef server) {
+        return changes.getOrDefault(server, OwnChange.NONE);
+    }
+
+    private void change(ServerRef server, UnaryOperator<OwnChange> how) {
+        OwnChange next = how.apply(of(server));
+        if (next.isNothing()) {
+            changes.remove(server);
+        } else {
+            changes.put(server, next);
+        }
+    }
+
+    /** Returns the changes to the servers of hand-written backends. */
+    Map<ServerRef, OwnChange> handWritten() {
+        return changes.entrySet().stream()
+                .filter(one -> !one.getValue().owner().isEmpty())
+                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+    }
+
+    /** Takes over the record of the previous process, at the first reading of HAProxy. */
+    void restore(Optional<Map<ServerRef, OwnChange>> saved, ActualState found) {
+        saved.ifPresentOrElse(
+                changes::putAll,
+                () -> found.servers().values().stream()
+                        .filter(server -> server.admin() == Admin.MAINT && !server.disabledInFile())
+                        .forEach(server -> unexplained.add(server.ref())));
     }
 
     /** Records a command that HAProxy has carried out. */
     void accepted(Command command) {
-        switch (command) {
-            case Command.SetState set when set.admin() == Admin.DRAIN -> taken.add(set.server());
-            case Command.SetState set when set.admin() == Admin.READY -> taken.remove(set.server());
+        change(command.server(), before -> switch (command) {
+            case Command.SetState set -> before.withAdmin(set.admin());
             // An added server is in maintenance until we make it ready.
-            case Command.AddServer add -> taken.add(add.server());
-            case Command.SetWeight set -> weighed.put(set.server(), set.weight().value());
-            case Command.SetFullWeight set -> weighed.put(set.server(), set.full() ? WHOLE : 0);
-            case Command.DisableHealth off -> resuming.add(new Command.EnableHealth(off.server()));
-            case Command.DisableAgent off -> resuming.add(new Command.EnableAgent(off.server()));
-            case Command.EnableHealth on -> resuming.remove(on);
-            case Command.EnableAgent on -> resuming.remove(on);
-            case Command.DeleteServer gone -> forget(gone.server());
-            default -> {
-                // Other commands need no record here, since HAProxy's state shows their effect.
+            case Command.AddServer _ -> before.withAdmin(Admin.MAINT);
+            case Command.SetWeight set ->
+                before.withWeight(Optional.of(set.weight().value()));
+            case Command.SetFullWeight set -> before.withWeight(set.full() ? Optional.empty() : Optional.of(0));
+            case Command.HealthDown _ -> before.withDown(true);
+            case Command.HealthUp _ -> before.withDown(false);
+            case Command.DeleteServer _ -> OwnChange.NONE;
+            default -> before;
+        });
+    }
+
+    /** Forgets the changes that a full reading of HAProxy no longer shows. */
+    void observe(ActualState actual) {
+        for (ServerRef ref : List.copyOf(changes.keySet())) {
+            change(ref, before -> actual.server(ref).map(before::stillIn).orElse(OwnChange.NONE));
+        }
+    }
+
+    /** Records whether the server is down by our verdict, so that we may mark it up when that ends. */
+    void setDown(ServerRef server, boolean down) {
+        change(server, before -> before.withDown(down));
+    }
+
+    /**
+     * Records a drain or a weight of 0 that agrees with the plan as ours, since the process that set it may have died
+     * before it saved its record.
+     */
+    void inherit(DesiredState desired, ActualState actual) {
+        for (DesiredState.Pool pool : desired.pools()) {
+            if (pool.handWritten()) {
+                inheritReplicas(pool);
+                pool.servers().forEach(server -> actual.server(server.ref()).ifPresent(now -> inherit(server, now)));
             }
         }
     }
 
-    private void forget(ServerRef server) {
-        taken.remove(server);
-        weighed.remove(server);
-        resuming.removeIf(command -> command.server().equals(server));
-    }
-
-    /**
-     * Records hand-written servers that are drained or marked down in agreement with the plan as changed by Outrider,
-     * so that it may undo that later. An earlier Outrider process may have set those states.
-     */
-    void inherit(DesiredState desired, ActualState actual) {
-        desired.pools().stream()
-                .filter(DesiredState.Pool::handWritten)
-                .flatMap(pool -> pool.servers().stream())
-                .forEach(server -> actual.server(server.ref()).ifPresent(now -> inherit(server, now)));
-    }
-
     private void inherit(DesiredState.Server server, ServerState now) {
         if (server.admin() == Admin.DRAIN && now.admin() == Admin.DRAIN) {
-            taken.add(server.ref());
-        } else if (server.admin() == Admin.MAINT && now.markedDown()) {
-            if (now.agentConfigured()) {
-                resuming.add(new Command.EnableAgent(server.ref()));
-            }
-            if (now.checkConfigured()) {
-                resuming.add(new Command.EnableHealth(server.ref()));
-            }
+            change(now.ref(), before -> before.withAdmin(Admin.DRAIN));
+        }
+        boolean weightless =
+                server.ready() && !server.is(Caveat.AS_IF_UP) && server.weight().value() == 0;
+        if (weightless && now.weight() == 0 && now.initialWeight() > 0) {
+            change(now.ref(), before -> before.withWeight(Optional.of(0)));
+        }
+        changes.computeIfPresent(
+                now.ref(), (ref, before) -> before.withOwner(server.backend().toString()));
+    }
+
+    /** Takes maintenance for an earlier release's if it leaves a single-primary pool one server at most. */
+    private void inheritReplicas(DesiredState.Pool pool) {
+        if (!pool.exclusive() || unexplained.isEmpty()) {
+            return;
+        }
+        List<ServerRef> out = pool.servers().stream()
+                .map(DesiredState.Server::ref)
+                .filter(unexplained::contains)
+                .toList();
+        if (out.size() >= pool.servers().size() - 1) {
+            out.forEach(unexplained::remove);
+            out.forEach(ref -> change(ref, before -> before.withAdmin(Admin.MAINT)));
         }
     }
 
@@ -96,25 +137,26 @@ final class OwnServerChanges {
      * earlier release set them on dead servers and on servers of other nodes.
      */
     void inheritAll(ActualState actual) {
-        actual.servers().values().stream()
-                .filter(server -> server.weight() == 0)
-                .forEach(server -> weighed.put(server.ref(), 0));
-        actual.servers().values().stream()
-                .filter(server -> server.admin() == Admin.MAINT)
-                .forEach(server -> taken.add(server.ref()));
+        actual.servers().forEach((ref, server) -> {
+            if (server.weight() == 0) {
+                change(ref, before -> before.withWeight(Optional.of(0)));
+            }
+            if (server.admin() == Admin.MAINT) {
+                change(ref, before -> before.withAdmin(Admin.MAINT));
+            }
+        });
     }
 
     /** Returns true if we took the server out ourselves, and so may make it ready again. */
     boolean mayMakeReady(ServerState server) {
-        return taken.contains(server.ref()) || (rendersFiles && server.disabledInFile());
+        return of(server.ref()).admin() == server.admin() || (rendersFiles && server.disabledInFile());
     }
 
     /**
      * Returns true if we may give the server the wanted weight. A weight that is neither the file's nor our last one is
-     * the operator's, and so is a weight of 0 from before our start. An agent-check keeps setting the weight itself.
+     * the operator's, and so is a weight of 0 that we have no record of. An agent-check keeps setting the weight itself.
      */
     boolean mayWeigh(ServerState server, int wanted) {
-        Integer ours = weighed.get(server.ref());
         int weight = server.weight();
         if (server.agentConfigured()) {
             return false;
@@ -122,6 +164,9 @@ final class OwnServerChanges {
         if (weight == server.initialWeight()) {
             return wanted != weight;
         }
-        return ours == null ? weight != 0 && wanted != server.initialWeight() : weight == ours;
+        return of(server.ref())
+                .weight()
+                .map(ours -> ours == weight)
+                .orElse(weight != 0 && wanted != server.initialWeight());
     }
 }

@@ -60,11 +60,18 @@ final class PrimarySwitchDetector {
     private static Set<String> ready(String backend, Pool pool, ActualState state) {
         Set<String> ready = new TreeSet<>();
         state.servers().forEach((ref, server) -> {
-            if (ref.backend().equals(backend) && server.admin() == Admin.READY && pool.governs(ref.server())) {
+            if (ref.backend().equals(backend) && pool.governs(ref.server()) && isReady(server, pool)) {
                 ready.add(ref.server());
             }
         });
         return ready;
+    }
+
+    /** In a hand-written backend, the servers beside the primary are down instead of in maintenance. */
+    private static boolean isReady(ServerState server, Pool pool) {
+        return server.admin() == Admin.READY
+                && (server.operational() != 0
+                        || pool.offered().contains(server.ref().server()));
     }
 
     /** Returns the server to report as the former primary: one that was ready, preferably one that no longer is. */

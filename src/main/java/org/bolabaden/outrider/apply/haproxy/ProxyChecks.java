@@ -31,6 +31,11 @@ final class ProxyChecks {
         return row.checkStatus().replace("* ", "");
     }
 
+    /** Returns true if the last check passed, so that a server which is still down is on its way up. */
+    static boolean passed(ProxyStats row) {
+        return result(row).contains("OK");
+    }
+
     static boolean asks(String result) {
         return result.startsWith("L7") || result.startsWith("PROC");
     }

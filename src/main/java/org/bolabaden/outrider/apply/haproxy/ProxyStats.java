@@ -18,6 +18,7 @@ import org.bolabaden.outrider.support.observe.PrintableText;
  * @param checkSaid the deciding check's last result, for operators; empty: not checked
  * @param algorithm the balancing algorithm, in a backend's row
  * @param backup whether it is a {@code backup} server
+ * @param tracks whether the server follows the check of another server
  * @param weight the effective weight; in a backend's row the sum
  * @param traffic the traffic counters
  */
@@ -29,6 +30,7 @@ public record ProxyStats(
         String checkSaid,
         String algorithm,
         boolean backup,
+        boolean tracks,
         long weight,
         TrafficTotals traffic) {
     private static final int BACKEND_ROW = 1;
@@ -69,6 +71,7 @@ public record ProxyStats(
                         said(row, printable),
                         row.text("algo"),
                         type == SERVER_ROW && row.number("bck") == 1,
+                        !row.text("tracked").isEmpty(),
                         row.number("weight"),
                         totals.computeIfAbsent(TrafficTotals.of(row), Function.identity())));
             }

@@ -1,6 +1,7 @@
 package org.bolabaden.outrider.apply.haproxy;
 
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -22,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * Keeps a running HAProxy as the latest {@link Plan} wants it, from one thread of its own. Level-triggered: it compares
  * on each new plan, every two seconds, and as soon as another worker answers, and trusts no earlier command.
  *
- * <p>Stopping it changes no server's state in HAProxy, and resumes the checks that it paused.
+ * <p>Stopping it changes no rendered server's state, and leaves the {@link HeldServers} to HAProxy's own checks.
  */
 public final class RuntimeApplier implements Stage {
     private static final long MILLI = 1_000_000;
@@ -142,6 +143,16 @@ public final class RuntimeApplier implements Stage {
         stateSync.upgraded();
     }
 
+    /** Keeps the changes to hand-written servers in this directory. Call this before {@link #start()}. */
+    void rememberIn(Path stateDirectory) {
+        stateSync.rememberIn(new OwnChangesFile(stateDirectory, events));
+    }
+
+    /** Returns the last plan with HAProxy's state after it; empty before the first plan, or if HAProxy is gone. */
+    Optional<Comparison> comparison() {
+        return read == null ? Optional.empty() : stateSync.comparison();
+    }
+
     /** Submits the plan to apply; it supersedes any plan that is still waiting. Never blocks. */
     public void submit(Plan plan) {
         submit(plan, ticks.nanos());
@@ -246,6 +257,9 @@ public final class RuntimeApplier implements Stage {
     void turn() {
         try {
             step(ticks.nanos());
+            if (!stateSync.renewHolds()) {
+                fullPass();
+            }
         } catch (IOException gone) {
             lost(gone);
         }
@@ -411,7 +425,7 @@ public final class RuntimeApplier implements Stage {
         proof = null;
     }
 
-    /** Stops the work, and waits for the exchange in flight to end. HAProxy stays as it is, with its own checks on. */
+    /** Stops the work, and waits for the exchange in flight to end. HAProxy's own checks decide from then on. */
     @Override
     public void close() {
         stopped = true;
@@ -424,6 +438,7 @@ public final class RuntimeApplier implements Stage {
                 // HAProxy is gone, so the health checks that we paused need no resuming: it restarts with them on.
             }
         }
+        stateSync.finishSaving();
     }
 
     @Override

@@ -126,11 +126,17 @@ record ServedByHaproxy(
         if (state.operational() != 0 && !state.stopping()) {
             return Optional.empty();
         }
-        if (state.markedDown()) {
-            return out("down", ref + " was marked down in HAProxy by hand");
-        }
+
         Optional<ProxyStats> row =
                 Optional.ofNullable(actual.get().serverStats().get(state.ref()));
+        if (state.markedDown()) {
+            return out(
+                    "down",
+                    ref
+                            + (row.filter(ProxyStats::tracks).isPresent()
+                                    ? " tracks a server that is down in HAProxy"
+                                    : " was marked down in HAProxy by hand"));
+        }
         String check = row.map(ProxyStats::checkSaid)
                 .filter(said -> !said.isEmpty())
                 .map(said -> ", its check says: " + said)

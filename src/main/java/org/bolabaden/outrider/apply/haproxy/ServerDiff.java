@@ -31,7 +31,7 @@ import org.bolabaden.outrider.plan.ServerPlan.Caveat;
 final class ServerDiff {
     private final ActualState actual;
     private final ObservedLimits limits;
-    private final UserServerCommands handWritten;
+
     private final List<Command> add = new ArrayList<>();
     private final List<Command> change = new ArrayList<>();
     private final List<Command> delete = new ArrayList<>();
@@ -39,7 +39,6 @@ final class ServerDiff {
     private ServerDiff(ActualState actual, ObservedLimits limits) {
         this.actual = actual;
         this.limits = limits;
-        this.handWritten = new UserServerCommands(limits);
     }
 
     static List<Command> difference(DesiredState desired, ActualState actual, ObservedLimits limits) {
@@ -74,6 +73,7 @@ final class ServerDiff {
         List<ServerRef> leaving = phases.out.stream()
                 .map(Command::server)
                 .filter(ref -> !offered.contains(ref))
+                .distinct()
                 .toList();
         leaving.stream()
                 .map(ServerRef::backend)
@@ -129,8 +129,7 @@ final class ServerDiff {
         if (isListedAgain(server, now) && !pool.exclusive()) {
             return;
         }
-        // A hand-written server with another port takes its own route, such as a tunnel, so its address stays.
-        if (!pool.handWritten() || now.port() == server.port()) {
+        if (!pool.handWritten() || mayMove(server, now)) {
             server.address()
                     .filter(address -> !now.address().equals(Optional.of(address)) || now.port() != server.port())
                     .ifPresent(address -> phases.prepare.add(new SetAddress(server.ref(), address, server.port())));
@@ -142,8 +141,8 @@ final class ServerDiff {
                 && !pool.handWritten()) {
             phases.prepare.add(new EnableHealth(server.ref()));
         }
-        if (pool.handWritten() && !pool.exclusive()) {
-            handWritten(server, now, phases);
+        if (pool.handWritten() && !isRenderedPrimary(pool, now)) {
+            handWritten(server, now, phases, pool.exclusive());
         } else if (server.ready()) {
             ready(server, now, phases, pool);
         } else if (now.admin() != server.admin()) {
@@ -162,9 +161,37 @@ final class ServerDiff {
                 && !now.checkEnabled();
     }
 
-    private void handWritten(DesiredState.Server server, ServerState now, Turns phases) {
+    /**
+     * Returns true if a hand-written server may get the registry's address. A server at another port takes its own
+     * route, such as a tunnel. An address that passes HAProxy's check stays, and none gives way to one that fails ours.
+     */
+    private boolean mayMove(DesiredState.Server server, ServerState now) {
+        if (now.port() != server.port()) {
+            return false;
+        }
+        if (limits.touched().rendersFiles() || ServerMapping.isOurs(now.ref().server())) {
+            return true;
+        }
+        boolean passes = server.ready() && !server.is(Caveat.AS_IF_UP) && !server.is(Caveat.NEVER_PASSED);
+        return passes && (!now.checkEnabled() || now.operational() == 0);
+    }
+
+    /** Returns true if a user's template leaves it to Outrider alone to tell the primary from its replicas. */
+    private boolean isRenderedPrimary(DesiredState.Pool pool, ServerState now) {
+        return pool.exclusive()
+                && limits.touched().rendersFiles()
+                && (!now.checkConfigured() || limits.onlyConnects().test(now));
+    }
+
+    private void handWritten(DesiredState.Server server, ServerState now, Turns phases, boolean exclusive) {
+        UserServerCommands handWritten = new UserServerCommands(limits, exclusive);
         if (!server.ready()) {
             handWritten.out(server, now, phases.out);
+            if (exclusive
+                    && server.admin() == Admin.MAINT
+                    && limits.touched().of(now.ref()).weight().equals(Optional.of(now.weight()))) {
+                phases.last.add(new SetFullWeight(now.ref(), true));
+            }
             return;
         }
         handWritten.ready(server, now, phases.in);

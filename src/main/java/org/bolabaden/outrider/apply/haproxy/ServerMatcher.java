@@ -26,7 +26,8 @@ import org.bolabaden.outrider.support.names.HostName;
  * Finds the {@link ServerMapping}, so that an operator's existing haproxy.cfg is adopted as it is. Pure.
  *
  * <p>A service takes the HAProxy backend with exactly its name; else one whose name only adds a usual prefix or suffix;
- * else the only one whose servers all belong to this service alone. A registry backend takes the server with exactly
+ * else the only one whose servers all belong to this service alone; else the only one that has all of the
+ * service's backends, beside servers of no service. A registry backend takes the server with exactly
  * its name; else the server that it had before (its address may have moved); else the server with its address; else the
  * server named after its host. A weaker rule never takes what a stronger rule has matched.
  *
@@ -133,13 +134,29 @@ final class ServerMatcher {
     private void bindBackendsByAddress() {
         Map<Place, Set<ServiceName>> owners = new HashMap<>();
         services.forEach(service -> service.backends()
-                .forEach(backend -> place(backend)
+                .forEach(backend -> Stream.concat(
+                                place(backend),
+                                Stream.of(new Place(
+                                        host(backend), backend.address().port())))
                         .forEach(place -> owners.computeIfAbsent(place, at -> new HashSet<>())
                                 .add(service.name()))));
+        Map<ServiceName, Integer> sizes = new HashMap<>();
+        services.forEach(service -> sizes.put(service.name(), service.backends().size()));
+        bindOnlyCandidates(states -> onlyOwner(states, owners));
+        bindOnlyCandidates(states -> {
+            List<ServerState> listed = states.stream()
+                    .filter(server -> !owners(server, owners).isEmpty()
+                            || ServerMapping.isOurs(server.ref().server()))
+                    .toList();
+            return onlyOwner(listed, owners).filter(service -> listed.size() >= sizes.getOrDefault(service, 0));
+        });
+    }
+
+    private void bindOnlyCandidates(Function<List<ServerState>, Optional<ServiceName>> owner) {
         Map<ServiceName, List<String>> candidates = new LinkedHashMap<>();
         present.forEach((name, states) -> {
             if (!claimed.contains(name) && !DerivedBackends.isOne(name)) {
-                onlyOwner(states, owners).ifPresent(service -> add(candidates, service, name));
+                owner.apply(states).ifPresent(service -> add(candidates, service, name));
             }
         });
         candidates.forEach((service, names) -> {
@@ -156,15 +173,20 @@ final class ServerMatcher {
     private static Optional<ServiceName> onlyOwner(List<ServerState> servers, Map<Place, Set<ServiceName>> owners) {
         Set<ServiceName> found = new HashSet<>();
         for (ServerState server : servers) {
-            Set<ServiceName> there = server.address()
-                    .map(address -> owners.get(new Place(address, server.port())))
-                    .orElse(Set.of());
+            Set<ServiceName> there = owners(server, owners);
             if (there.size() != 1) {
                 return Optional.empty();
             }
             found.addAll(there);
         }
         return found.size() == 1 ? found.stream().findFirst() : Optional.empty();
+    }
+
+    private static Set<ServiceName> owners(ServerState server, Map<Place, Set<ServiceName>> owners) {
+        return server.address()
+                .map(address -> owners.get(new Place(address, server.port())))
+                .or(() -> server.fqdn().map(host -> owners.get(new Place(lower(host), server.port()))))
+                .orElse(Set.of());
     }
 
     private void bindServers(String name, List<Backend> wanted) {

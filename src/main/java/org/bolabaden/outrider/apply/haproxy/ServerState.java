@@ -90,7 +90,7 @@ public record ServerState(
         return operational == 0 && (adminBits & ANY_MAINT_OR_DRAIN) == 0 && checkConfigured();
     }
 
-    /** Returns true if the server is down with its checks paused, which is how we take out a hand-written server. */
+    /** Returns true if the server is down, and no check runs that could bring it up. */
     boolean markedDown() {
         return operational == 0 && (adminBits & ANY_MAINT_OR_DRAIN) == 0 && !checkEnabled() && !agentEnabled();
     }

@@ -42,6 +42,9 @@ final class StateSync {
     private final Set<String> fixedWeights = new HashSet<>();
     private final ProxyChecks checks = new ProxyChecks();
     private final OwnServerChanges changed;
+    private final HeldServers holds = new HeldServers();
+    // The servers whose checks we have paused while they are being removed.
+    private final Set<ServerRef> paused = new HashSet<>();
     // The backup servers that we added. The table of states does not show them, and statistics are read only at times.
     private final Set<ServerRef> addedBackups = new HashSet<>();
     private final PlanTranslator translator = new PlanTranslator(checks);
@@ -51,6 +54,8 @@ final class StateSync {
     private long delivered;
     private boolean refused;
     private boolean upgraded;
+    private Optional<OwnChangesFile> file = Optional.empty();
+    private volatile @Nullable Comparison comparison;
 
     StateSync(
             RuntimeSocket socket,
@@ -76,6 +81,21 @@ final class StateSync {
         upgraded = true;
     }
 
+    /** Keeps our changes in this file. Call it before the first reading. */
+    void rememberIn(OwnChangesFile changes) {
+        file = Optional.of(changes);
+    }
+
+    /** Waits until our changes are on the disk. */
+    void finishSaving() {
+        file.ifPresent(OwnChangesFile::close);
+    }
+
+    /** Returns the result of the last sync. Any thread may call it. */
+    Optional<Comparison> comparison() {
+        return Optional.ofNullable(comparison);
+    }
+
     /** Returns HAProxy's state as last read. */
     Optional<ActualState> actual() {
         return Optional.ofNullable(actual);
@@ -95,6 +115,10 @@ final class StateSync {
         }
         checks.observe(now);
         removed.read(now, ticks.nanos());
+        if (before == null) {
+            file.ifPresent(saved -> changed.restore(saved.read(), now));
+        }
+        changed.observe(now);
         if (upgraded && before == null) {
             changed.inheritAll(now);
             upgraded = false;
@@ -159,6 +183,9 @@ final class StateSync {
             if (todo.isEmpty() || round == ROUNDS) {
                 proven = todo.isEmpty() ? plan : null;
                 asProven = desired;
+                holds.follow(desired, state, changed, ticks.nanos());
+                file.ifPresent(saved -> saved.save(changed.handWritten()));
+                comparison = new Comparison(plan, binding(), desired, state);
                 return new Outcome(sent, todo.isEmpty(), refused);
             }
             if (round > 0) {
@@ -185,9 +212,18 @@ final class StateSync {
         changed.inherit(desired, state);
         removed.wanted(desired, now);
         ObservedLimits limits = new ObservedLimits(
-                fixedWeights, ref -> conflicts.mayOverrule(ref, now), checks::onlyConnect, changed, removed::isDrained);
+                fixedWeights,
+                ref -> conflicts.mayOverrule(ref, now),
+                checks::onlyConnect,
+                changed,
+                removed::isDrained,
+                holds::cannotHold);
         List<Command> difference = ServerDiff.difference(desired, state, limits);
         List<Command> todo = new ArrayList<>(additions.completed(difference, plan, binding(), state, delivered));
+        LeftoverChanges.find(changed.handWritten(), plan, desired, binding())
+                .forEach((ref, change) ->
+                        state.server(ref).ifPresent(server -> todo.addAll(LeftoverChanges.undo(change, server))));
+        todo.removeIf(holds::isFutile);
         Set<ServerRef> absent = new HashSet<>();
         todo.stream()
                 .filter(command -> command instanceof AddServer && rejected.holds(command))
@@ -207,12 +243,21 @@ final class StateSync {
                 .filter(command -> command.setting()
                         && !rejected.known(command)
                         && !follows(command, before.get(command.server()), now.get(command.server())))
-                .filter(command -> !removed.isDrained(command.server()))
+                .filter(command -> !removed.isDrained(command.server()) && !answersACheck(command, state))
                 .toList();
         if (!drifted.isEmpty()) {
             listener.drift(drifted.size());
             warnings.drift(drifted, desired, state);
         }
+    }
+
+    /** Returns true if the command follows from a result of HAProxy's own check, which is no change by hand. */
+    private boolean answersACheck(Command command, ActualState state) {
+        return holds.cannotHold(command.server())
+                || (command instanceof Command.HealthDown
+                        && state.server(command.server())
+                                .filter(server -> server.checkEnabled() || server.agentEnabled())
+                                .isPresent());
     }
 
     /**
@@ -263,6 +308,10 @@ final class StateSync {
             conflicts.overruled(command.server(), ticks.nanos());
         } else if (command instanceof AddServer add && add.backup()) {
             addedBackups.add(add.server());
+        } else if (command instanceof Command.DisableHealth) {
+            paused.add(command.server());
+        } else if (command instanceof Command.EnableHealth || command instanceof Command.DeleteServer) {
+            paused.remove(command.server());
         } else if (command instanceof CountSessions) {
             Map<ServerRef, Integer> sessions = CurrentWorker.count(text);
             counted.putAll(sessions.isEmpty() ? lastCounted(command.server().backend()) : sessions);
@@ -291,6 +340,10 @@ final class StateSync {
             fixedWeights.add(command.server().backend());
             return;
         }
+        if (text.contains("tracking server")) {
+            holds.tracks(command.server());
+            return;
+        }
         rejected.refused(command, text);
         if (command instanceof AddServer) {
             absent.add(command.server());
@@ -311,28 +364,53 @@ final class StateSync {
         if (WorkerInfo.parse(answers.getFirst()).pid() != before.worker().pid()) {
             return refresh();
         }
-        List<ServerState> rows = new ArrayList<>();
-        for (String answer : answers.subList(1, answers.size())) {
-            rows.addAll(ServerState.parse(answer));
-        }
-        ActualState now = before.with(all ? before.backends() : changed, rows);
+        ActualState now = before.with(all ? before.backends() : changed, rows(answers));
         actual = now;
         return now;
     }
 
     /**
-     * Resumes HAProxy's own checks of the hand-written servers that we marked down. Once Outrider has stopped, nothing
-     * else would bring them back.
+     * Holds the {@link HeldServers} down a little longer, if that is due.
+     *
+     * @return false if HAProxy has to be compared with the plan at once
      */
+    boolean renewHolds() throws IOException {
+        ActualState last = actual;
+        if (last == null || !holds.isDue(ticks.nanos())) {
+            return true;
+        }
+        List<String> questions = new ArrayList<>(List.of("show info"));
+        holds.watched().forEach(backend -> questions.add("show servers state " + backend));
+        List<String> answers = socket.ask(questions.toArray(String[]::new));
+        if (WorkerInfo.parse(answers.getFirst()).pid() != last.worker().pid()
+                || holds.cameUp(rows(answers), ticks.nanos())) {
+            return false;
+        }
+        socket.send(holds.renew(ticks.nanos()));
+        return true;
+    }
+
+    /** Parses the tables of states that follow the answer to {@code show info}. */
+    private static List<ServerState> rows(List<String> answers) throws UnreadableReplyException {
+        List<ServerState> rows = new ArrayList<>();
+        for (String answer : answers.subList(1, answers.size())) {
+            rows.addAll(ServerState.parse(answer));
+        }
+        return rows;
+    }
+
+    /** Ends the holds and the pauses of checks that nothing would end once Outrider has stopped. */
     void handBack() throws IOException {
-        List<Command> todo = changed.resuming();
+        List<Command> todo = new ArrayList<>(holds.handBack());
+        paused.forEach(server -> todo.add(new Command.EnableHealth(server)));
         if (!todo.isEmpty()) {
             socket.send(todo);
         }
     }
 
     private void anotherWorker() {
-        changed.forgetPauses();
+        paused.clear();
+        holds.forget();
         rejected.forget();
         fixedWeights.clear();
         proven = null;

@@ -1,8 +1,6 @@
 package org.bolabaden.outrider.apply.haproxy;
 
 import java.util.List;
-import org.bolabaden.outrider.apply.haproxy.Command.DisableAgent;
-import org.bolabaden.outrider.apply.haproxy.Command.DisableHealth;
 import org.bolabaden.outrider.apply.haproxy.Command.EnableAgent;
 import org.bolabaden.outrider.apply.haproxy.Command.EnableHealth;
 import org.bolabaden.outrider.apply.haproxy.Command.HealthDown;
@@ -16,39 +14,55 @@ import org.bolabaden.outrider.plan.ServerPlan.Caveat;
  * Chooses the commands for the servers of a hand-written backend. There HAProxy's own check has the last word, because
  * it may ask for more than ours does, such as which server is the primary or whether a cluster is in sync. Pure.
  *
- * <p>A server that fails our checks is marked down, and HAProxy's check is paused so that it does not undo that. It is
- * not put into maintenance, from which a server comes back as up without a check. When our checks pass again, HAProxy's
- * check resumes and decides, unless it is known to only connect. So maintenance, and drains that Outrider did not set,
+ * <p>A server that fails our checks, or is not the primary, is {@linkplain HeldServers held down} while HAProxy's check
+ * runs on. When our checks pass again, HAProxy's check decides, unless it is known to only connect. A new primary is
+ * marked up once, so that a failover does not wait for that check. Maintenance, and drains that Outrider did not set,
  * belong to the operator and stay until the operator ends them.
+ *
+ * @param exclusive whether the backend has a single primary
  */
-record UserServerCommands(ObservedLimits quirks) {
+record UserServerCommands(ObservedLimits limits, boolean exclusive) {
     /** Adds the commands that bring a server in, or let HAProxy's own check bring it in. */
     void ready(Server server, ServerState now, List<Command> in) {
-        ServerRef ref = server.ref();
         if (now.admin() != Admin.READY) {
-            if (quirks.touched().mayMakeReady(now)) {
+            if (limits.touched().mayMakeReady(now) || waitsForPromotion(now)) {
                 end(now, in);
             }
             return;
         }
-        if (!now.markedDown()) {
-            return;
+        if (now.markedDown() || (now.operational() == 0 && isHeld(now))) {
+            resumeChecks(now, in);
+            boolean passed = limits.onlyConnects().test(now) && !server.is(Caveat.AS_IF_UP);
+            if (exclusive || passed || !now.checkConfigured()) {
+                in.add(new HealthUp(now.ref()));
+            }
         }
-        if (now.agentConfigured()) {
-            in.add(new EnableAgent(ref));
+    }
+
+    /** Returns true if the file disables a possible primary, so that a reload gives it no writes before it is proven. */
+    private boolean waitsForPromotion(ServerState now) {
+        return exclusive && now.disabledInFile();
+    }
+
+    private boolean isHeld(ServerState now) {
+        return limits.touched().of(now.ref()).down();
+    }
+
+    /** Resumes the checks that an earlier release paused when it marked the server down. */
+    private static void resumeChecks(ServerState now, List<Command> commands) {
+        if (now.markedDown() && now.agentConfigured()) {
+            commands.add(new EnableAgent(now.ref()));
         }
-        if (now.checkConfigured()) {
-            in.add(new EnableHealth(ref));
-        }
-        if (!now.checkConfigured() || quirks.onlyConnects().test(now)) {
-            in.add(new HealthUp(ref));
+        if (now.markedDown() && now.checkConfigured()) {
+            commands.add(new EnableHealth(now.ref()));
         }
     }
 
     private void end(ServerState now, List<Command> in) {
         if (now.admin() == Admin.MAINT
+                && !exclusive
                 && now.checkEnabled()
-                && !quirks.onlyConnects().test(now)) {
+                && !limits.onlyConnects().test(now)) {
             comeIn(now.ref(), in);
         } else {
             in.add(new SetState(now.ref(), Admin.READY));
@@ -65,27 +79,44 @@ record UserServerCommands(ObservedLimits quirks) {
         in.add(new SetState(server, Admin.READY));
     }
 
-    /** Adds the commands that drain a hand-written server or mark it down. */
+    /** Adds the commands that drain a hand-written server or hold it down. */
     void out(Server server, ServerState now, List<Command> out) {
-        boolean knownDown = now.operational() == 0 && !quirks.onlyConnects().test(now);
-        if (server.is(Caveat.UNCHECKED) || now.admin() != Admin.READY || now.markedDown()) {
+        if (server.is(Caveat.UNCHECKED)) {
             return;
         }
-        if (server.admin() == Admin.DRAIN) {
-            out.add(new SetState(server.ref(), Admin.DRAIN));
-            return;
+        resumeChecks(now, out);
+        if (server.admin() == Admin.DRAIN || server.is(Caveat.DRAINED) || needsDrain(now)) {
+            if (now.admin() == Admin.READY) {
+                out.add(new SetState(now.ref(), Admin.DRAIN));
+            }
+        } else if (waitsForPromotion(now)) {
+            if (now.admin() != Admin.MAINT) {
+                out.add(new SetState(now.ref(), Admin.MAINT));
+            }
+        } else if (now.admin() == Admin.READY) {
+            hold(now, out);
+        } else if (wouldOutlastUs(now)) {
+            comeIn(now.ref(), out);
         }
-        if (knownDown) {
-            // Send no command: HAProxy's own check already holds the server down. Left running, that check brings it
-            // back as soon as it would without Outrider.
-            return;
+    }
+
+    private boolean needsDrain(ServerState now) {
+        return exclusive && now.operational() != 0 && limits.cannotHold().test(now.ref());
+    }
+
+    /** Returns true if a drain or maintenance of ours blocks a server that HAProxy alone could use. */
+    private boolean wouldOutlastUs(ServerState now) {
+        boolean added = !exclusive && ServerMapping.isOurs(now.ref().server());
+        return limits.touched().of(now.ref()).admin() == now.admin()
+                && (now.admin() == Admin.DRAIN || !(added || now.disabledInFile()));
+    }
+
+    private void hold(ServerState now, List<Command> out) {
+        // A check that asks for more than a connection and has the server down brings it back as it would without us.
+        boolean leftToHaproxy =
+                !exclusive && now.checkEnabled() && !limits.onlyConnects().test(now);
+        if (now.operational() != 0 || !(isHeld(now) || leftToHaproxy)) {
+            out.add(new HealthDown(now.ref()));
         }
-        if (now.checkEnabled()) {
-            out.add(new DisableHealth(server.ref()));
-        }
-        if (now.agentEnabled()) {
-            out.add(new DisableAgent(server.ref()));
-        }
-        out.add(new HealthDown(server.ref()));
     }
 }

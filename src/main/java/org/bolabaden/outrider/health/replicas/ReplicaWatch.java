@@ -27,6 +27,9 @@ import org.bolabaden.outrider.support.cause.CauseSource;
  * replica. It has no schedule: a question follows a check that has passed, so a backend that is down gets none.
  */
 public final class ReplicaWatch implements Stage, CauseSource {
+    /** The kind of this watch's causes. */
+    public static final String KIND = "replica";
+
     private static final ServiceName ASKING = new ServiceName("role.outrider.invalid");
 
     // Roles seldom change. A replica is asked sooner, so that the cause ends soon after it has become independent.
@@ -134,7 +137,7 @@ public final class ReplicaWatch implements Stage, CauseSource {
         return first(Role.PRIMARY, service, all)
                 .flatMap(primary -> first(Role.REPLICA, service, all)
                         .map(replica -> Cause.ofService(
-                                "replica",
+                                KIND,
                                 service.name().value(),
                                 service.name() + " sends writes to a Redis replica",
                                 primary.id().endpoint() + " is a primary and "

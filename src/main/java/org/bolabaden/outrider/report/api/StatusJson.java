@@ -4,6 +4,7 @@ import io.quarkus.runtime.annotations.RegisterForReflection;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import org.bolabaden.outrider.apply.haproxy.ActualState;
@@ -76,8 +77,14 @@ public final class StatusJson {
      * The state of the local HAProxy.
      *
      * @param configured whether Outrider drives an HAProxy at all
+     * @param steered the backend of each service that Outrider steers in a hand-written haproxy.cfg; empty if there is none
      */
-    public record HaproxyStatus(boolean configured, boolean up, Optional<Long> pid, Optional<String> version) {}
+    public record HaproxyStatus(
+            boolean configured,
+            boolean up,
+            Optional<Long> pid,
+            Optional<String> version,
+            Optional<Map<String, String>> steered) {}
 
     /**
      * The state of a file that Outrider renders for a proxy.
@@ -190,6 +197,7 @@ public final class StatusJson {
                 stages.settings().haproxy().socket().isPresent(),
                 actual.isPresent(),
                 actual.map(running -> running.worker().pid()),
-                actual.map(running -> running.worker().version()));
+                actual.map(running -> running.worker().version()),
+                stages.haproxy().map(stage -> stage.steering().backends()).filter(steered -> !steered.isEmpty()));
     }
 }

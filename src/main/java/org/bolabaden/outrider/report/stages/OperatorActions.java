@@ -88,11 +88,12 @@ public record OperatorActions(Stages stages, Consumer<Boolean> taking) {
     /**
      * Starts or changes the target's drain. Blocks until it is planned, for at most two seconds.
      *
-     * @param unsafe is told why moving a primary may lose writes
+     * @param unsafe is told why moving a primary may lose writes, and which clients the drain cannot move
      * @throws DrainRefusedException if it is not forced and would take out a primary or a service's last healthy
-     *     backend
+     *     backend, or could move no client
      */
     public Drain drain(DrainTarget target, DrainRequest request, Consumer<String> unsafe) throws DrainRefusedException {
+        new DrainReach(stages).check(target, request.forced(), unsafe);
         if (request.movesPrimaries()) {
             stages.drains().refuseIfLast(target, request, world());
             movePrimaries(target, request.forced(), unsafe);
@@ -106,12 +107,13 @@ public record OperatorActions(Stages stages, Consumer<Boolean> taking) {
         Map<BackendId, BackendHealth> health = stages.health().snapshot();
         Map<BackendId, PassedCopies.Copy> passed =
                 stages.discovery().routing().planned().passedCopies();
+        Set<BackendId> keptOut = new DrainReach(stages).keptOut();
         return new DrainImpact.World(
                 stages.drainable(),
                 id -> {
                     BackendHealth known = health.get(id);
                     PassedCopies.Copy copy = passed.get(id);
-                    return (known != null && known.verdict().up())
+                    return (known != null && known.verdict().up() && !keptOut.contains(id))
                             || (copy != null && copy.status() == Verdict.Status.UP);
                 },
                 stages.primaries().serving());

@@ -1,6 +1,7 @@
 package org.bolabaden.outrider.report.stages;
 
 import java.time.Instant;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -24,6 +25,7 @@ import org.bolabaden.outrider.health.budget.EdgeBudgets;
 import org.bolabaden.outrider.health.budget.EdgeSpeed;
 import org.bolabaden.outrider.health.probe.FailureReason;
 import org.bolabaden.outrider.health.probe.ProbeResult;
+import org.bolabaden.outrider.health.replicas.ReplicaWatch;
 import org.bolabaden.outrider.health.sentinel.DataLoss;
 import org.bolabaden.outrider.health.verdicts.BackendHealth;
 import org.bolabaden.outrider.health.verdicts.Verdict;
@@ -74,10 +76,25 @@ final class PresentFacts {
                 Stream.of(
                                 stages.primaries().dataLosses().stream().map(PresentFacts::cause),
                                 ConfigurationCauses.of(stages, now).stream(),
-                                stages.noted().causes(now).stream())
+                                stages.noted().causes(now).stream()
+                                        .filter(cause -> !isAvertedByHaproxy(cause, proxies)))
                         .flatMap(causes -> causes)
                         .toList(),
                 names()));
+    }
+
+    /** Returns true for a replica in a pool of which HAProxy's own check has chosen one server, as a check for the role does. */
+    private boolean isAvertedByHaproxy(Cause cause, Proxies proxies) {
+        ServicePlan service =
+                cause.kind().equals(ReplicaWatch.KIND) ? plan.services().get(new ServiceName(cause.subject())) : null;
+        if (service == null) {
+            return false;
+        }
+        Collection<Proxies.Server> servers = proxies.served(service).servers().values();
+        return servers.stream().filter(Proxies.Server::serving).count() == 1
+                && servers.stream()
+                        .flatMap(server -> server.out().stream())
+                        .anyMatch(out -> out.state().equals("down"));
     }
 
     /** Returns the steps that fail on the way to the wanted names. */

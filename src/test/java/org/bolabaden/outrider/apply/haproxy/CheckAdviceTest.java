@@ -55,6 +55,11 @@ class CheckAdviceTest {
     }
 
     @Test
+    void aServerThatIsSimplyDeadGetsNoAdvice() {
+        assertThat(advice(server("one", 1, UP, 0), server("two", 2, DOWN, 0))).isEmpty();
+    }
+
+    @Test
     void nothingIsSaidWhileEverybodyIsUpNorOfServersOfOurs() {
         assertThat(advice(server("one", 1, UP, 8008), server("two", 2, UP, 8008)))
                 .isEmpty();

@@ -124,7 +124,13 @@ class ExclusiveSwitchPropertyTest {
         return ServerDiff.difference(
                 DesiredState.of(plan, binding, actual, actual::backup, new ProxyChecks()),
                 actual,
-                new ObservedLimits(Set.of(), ref -> true, server -> false, new OwnServerChanges(false), ref -> false));
+                new ObservedLimits(
+                        Set.of(),
+                        ref -> true,
+                        server -> false,
+                        new OwnServerChanges(false),
+                        ref -> false,
+                        ref -> false));
     }
 
     private static Plan plan(int pools, int offered, int nameLength, int others) {

@@ -81,7 +81,7 @@ final class HaproxyModel {
             case Command.HealthDown set ->
                 copy(s, s.address().orElse(null), s.port(), 0, s.adminBits(), s.weight(), s.checkBits());
             case Command.EnableAgent set -> s;
-            case Command.DisableAgent set -> s;
+
             case Command.HealthUp set ->
                 copy(s, s.address().orElse(null), s.port(), 2, s.adminBits(), s.weight(), s.checkBits());
             case Command.AddServer add ->

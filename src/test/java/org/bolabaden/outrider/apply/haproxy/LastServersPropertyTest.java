@@ -90,7 +90,12 @@ class LastServersPropertyTest {
                             DesiredState.of(plan, binding, now, now::backup, new ProxyChecks()),
                             now,
                             new ObservedLimits(
-                                    Set.of(), ref -> sure, server -> false, new OwnServerChanges(false), ref -> false))
+                                    Set.of(),
+                                    ref -> sure,
+                                    server -> false,
+                                    new OwnServerChanges(false),
+                                    ref -> false,
+                                    ref -> false))
                     .forEach(model::apply);
         }
 

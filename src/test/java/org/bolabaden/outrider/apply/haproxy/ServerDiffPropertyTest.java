@@ -42,6 +42,7 @@ class ServerDiffPropertyTest {
                 ref -> true,
                 server -> false,
                 new OwnServerChanges(false),
+                ref -> false,
                 ref -> false);
 
         // A static algorithm refuses a new server's weight once; the model starts where that is known.
@@ -59,8 +60,8 @@ class ServerDiffPropertyTest {
             @ForAll("wishes") List<Wish> wishes, @ForAll("found") List<Found> found) {
         Plan plan = plan(wishes);
         HaproxyModel model = new HaproxyModel(actual(found), Set.of());
-        ObservedLimits quirks =
-                new ObservedLimits(Set.of(), ref -> true, server -> false, new OwnServerChanges(false), ref -> false);
+        ObservedLimits quirks = new ObservedLimits(
+                Set.of(), ref -> true, server -> false, new OwnServerChanges(false), ref -> false, ref -> false);
 
         difference(plan, model.state(), quirks).forEach(model::apply);
 
@@ -79,7 +80,13 @@ class ServerDiffPropertyTest {
         List<Command> commands = difference(
                 plan,
                 model.state(),
-                new ObservedLimits(Set.of(), ref -> true, server -> false, new OwnServerChanges(false), ref -> false));
+                new ObservedLimits(
+                        Set.of(),
+                        ref -> true,
+                        server -> false,
+                        new OwnServerChanges(false),
+                        ref -> false,
+                        ref -> false));
 
         List<Integer> serving = model.servingAfterEach(POOL, commands);
 
@@ -97,7 +104,12 @@ class ServerDiffPropertyTest {
                         plan,
                         model.state(),
                         new ObservedLimits(
-                                Set.of(), ref -> true, server -> false, new OwnServerChanges(false), ref -> false))
+                                Set.of(),
+                                ref -> true,
+                                server -> false,
+                                new OwnServerChanges(false),
+                                ref -> false,
+                                ref -> false))
                 .forEach(model::apply);
 
         for (int i = 0; i < SERVERS; i++) {
@@ -195,7 +207,7 @@ class ServerDiffPropertyTest {
 
     static ProxyStats stats(ServerRef ref, boolean backup) {
         TrafficTotals nothing = new TrafficTotals(false, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0);
-        return new ProxyStats(ref.backend(), ref.server(), false, "", "", "", backup, 1, nothing);
+        return new ProxyStats(ref.backend(), ref.server(), false, "", "", "", backup, false, 1, nothing);
     }
 
     private static InetAddress address(int last) {

@@ -30,8 +30,8 @@ class ServerDiffTest {
     private static final int UNCHECKED = 0;
 
     private final Map<ServerRef, ServerState> actual = new LinkedHashMap<>();
-    private ObservedLimits quirks =
-            new ObservedLimits(Set.of(), ref -> true, server -> false, new OwnServerChanges(false), ref -> false);
+    private ObservedLimits quirks = new ObservedLimits(
+            Set.of(), ref -> true, server -> false, new OwnServerChanges(false), ref -> false, ref -> false);
 
     private ServerDiffTest found(ServerRef ref, Admin admin, int weight, int operational, int checkBits) {
         int bits =
@@ -153,7 +153,7 @@ class ServerDiffTest {
     void aWeightIsOursToChangeUntilAnOperatorOrAnAgentGivesAnother() {
         OwnServerChanges touched = new OwnServerChanges(false);
         touched.accepted(new Command.SetWeight(BY_HAND, new Weight(1)));
-        quirks = new ObservedLimits(Set.of(), ref -> true, server -> false, touched, ref -> false);
+        quirks = new ObservedLimits(Set.of(), ref -> true, server -> false, touched, ref -> false, ref -> false);
         DesiredState.Pool pool =
                 new DesiredState.Pool(List.of(server(BY_HAND, Admin.READY, 50)), List.of(), false, true);
 
@@ -198,7 +198,7 @@ class ServerDiffTest {
     @Test
     void aStaticAlgorithmTakesTheWholeWeightOrNone() {
         quirks = new ObservedLimits(
-                Set.of("pool"), ref -> true, server -> false, new OwnServerChanges(false), ref -> false);
+                Set.of("pool"), ref -> true, server -> false, new OwnServerChanges(false), ref -> false, ref -> false);
         found(A, Admin.READY, 100).found(B, Admin.READY, 0);
 
         assertThat(lines(server(A, Admin.READY, 7), server(B, Admin.READY, 0))).isEmpty();
@@ -235,7 +235,12 @@ class ServerDiffTest {
         assertThat(lines(server(A, Admin.READY, 100, Optional.of(HOST), true))).isEmpty();
 
         quirks = new ObservedLimits(
-                Set.of(), ref -> !ref.equals(A), server -> false, new OwnServerChanges(false), ref -> false);
+                Set.of(),
+                ref -> !ref.equals(A),
+                server -> false,
+                new OwnServerChanges(false),
+                ref -> false,
+                ref -> false);
         assertThat(lines(server(A, Admin.READY, 100))).isEmpty();
     }
 
@@ -326,8 +331,7 @@ class ServerDiffTest {
     @Test
     void inAUsersBackendWhoIsDeadIsMarkedDownAndHaproxysCheckBringsHimBack() {
         found(A, Admin.READY, 100);
-        assertThat(handWritten(server(A, Admin.MAINT, 100)))
-                .containsExactly("disable health pool/a:80", "set server pool/a:80 health down");
+        assertThat(handWritten(server(A, Admin.MAINT, 100))).containsExactly("set server pool/a:80 health down");
 
         found(A, Admin.READY, 100, DOWN, CHECK_OFF);
         assertThat(handWritten(server(A, Admin.READY, 100))).containsExactly("enable health pool/a:80");

@@ -64,6 +64,17 @@ class ServerMatcherTest {
     }
 
     @Test
+    void aBackendWithFurtherServersIsTakenOnlyIfItHasAllOfTheService() {
+        haproxy("farm", "one", "10.0.0.1", 80);
+        haproxy("farm", "sorry", "10.0.0.9", 80);
+        Plans shop = Plans.service("shop").ready("10.0.0.1", 80).ready("10.0.0.2", 80);
+        assertThat(bind(shop).backends()).isEmpty();
+
+        haproxy("farm", "two", "10.0.0.2", 80);
+        assertThat(bind(shop).backends()).containsValue("farm");
+    }
+
+    @Test
     void aCompanionIsBoundToNoServiceOfItsOwn() {
         haproxy("old.org", "a:80", "10.0.0.1", 80);
         haproxy("old.org:local", "a:80", "10.0.0.1", 80);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.bolabaden.outrider.apply.haproxy.DrivenHaproxy.eventually;
 
 import java.io.IOException;
+import java.time.Duration;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.plan.ServerPlan.Admin;
 import org.junit.jupiter.api.AfterEach;
@@ -29,7 +30,7 @@ class UserWrittenBackendsHaproxyTest {
         HaproxyProcess haproxy = HaproxyProcess.of(version)
                 .backend(
                         DATABASE,
-                        "default-server inter 50ms fall 1 rise 2",
+                        "default-server inter 50ms fall 1 rise 30",
                         "server one 127.0.0.1:11 weight 10 check port " + primary.port(),
                         "server two 127.0.0.1:12 weight 10 check port 1",
                         "server standby 127.0.0.1:13 weight 10 backup")
@@ -68,6 +69,9 @@ class UserWrittenBackendsHaproxyTest {
         assertThat(server("one")).returns(UP, ServerState::operational).returns(10, ServerState::weight);
         assertThat(server("two")).returns(DOWN, ServerState::operational).returns(10, ServerState::weight);
         assertThat(server("standby")).returns(10, ServerState::weight);
+        assertThat(driven.names()).as("our own check may be about to agree").doesNotContain("haproxy_check_disagrees");
+        driven.skip(Duration.ofSeconds(10));
+        eventually(() -> assertThat(driven.names()).contains("haproxy_check_disagrees"));
         assertThat(driven.events)
                 .filteredOn(event -> event.name().equals("haproxy_check_disagrees"))
                 .hasSize(1)
@@ -88,7 +92,7 @@ class UserWrittenBackendsHaproxyTest {
         assertThat(server("one"))
                 .returns(DOWN, ServerState::operational)
                 .returns(Admin.READY, ServerState::admin)
-                .returns(false, ServerState::checkEnabled);
+                .returns(true, ServerState::checkEnabled);
 
         driven.apply(database()
                 .ready("127.0.0.1", 11)
