@@ -1,0 +1,139 @@
+package org.bolabaden.outrider.blackbox;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.Set;
+import org.bolabaden.outrider.apply.haproxy.HaproxyVersion;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/**
+ * Two HAProxies have the same hand-written file, and Outrider runs beside one of them. Whenever both have settled, that
+ * one serves whatever the other serves.
+ *
+ * <p>In each round Outrider starts, and is then killed or stopped. Servers die, fall sick and recover before and after
+ * that. {@code -Doutrider.alone.rounds=10} runs more rounds, and {@code -Doutrider.alone.seed=7} others.
+ */
+@Execution(ExecutionMode.CONCURRENT)
+class HaproxyAloneIT {
+    private static final int ROUNDS = Integer.getInteger("outrider.alone.rounds", 2);
+    private static final long SEED = Long.getLong("outrider.alone.seed", 1);
+    // This is longer than the checks of either side need for a verdict.
+    private static final Duration SETTLED = Duration.ofSeconds(2);
+
+    @TempDir
+    Path directory;
+
+    @ParameterizedTest
+    @EnumSource(names = {"V2_6", "V3_4"})
+    void oursServesWhateverHaproxyAloneServes(HaproxyVersion version) throws Exception {
+        try (ComparedServers servers = new ComparedServers(directory)) {
+            servers.start();
+            try (ComparedHaproxy alone = new ComparedHaproxy(version, servers.file("haproxy.cfg"));
+                    ComparedHaproxy ours = new ComparedHaproxy(version, servers.file("haproxy.cfg"));
+                    Sidecar sidecar = new Sidecar(Files.createDirectory(directory.resolve("outrider")))) {
+                sidecar.services(servers.file("services.yaml")).watcher("""
+                        node: edge
+                        haproxy: {socket: %s, master_socket: %s}
+                        health_checks: {interval: 1s}
+                        """.formatted(
+                                ours.process().socket(), ours.process().masterSocket()));
+                Pair pair = new Pair(servers, alone, ours, sidecar, new ArrayList<>());
+                Random random = new Random(SEED * 31 + version.name().hashCode());
+                for (int round = 0; round < ROUNDS; round++) {
+                    pair.round(random, round % 2 == 0);
+                }
+                System.out.println(version + ", seed " + SEED + ": " + pair.story());
+            }
+        }
+    }
+
+    private record Pair(
+            ComparedServers servers, ComparedHaproxy alone, ComparedHaproxy ours, Sidecar sidecar, List<String> story) {
+        void round(Random random, boolean kill) throws Exception {
+            servers.reviveRedis();
+            sidecar.start();
+            compare("Outrider starts");
+            if (random.nextBoolean()) {
+                failOver();
+                servers.reviveRedis();
+            }
+            compare(servers.changeApplications(random));
+            if (kill || random.nextBoolean()) {
+                reload();
+            }
+            if (kill) {
+                sidecar.kill();
+            } else {
+                assertThat(sidecar.stop()).isZero();
+            }
+            story.add(kill ? "Outrider is killed" : "Outrider stops");
+            story.add(servers.changeApplications(random));
+            failOver();
+            if (random.nextInt(4) == 0) {
+                reload();
+            }
+        }
+
+        private void failOver() {
+            servers.failOver();
+            compare("failover");
+        }
+
+        private void reload() throws Exception {
+            alone.reload();
+            ours.reload();
+            compare("reload");
+        }
+
+        private void compare(String after) {
+            story.add(after + " (compared)");
+            await().alias("seed " + SEED + ", after " + story)
+                    .atMost(Sidecar.PATIENCE)
+                    .pollDelay(Duration.ZERO)
+                    .pollInterval(Duration.ofMillis(700))
+                    .during(SETTLED)
+                    .untilAsserted(this::assertNoWorse);
+        }
+
+        private void assertNoWorse() {
+            Map<String, Set<String>> control = alone.answers();
+            Map<String, Set<String>> found = ours.answers();
+            assertThat(control)
+                    .as("HAProxy alone has settled")
+                    .containsEntry("plain", servers.living())
+                    .containsEntry("resolvers", servers.living())
+                    .containsEntry("server-template", servers.living())
+                    .containsEntry("redis-role", Set.of(ComparedHaproxy.WRITTEN));
+            assertThat(control.keySet().stream()
+                            .filter(kind -> isWorse(found.get(kind), control.get(kind)))
+                            .map(kind -> kind + ": " + found.get(kind) + ", alone " + control.get(kind)))
+                    .isEmpty();
+            if (sidecar.isRunning()) {
+                assertThat(found)
+                        .as("Outrider is at work")
+                        .containsEntry("redis-backup", Set.of(ComparedHaproxy.WRITTEN));
+            }
+        }
+
+        /** A running Outrider may choose among the applications. Without it, the very same ones must answer. */
+        private boolean isWorse(Set<String> found, Set<String> control) {
+            if (control.equals(Set.of(ComparedHaproxy.FAILED))) {
+                return false;
+            }
+            boolean chosen = sidecar.isRunning() && servers.living().containsAll(found);
+            return !chosen && !found.equals(control);
+        }
+    }
+}
