@@ -33,6 +33,7 @@ import org.bolabaden.outrider.config.registry.load.ConfigurationWarnings;
 import org.bolabaden.outrider.config.registry.load.FileKind;
 import org.bolabaden.outrider.config.registry.load.ListenAdvice;
 import org.bolabaden.outrider.config.registry.load.NodeAdvice;
+import org.bolabaden.outrider.config.registry.load.SocketAdvice;
 import org.bolabaden.outrider.config.registry.load.UnreadRegistry;
 import org.bolabaden.outrider.config.registry.running.RegistryHistory;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationError;
@@ -137,6 +138,7 @@ final class LintCommand extends JsonCommand {
                         .stream()
                         .toList());
         warn(ConfigurationWarnings.of(settings, registry));
+        warn(SocketAdvice.of(settings, registry).stream().toList());
         warn(NodeAdvice.of(settings, registry));
         warn(RedisPools.warnings(registry));
         warn(UnreadRegistry.of(settings).stream().toList());
@@ -155,13 +157,23 @@ final class LintCommand extends JsonCommand {
         Function<Template, TemplateModel> models = TemplateModelBuilder.of(settings, registry.version(), plan, traefik);
         warn(traefik.notes());
         templates.stream()
-                .filter(template -> template.input().equals("builtin:traefik-http"))
+                .filter(template -> template.kind().equals("builtin:traefik-http"))
                 .findFirst()
                 .ifPresent(template -> warn(RateAdvice.of(models.apply(template))));
         warn(discoveryAdvice(settings));
         warn(releaseWarnings(haproxy, traefik));
         List<Preview> previews = ProxyOutputs.forLint(settings, traefik).preview(templates, models);
         previews.forEach(preview -> warn(preview.held().stream().toList()));
+        warn(previews.stream()
+                .flatMap(
+                        preview -> traefik
+                                .catchAlls(
+                                        preview.template(),
+                                        () -> preview.text().orElse(""),
+                                        registry.services().values())
+                                .stream())
+                .map(cause -> cause.title() + ": " + cause.why() + ". " + cause.next())
+                .toList());
         previews.forEach(preview ->
                 warn(preview.exposure(models.apply(preview.template())).stream().toList()));
         return previews.stream()
