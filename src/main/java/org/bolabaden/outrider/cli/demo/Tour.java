@@ -110,7 +110,7 @@ final class Tour {
     private void killBackend() throws MissedException {
         try (SteadyClients clients = clientsOf(SITE)) {
             Instant since = Instant.now();
-            tell("kill -9 of " + SITE + " on " + victim.name() + " ...");
+            tell(SITE + " on " + victim.name() + " gets SIGKILL ...");
             long began = kill(victim.job(demo.fleet().siteJob()), clients);
             String event = event(since, "backend_(down|absent) " + SITE + " " + victim.pattern());
             String metric = metric("outrider_service_healthy_backends", 1, SITE);
@@ -127,7 +127,7 @@ final class Tour {
         DemoNode old = wait.forValue("a primary", redis::primary);
         Instant since = Instant.now();
         try (SteadyClients clients = clientsOf(DemoRedis.NAME)) {
-            tell("kill -9 of Redis on %s. The Sentinels wait %d s before they vote ..."
+            tell("Redis on %s gets SIGKILL. The Sentinels wait %d s before they vote ..."
                     .formatted(old.name(), DemoRedis.DOWN_AFTER.toSeconds()));
             long began = kill(old.job(DemoRedis.NAME), clients);
             long moved = wait.forValue("the writes to move", clients::steadySince);
