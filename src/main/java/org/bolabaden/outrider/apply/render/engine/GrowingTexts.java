@@ -12,7 +12,7 @@ import java.util.concurrent.CompletionStage;
  *
  * @param methods makes the calls that are within the limit
  */
-record GrowingTexts(ValueResolver methods, RenderLimits limits) implements ValueResolver {
+record GrowingTexts(ValueResolver methods, RenderLimits limits, RenderBudget budget) implements ValueResolver {
     private static final Set<String> GROWING = Set.of("repeat", "indent", "concat", "replace", "replaceAll");
 
     @Override
@@ -36,6 +36,8 @@ record GrowingTexts(ValueResolver methods, RenderLimits limits) implements Value
                     last.getOrigin(),
                     call.getName() + " needs more memory than there is, expected a text of at most " + limits.size());
         }
-        return methods.resolve(call);
+        CompletionStage<Object> result = methods.resolve(call);
+        budget.make(last.getOrigin(), String.valueOf(RenderBudget.now(result)).length());
+        return result;
     }
 }

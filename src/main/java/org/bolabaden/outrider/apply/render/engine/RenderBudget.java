@@ -28,6 +28,7 @@ final class RenderBudget {
     private final long start = ThreadTime.nanos();
     private Deadline nextLook;
     private long held;
+    private long made;
     private int depth;
 
     RenderBudget(RenderLimits limits) {
@@ -89,6 +90,17 @@ final class RenderBudget {
                     at, "the rendered text exceeds " + limits.size() + ", the most it may have; does a loop run away?");
         }
         held = bytes;
+    }
+
+    /** Counts a text that an expression has made. A template may keep any number of them without rendering one. */
+    void make(Origin at, long characters) {
+        made += characters;
+        if (made > 2L * limits.bytes()) {
+            throw new RunawayException(
+                    at,
+                    "the texts that the template makes exceed twice " + limits.size()
+                            + ", expected fewer or shorter ones");
+        }
     }
 
     /** Returns a section's result or failure as a completed stage, because not all callers in Qute catch exceptions. */

@@ -181,7 +181,7 @@ public final class Renderer {
         builder.addLocator(files);
         builder.addValueResolver(new ScopeLookup());
         ValueResolver methods = new ReflectionValueResolver();
-        builder.addValueResolver(new GrowingTexts(methods, limits));
+        builder.addValueResolver(new GrowingTexts(methods, limits, budget));
         builder.addValueResolver(methods);
         builder.addValueResolver(quoting("haproxy", Quoting::haproxy));
         builder.addValueResolver(quoting("yaml", Quoting::yaml));

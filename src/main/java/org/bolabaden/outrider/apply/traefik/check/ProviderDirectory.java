@@ -2,6 +2,8 @@ package org.bolabaden.outrider.apply.traefik.check;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -12,6 +14,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.CertificatePlaces;
 import org.bolabaden.outrider.fleet.traefik.ProviderFiles;
+import org.bolabaden.outrider.support.files.FileContent;
 
 /**
  * The other files that Traefik reads beside one file.
@@ -65,7 +68,11 @@ record ProviderDirectory(List<ProvidedFile> files, boolean complete) {
         if (path.toString().toLowerCase(Locale.ROOT).endsWith(".toml")) {
             return false;
         }
-        Optional<ProvidedFile> read = ProvidedFile.read(path, Files.readString(path), new FileFindings(path));
+        String text = StandardCharsets.UTF_8
+                .newDecoder()
+                .decode(ByteBuffer.wrap(FileContent.of(path).bytes()))
+                .toString();
+        Optional<ProvidedFile> read = ProvidedFile.read(path, text, new FileFindings(path));
         read.ifPresent(files::add);
         return read.isPresent();
     }

@@ -28,10 +28,10 @@ final class Matchers {
         return OF_PATHS.contains(matcher.name());
     }
 
-    static Optional<Pattern> compile(String name, String argument) {
+    static Optional<RulePattern> compile(String name, String argument) {
         try {
             return (OF_HOST_PATTERNS.contains(name) || name.equals("pathregexp")) && isSafeToCompile(argument)
-                    ? Optional.of(Pattern.compile(argument))
+                    ? Optional.of(new RulePattern(Pattern.compile(argument)))
                     : Optional.empty();
         } catch (PatternSyntaxException invalid) {
             return Optional.empty();
@@ -95,9 +95,7 @@ final class Matchers {
     }
 
     private static Answer find(Matcher matcher, String text) {
-        return matcher.pattern()
-                .map(pattern -> of(pattern.matcher(text).find()))
-                .orElse(Answer.PERHAPS);
+        return matcher.pattern().map(pattern -> of(pattern.isFoundIn(text))).orElse(Answer.PERHAPS);
     }
 
     private static Answer of(boolean matches) {

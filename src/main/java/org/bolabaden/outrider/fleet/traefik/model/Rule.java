@@ -1,6 +1,5 @@
 package org.bolabaden.outrider.fleet.traefik.model;
 
-import com.google.re2j.Pattern;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -45,7 +44,7 @@ public sealed interface Rule {
      * @param arguments without quotes, at least one
      * @param pattern the compiled argument of a matcher of hosts or paths; empty if it is no valid regular expression
      */
-    record Matcher(String name, List<String> arguments, Optional<Pattern> pattern) implements Rule {
+    record Matcher(String name, List<String> arguments, Optional<RulePattern> pattern) implements Rule {
         public static Matcher of(String name, List<String> arguments) {
             return new Matcher(name, List.copyOf(arguments), Matchers.compile(name, arguments.getFirst()));
         }

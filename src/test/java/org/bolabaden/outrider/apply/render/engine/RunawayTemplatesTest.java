@@ -8,12 +8,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.bolabaden.outrider.apply.render.model.TestModels;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A template that takes all it can get is stopped while it is rendered; the tests have 1 GiB of heap. */
+@Tag("slow")
 class RunawayTemplatesTest {
     private static final RenderLimits SHORT = new RenderLimits(16 << 20, Duration.ofMillis(300));
 
@@ -101,6 +103,14 @@ class RunawayTemplatesTest {
 
         assertThat(fault).hasMessageContaining("needs more memory than there is");
         assertThat(fault.runaway()).isTrue();
+    }
+
+    @Test
+    void manyLargeTextsAtOnceAreRefused() throws IOException {
+        String held = "{#let text=s.name.substring(0,1).repeat(15000000)}".repeat(100) + "{/let}".repeat(100);
+
+        assertThat(fault(RenderLimits.DEFAULT, "{#for s in tcp}" + held + "{/for}"))
+                .hasMessageContaining("exceed twice 16 MiB");
     }
 
     @Test
