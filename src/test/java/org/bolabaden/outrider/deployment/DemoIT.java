@@ -98,8 +98,11 @@ class DemoIT {
 
     /** A terminal signals all processes at once, and the demo may be the last one to notice. */
     private void pressCtrlC() throws InterruptedException {
-        demo.children().forEach(ProcessHandle::destroy);
-        leavesNoProcess();
+        List<ProcessHandle> started = demo.descendants().toList();
+        started.forEach(ProcessHandle::destroy);
+        demo.destroy();
+        demo.waitFor();
+        await().atMost(PATIENCE).until(() -> started.stream().noneMatch(ProcessHandle::isAlive));
     }
 
     @Test
