@@ -100,7 +100,7 @@ class ReleasedDiscoveryIT {
         await().atMost(Sidecar.PATIENCE)
                 .untilAsserted(
                         () -> assertThat(sidecar.get("/api/v1/discovered").body())
-                                .contains("site.x.test", "new.x.test", "dozzle.x.test"));
+                                .contains("site.x.test", "new.x.test", "dozzle.x.test", "\"fault\""));
         SortedSet<String> today = new TreeSet<>();
         ReleasedSidecarIT.add(
                 today,

@@ -86,9 +86,12 @@ class FleetRecorder {
         Path resolver = Files.writeString(root.resolve("resolv.conf"), "nameserver " + PublicDns.ADDRESS + "\n");
         // The nodes take lost.example.net for theirs, and the authority refuses it.
         Path hosts = Files.writeString(root.resolve("hosts"), "127.0.0.1 localhost\n10.99.0.11 lost.example.net\n");
+        Path placeholder = Files.writeString(root.resolve("default.pem"), vendor.issue("default.invalid").withKey());
         fleet.services("include: [sites/*.yaml]");
         for (FleetNode node : fleet.nodes()) {
             node.unlabel("tls");
+            // Without a default certificate, Traefik generates an RSA key at each change.
+            node.label("default", "tls: {stores: {default: {defaultCertificate: {certFile: %1$s, keyFile: %1$s}}}}".formatted(placeholder));
             node.outrider()
                     .mounting("--bind " + resolver + " /etc/resolv.conf && mount --bind " + hosts + " /etc/hosts");
             node.outrider()
@@ -248,7 +251,7 @@ class FleetRecorder {
                         .toList());
         shell(
                 RecordedFleet.ROOT,
-                "find peers_token acme-ca.pem nodes-ca.pem birch/traefik.yaml %s -type f | xargs cp --parents -t %s"
+                "find peers_token default.pem acme-ca.pem nodes-ca.pem birch/traefik.yaml %s -type f | xargs cp --parents -t %s"
                         .formatted(kept, files));
     }
 

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import org.bolabaden.outrider.fleet.gone.GoneFile;
 import org.bolabaden.outrider.config.registry.NodeName;
 import org.bolabaden.outrider.fleet.discovery.links.HopsFile;
 import org.bolabaden.outrider.fleet.peers.NodeReportJson;
@@ -96,6 +97,11 @@ class StoredStateTest {
     }
 
     @Test
+    void goneAndForgottenNamesAreWrittenBackUnchanged() throws Exception {
+        StoredFiles.assertReleasedAreWrittenBack("gone.json", scratch, (from, to) -> GoneFile.write(to, GoneFile.read(from)));
+    }
+
+    @Test
     void thePeersReportsAreWrittenBackUnchanged() throws Exception {
         StoredFiles.assertReleasedAreWrittenBack("peers.json", scratch, (from, to) -> {
             Map<NodeName, URI> members = new LinkedHashMap<>();
@@ -111,8 +117,9 @@ class StoredStateTest {
     @ParameterizedTest
     @ValueSource(strings = {"alder", "birch", "douglas"})
     void aRecordedReportIsWrittenBackUnchanged(String node) throws IOException {
-        assertReportIsWrittenBack(
-                Files.readString(Released.release("0946195").resolve("fleet/answers/" + node + "/report.json")));
+for (Path release : RecordedFleet.releases()) {
+assertReportIsWrittenBack(Files.readString(release.resolve("fleet/answers/" + node + "/report.json")));
+}
     }
 
     @Test

@@ -1,0 +1,13 @@
+package org.bolabaden.outrider.fleet.peers;
+
+import java.nio.file.Path;
+import org.bolabaden.outrider.released.StoredFiles;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class StoredMembersTest {
+    @Test
+    void theMembersAndRemovalsOfTheReleasesAreWrittenBackUnchanged(@TempDir Path scratch) throws Exception {
+        StoredFiles.assertReleasedAreWrittenBack("members.json", scratch, (from, to) -> new RosterFile(to).write(new RosterFile(from).read()));
+    }
+}
