@@ -58,13 +58,22 @@ public final class TraefikProcess implements AutoCloseable {
                 .redirectOutput(directory.resolve("out.log").toFile());
         command.environment().putAll(builder.environment);
         process = command.start();
-        Awaitility.await()
-                .atMost(PATIENCE)
+        Awaitility.await("Traefik's first configuration")
+                .atMost(Duration.ofMinutes(1))
                 .pollInterval(Duration.ofMillis(20))
-                .until(() -> !process.isAlive() || accepts(apiPort));
+                .ignoreException(UncheckedIOException.class)
+                .until(() -> !process.isAlive() || hasStarted());
         if (!process.isAlive()) {
             throw new IOException("Traefik did not start: " + Files.readString(directory.resolve("out.log")));
         }
+    }
+
+    /**
+     * Traefik listens before it has started, and its API answers only afterwards. In between it reads its directory, and a slow first
+     * reading replaces that of a file written meanwhile. It may also generate an RSA key, which takes seconds on a busy machine.
+     */
+    private boolean hasStarted() {
+        return accepts(apiPort) && api("overview").has("http");
     }
 
     /** Returns Traefik's executable. If it is missing, the test is skipped, or fails with CI=true. */
