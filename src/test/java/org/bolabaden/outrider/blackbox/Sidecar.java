@@ -195,7 +195,13 @@ public final class Sidecar implements AutoCloseable {
         return get(path, "application/json");
     }
 
+    /** Fails if the OpenAPI document does not describe the answer, unless another release runs. */
     public Answer get(String path, String accept) {
+        Answer answer = fetch(path, accept);
+        return release.isEmpty() ? DescribedAnswers.checked("GET", path, answer) : answer;
+    }
+
+    private Answer fetch(String path, String accept) {
         if (network != null) {
             return network.get(host, "http://127.0.0.1:" + port + path, accept);
         }
@@ -222,13 +228,14 @@ public final class Sidecar implements AutoCloseable {
                         .header("X-Outrider-Wait", Long.toString(patience.toMillis())));
     }
 
-    private HttpResponse<String> send(String path, UnaryOperator<HttpRequest.Builder> request)
+    HttpResponse<String> send(String path, UnaryOperator<HttpRequest.Builder> request)
             throws IOException, InterruptedException {
         try (HttpClient client = HttpClient.newHttpClient()) {
-            return client.send(
+            HttpResponse<String> answer = client.send(
                     request.apply(HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + path)))
                             .build(),
                     HttpResponse.BodyHandlers.ofString());
+return release.isEmpty() ? DescribedAnswers.checked(answer) : answer;
         }
     }
 

@@ -1,5 +1,6 @@
 package org.bolabaden.outrider.fleet;
 
+import org.bolabaden.outrider.blackbox.DescribedAnswers;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -22,6 +23,7 @@ public final class NodeOutrider extends Daemon {
     private final Map<String, String> watcher = new LinkedHashMap<>();
     private List<String> program = Artefact.command();
     private boolean drivesHaproxy;
+private volatile boolean runsThisBuild;
 
     NodeOutrider(FleetNode node, Fleet fleet) {
         super(node, "outrider");
@@ -104,7 +106,11 @@ public final class NodeOutrider extends Daemon {
     /** Sends a GET request to the API from the node itself. The status is 0 while the API does not listen. */
     public Answer get(String path) {
         try (Visitor local = node().visitor(node().privateAddress())) {
-            return local.ask(node(), "http://%s:%d%s".formatted(node().privateAddress(), API_PORT, path));
+            Answer answer = local.ask(node(), "http://%s:%d%s".formatted(node().privateAddress(), API_PORT, path));
+if (runsThisBuild && answer.status() != 0) {
+DescribedAnswers.checked("GET", path, new Sidecar.Answer(answer.status(), answer.headers().get("content-type"), answer.body()));
+}
+return answer;
         }
     }
 
@@ -139,6 +145,7 @@ public final class NodeOutrider extends Daemon {
 
     @Override
     List<String> prepare() {
+runsThisBuild = program.equals(Artefact.command());
         return node().isInstalled() ? node().installed().command("outrider", image(), "run") : command("run");
     }
 }

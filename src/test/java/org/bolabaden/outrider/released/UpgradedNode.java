@@ -1,5 +1,6 @@
 package org.bolabaden.outrider.released;
 
+import org.bolabaden.outrider.blackbox.DescribedAnswers;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -109,14 +110,15 @@ final class UpgradedNode implements AutoCloseable {
     }
 
     JsonNode get(String route) {
-        return network.get(name, "http://" + address + ":9180/api/v1/" + route, "application/json")
+        String path = "/api/v1/" + route;
+return DescribedAnswers.checked("GET", path, network.get(name, "http://" + address + ":9180" + path, "application/json"))
                 .json();
     }
 
     /** What the node tells its peers. */
     JsonNode report() throws IOException {
         String text = RecordedFleet.report(network, name, address, Files.readString(root.resolve("peers_token")));
-        return new Sidecar.Answer(200, "", text.isEmpty() ? "{}" : text).json();
+        return DescribedAnswers.checked("GET", "/api/v1/local", new Sidecar.Answer(200, "application/json", text.isEmpty() ? "{}" : text)).json();
     }
 
     String log() {

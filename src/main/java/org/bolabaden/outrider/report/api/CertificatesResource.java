@@ -1,5 +1,8 @@
 package org.bolabaden.outrider.report.api;
 
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import org.eclipse.microprofile.openapi.annotations.media.Content;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 import io.smallrye.common.annotation.Blocking;
 import io.vertx.core.http.HttpServerRequest;
 import jakarta.ws.rs.ClientErrorException;
@@ -58,6 +61,8 @@ public class CertificatesResource {
     @Blocking
     @ResponseStatus(202)
     @Operation(summary = "Has this node order the certificate for a name now, or without a name all certificates")
+    @APIResponse(responseCode = "202", description = "The orders have begun", content = @Content(schema = @Schema(implementation = CertificatesJson.Renewals.class)))
+    @APIResponse(responseCode = "409", description = "This node orders no such certificate")
     public CertificatesJson.Renewals renew(
             @Context HttpServerRequest request, @QueryParam("name") @Nullable String name) {
         guard.require(request);

@@ -106,6 +106,7 @@ public class DrainsResource {
     @Blocking
     @Operation(summary = "Ends a drain")
     @APIResponse(responseCode = "204", description = "It is no longer drained")
+    @APIResponse(responseCode = "400", description = "The kind is wrong, or the target is ambiguous")
     @APIResponse(responseCode = "404", description = "It is not drained")
     public void undrain(
             @Context HttpServerRequest request,

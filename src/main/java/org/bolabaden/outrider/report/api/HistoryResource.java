@@ -1,5 +1,6 @@
 package org.bolabaden.outrider.report.api;
 
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 import io.quarkus.runtime.annotations.RegisterForReflection;
 import jakarta.ws.rs.BadRequestException;
 import jakarta.ws.rs.DefaultValue;
@@ -54,6 +55,9 @@ public class HistoryResource {
      */
     @GET
     @Path("/incidents")
+    @APIResponse(responseCode = "200", description = "The incidents")
+    @APIResponse(responseCode = "400", description = "The limit is out of range")
+    @APIResponse(responseCode = "404", description = "No such service or node")
     public List<Incident> incidents(
             @QueryParam("about") Optional<String> about, @QueryParam("limit") @DefaultValue("50") int limit) {
         if (limit < 1 || limit > MOST) {
@@ -70,6 +74,8 @@ public class HistoryResource {
     @GET
     @Path("/uptime")
     @Gzipped
+    @APIResponse(responseCode = "200", description = "The uptimes")
+    @APIResponse(responseCode = "404", description = "No such service or node")
     public Uptimes uptime(@QueryParam("about") Optional<String> about) {
         Overview overview = stages.overview();
         Optional<String> name = about.map(this::fullName);

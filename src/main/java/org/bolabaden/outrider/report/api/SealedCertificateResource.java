@@ -1,5 +1,6 @@
 package org.bolabaden.outrider.report.api;
 
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 import io.smallrye.common.annotation.Blocking;
 import io.vertx.core.http.HttpServerRequest;
 import jakarta.ws.rs.BadRequestException;
@@ -41,6 +42,8 @@ public class SealedCertificateResource {
     @Operation(
             summary = "A certificate with its key, sealed for the sidecar that asks; never for a bearer token or the"
                     + " command socket")
+    @APIResponse(responseCode = "200", description = "The sealed certificate")
+    @APIResponse(responseCode = "404", description = "This node shares no such certificate")
     public String sealed(@Context HttpServerRequest request, @PathParam("fingerprint") String fingerprint) {
         String askersKey = Objects.requireNonNullElse(request.getHeader(Seal.HEADER), "");
         PeerAuthentication.Proven asked =

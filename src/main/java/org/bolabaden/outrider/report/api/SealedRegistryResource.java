@@ -1,5 +1,6 @@
 package org.bolabaden.outrider.report.api;
 
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 import io.smallrye.common.annotation.Blocking;
 import io.vertx.core.http.HttpServerRequest;
 import jakarta.ws.rs.BadRequestException;
@@ -38,6 +39,8 @@ public class SealedRegistryResource {
     @Operation(
             summary =
                     "The files of the registry, sealed for the sidecar that asks; with method: peers in distribution.yaml")
+    @APIResponse(responseCode = "200", description = "The sealed files")
+    @APIResponse(responseCode = "404", description = "This node passes no registry on")
     public String edition(@Context HttpServerRequest request) {
         String askersKey = Objects.requireNonNullElse(request.getHeader(Seal.HEADER), "");
         PeerAuthentication.Proven asked =

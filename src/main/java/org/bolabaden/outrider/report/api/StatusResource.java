@@ -1,5 +1,6 @@
 package org.bolabaden.outrider.report.api;
 
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 import com.fasterxml.jackson.databind.PropertyNamingStrategies;
 import io.quarkus.runtime.annotations.RegisterForReflection;
 import jakarta.ws.rs.GET;
@@ -50,6 +51,8 @@ public class StatusResource {
 
     @GET
     @Path("/services/{name}")
+    @APIResponse(responseCode = "200", description = "The service")
+    @APIResponse(responseCode = "404", description = "No such service")
     public ServiceJson.Service service(String name) {
         return ServiceJson.service(name, stages);
     }
@@ -57,6 +60,8 @@ public class StatusResource {
     /** Returns the steps that a visitor of this name takes at this node, each with its result. */
     @GET
     @Path("/names/{name}")
+    @APIResponse(responseCode = "200", description = "The steps of a visitor")
+    @APIResponse(responseCode = "404", description = "No such host or service")
     public NameJson name(String name) throws InterruptedException {
         return NameJson.of(name, stages);
     }
@@ -92,6 +97,8 @@ public class StatusResource {
     /** Returns this node's public DNS records: what they should be, what the zone has, and the last change. */
     @GET
     @Path("/dns")
+    @APIResponse(responseCode = "200", description = "The records")
+    @APIResponse(responseCode = "404", description = "This node keeps no public records")
     public DnsJson.Dns dns() {
         return stages.records()
                 .status()
