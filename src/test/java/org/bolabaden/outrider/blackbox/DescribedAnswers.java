@@ -39,7 +39,10 @@ public final class DescribedAnswers {
         }
         List<String> mismatches = DOCUMENT.get().mismatches(method, target, answer);
         if (!mismatches.isEmpty()) {
-            mismatches.stream().map(one -> request + ": " + one).filter(WRITTEN::add).forEach(DescribedAnswers::append);
+            mismatches.stream()
+                    .map(one -> request + ": " + one)
+                    .filter(WRITTEN::add)
+                    .forEach(DescribedAnswers::append);
             throw new AssertionError(request + ", which the OpenAPI document does not describe: " + mismatches);
         }
         FITTING.add(form);
@@ -51,7 +54,10 @@ public final class DescribedAnswers {
         checked(
                 answer.request().method(),
                 answer.uri().getRawPath(),
-                new Sidecar.Answer(answer.statusCode(), answer.headers().firstValue("Content-Type").orElse(""), answer.body()));
+                new Sidecar.Answer(
+                        answer.statusCode(),
+                        answer.headers().firstValue("Content-Type").orElse(""),
+                        answer.body()));
         return answer;
     }
 
@@ -92,7 +98,8 @@ public final class DescribedAnswers {
     private static boolean isOutdated(File document) throws IOException {
         long generated = document.lastModified();
         try (Stream<Path> files = Files.walk(document.toPath().getParent().resolveSibling("org"))) {
-            return files.anyMatch(file -> file.toString().endsWith(".class") && file.toFile().lastModified() > generated);
+            return files.anyMatch(
+                    file -> file.toString().endsWith(".class") && file.toFile().lastModified() > generated);
         }
     }
 }

@@ -153,7 +153,8 @@ class DrainIT {
             request.header("Authorization", "Bearer " + TOKEN);
         }
         try {
-            HttpResponse<String> response = DescribedAnswers.checked(HTTP.send(request.build(), HttpResponse.BodyHandlers.ofString()));
+            HttpResponse<String> response =
+                    DescribedAnswers.checked(HTTP.send(request.build(), HttpResponse.BodyHandlers.ofString()));
             return new Sidecar.Answer(
                     response.statusCode(),
                     response.headers().firstValue("Content-Type").orElse(""),

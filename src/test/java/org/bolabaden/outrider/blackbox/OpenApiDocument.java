@@ -36,7 +36,8 @@ final class OpenApiDocument {
         routes = document.path("paths")
                 .propertyStream()
                 .sorted(Comparator.comparing(path -> path.getKey().contains("{")))
-                .map(path -> new Route(Pattern.compile(path.getKey().replaceAll("\\{\\w+}", ".+") + "/?"), path.getValue()))
+                .map(path ->
+                        new Route(Pattern.compile(path.getKey().replaceAll("\\{\\w+}", ".+") + "/?"), path.getValue()))
                 .toList();
     }
 
@@ -67,7 +68,10 @@ final class OpenApiDocument {
         if (response.isMissingNode()) {
             return List.of("the status is not listed");
         }
-        JsonNode content = (response.has("$ref") ? document.at(response.path("$ref").asText().substring(1)) : response).path("content");
+        JsonNode content = (response.has("$ref")
+                        ? document.at(response.path("$ref").asText().substring(1))
+                        : response)
+                .path("content");
         if (answer.body().isEmpty() && (content.isEmpty() || MAY_BE_EMPTY.contains(answer.status()))) {
             return List.of();
         }

@@ -54,7 +54,8 @@ class OpenApiIT {
                 String method = operation.getKey().toUpperCase(Locale.ROOT);
                 String target = route.getKey().replaceAll("\\{\\w+}", name) + query;
 
-                int status = sidecar.send(target, request -> request.method(method, HttpRequest.BodyPublishers.noBody()))
+                int status = sidecar.send(
+                                target, request -> request.method(method, HttpRequest.BodyPublishers.noBody()))
                         .statusCode();
 
                 assertThat(operation.getValue().path("responses").has(String.valueOf(status)))
@@ -68,7 +69,9 @@ class OpenApiIT {
     void aRenewalIsListedAsAcceptedAndTheStreamUnderTheTypeThatClientsAskFor() {
         JsonNode paths = document.path("paths");
 
-        assertThat(paths.path("/api/v1/certificates/renewals").at("/post/responses").fieldNames())
+        assertThat(paths.path("/api/v1/certificates/renewals")
+                        .at("/post/responses")
+                        .fieldNames())
                 .toIterable()
                 .contains("202")
                 .doesNotContain("200");
@@ -80,7 +83,10 @@ class OpenApiIT {
     @Test
     void aReportThatThePeerHasAlreadyIsDescribed() {
         await().untilAsserted(() -> {
-            String tag = sidecar.askAsPeer("none", Duration.ZERO).headers().firstValue("ETag").orElseThrow();
+            String tag = sidecar.askAsPeer("none", Duration.ZERO)
+                    .headers()
+                    .firstValue("ETag")
+                    .orElseThrow();
 
             assertThat(sidecar.askAsPeer(tag, Duration.ZERO).statusCode()).isEqualTo(304);
         });
@@ -106,7 +112,8 @@ class OpenApiIT {
             plans    | 200 | application/json | {}                                       | the route is not listed
             """)
     void anAnswerThatDiffersIsNoticed(String route, int status, String type, String body, String mismatch) {
-        assertThat(new OpenApiDocument(document).mismatches("GET", "/api/v1/" + route, new Sidecar.Answer(status, type, body)))
+        assertThat(new OpenApiDocument(document)
+                        .mismatches("GET", "/api/v1/" + route, new Sidecar.Answer(status, type, body)))
                 .anyMatch(found -> found.contains(mismatch));
     }
 }

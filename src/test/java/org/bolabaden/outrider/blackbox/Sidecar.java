@@ -235,7 +235,7 @@ public final class Sidecar implements AutoCloseable {
                     request.apply(HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + path)))
                             .build(),
                     HttpResponse.BodyHandlers.ofString());
-return release.isEmpty() ? DescribedAnswers.checked(answer) : answer;
+            return release.isEmpty() ? DescribedAnswers.checked(answer) : answer;
         }
     }
 

@@ -21,7 +21,8 @@ class ReleasedBackupIT {
 
     @ParameterizedTest
     @MethodSource("releases")
-    void theNodeHasItsFilesRegistryCertificatesAndHistoryAgain(Path release, @TempDir Path directory) throws IOException {
+    void theNodeHasItsFilesRegistryCertificatesAndHistoryAgain(Path release, @TempDir Path directory)
+            throws IOException {
         Path record = release.resolve("backup").toAbsolutePath();
         try (InstallerHosts hosts = new InstallerHosts(directory)) {
             Host host = hosts.up(1);
@@ -34,10 +35,14 @@ class ReleasedBackupIT {
             assertThat(get(host, "events?limit=1000").findValuesAsText("event"))
                     .contains("route_contested")
                     .doesNotContain("state_unreadable");
-            List<String> certificates = Released.json(record.resolve("certificates.json")).findValuesAsText("fingerprint");
+            List<String> certificates =
+                    Released.json(record.resolve("certificates.json")).findValuesAsText("fingerprint");
             InstallerHosts.eventually(() -> {
-                assertThat(get(host, "certificates").findValuesAsText("fingerprint")).isNotEmpty().isEqualTo(certificates);
-                assertThat(host.sh("cat /etc/bolabaden/traefik/dynamic/*")).contains("www.example.net", "BEGIN CERTIFICATE");
+                assertThat(get(host, "certificates").findValuesAsText("fingerprint"))
+                        .isNotEmpty()
+                        .isEqualTo(certificates);
+                assertThat(host.sh("cat /etc/bolabaden/traefik/dynamic/*"))
+                        .contains("www.example.net", "BEGIN CERTIFICATE");
                 assertThat(host.sh("ss -Hltn src 10.99.0.11")).contains(":2525");
             });
         }

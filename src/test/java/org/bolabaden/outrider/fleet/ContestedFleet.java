@@ -126,7 +126,9 @@ final class ContestedFleet {
         Reports.eventually(() -> {
             Map<String, String> found = new TreeMap<>();
             expected.keySet().forEach(wanted -> found.put(wanted, answers(node, wanted)));
-            assertThat(found).as(() -> "at " + node + ": " + Reports.overview(node)).isEqualTo(new TreeMap<>(expected));
+            assertThat(found)
+                    .as(() -> "at " + node + ": " + Reports.overview(node))
+                    .isEqualTo(new TreeMap<>(expected));
         });
     }
 
@@ -147,14 +149,20 @@ final class ContestedFleet {
     void assertOlderContainersHaveThePorts() {
         for (FleetNode node : members()) {
             awaitAnswers(node, Map.of("5432", "birch", "5433", "alder", "5672", "alder"));
-            assertThat(node.outrider().json("/api/v1/services/db").path("port").asInt()).isEqualTo(5432);
-            assertThat(node.outrider().json("/api/v1/services/wiki-db").path("port").asInt()).isEqualTo(5433);
+            assertThat(node.outrider().json("/api/v1/services/db").path("port").asInt())
+                    .isEqualTo(5432);
+            assertThat(node.outrider()
+                            .json("/api/v1/services/wiki-db")
+                            .path("port")
+                            .asInt())
+                    .isEqualTo(5433);
         }
     }
 
     void assertOlderCopiesHaveTheTurn() {
-        members().forEach(node ->
-                awaitAnswers(node, Map.of("7000", "birch", "ledger", "birch", "books", "birch", "vault", "birch")));
+        members()
+                .forEach(node -> awaitAnswers(
+                        node, Map.of("7000", "birch", "ledger", "birch", "books", "birch", "vault", "birch")));
     }
 
     void assertStoppedHoldersKeepTheirRivalsOut() {
@@ -165,14 +173,16 @@ final class ContestedFleet {
     void assertDiaryIsDownAndArchiveIsForgotten() {
         for (FleetNode node : members()) {
             awaitAnswers(node, Map.of("diary", "status 503"));
-            Reports.eventually(() -> assertThat(Reports.overview(node).path("causes").toString())
-                    .contains("diary.example.org")
-                    .doesNotContain("archive.example.org"));
+            Reports.eventually(
+                    () -> assertThat(Reports.overview(node).path("causes").toString())
+                            .contains("diary.example.org")
+                            .doesNotContain("archive.example.org"));
         }
     }
 
     void assertDouglasKnowsOfItsRemoval() {
-        Reports.eventually(() -> assertThat(Reports.overview(douglas).toString()).contains("was removed from the fleet"));
+        Reports.eventually(
+                () -> assertThat(Reports.overview(douglas).toString()).contains("was removed from the fleet"));
         assertThat(douglas.outrider().get("/health/ready").status()).isEqualTo(503);
     }
 }

@@ -86,12 +86,16 @@ class FleetRecorder {
         Path resolver = Files.writeString(root.resolve("resolv.conf"), "nameserver " + PublicDns.ADDRESS + "\n");
         // The nodes take lost.example.net for theirs, and the authority refuses it.
         Path hosts = Files.writeString(root.resolve("hosts"), "127.0.0.1 localhost\n10.99.0.11 lost.example.net\n");
-        Path placeholder = Files.writeString(root.resolve("default.pem"), vendor.issue("default.invalid").withKey());
+        Path placeholder = Files.writeString(
+                root.resolve("default.pem"), vendor.issue("default.invalid").withKey());
         fleet.services("include: [sites/*.yaml]");
         for (FleetNode node : fleet.nodes()) {
             node.unlabel("tls");
             // Without a default certificate, Traefik generates an RSA key at each change.
-            node.label("default", "tls: {stores: {default: {defaultCertificate: {certFile: %1$s, keyFile: %1$s}}}}".formatted(placeholder));
+            node.label(
+                    "default",
+                    "tls: {stores: {default: {defaultCertificate: {certFile: %1$s, keyFile: %1$s}}}}"
+                            .formatted(placeholder));
             node.outrider()
                     .mounting("--bind " + resolver + " /etc/resolv.conf && mount --bind " + hosts + " /etc/hosts");
             node.outrider()

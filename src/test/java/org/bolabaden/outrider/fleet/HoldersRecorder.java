@@ -10,9 +10,9 @@ import java.time.Duration;
 import java.util.Map;
 import org.bolabaden.outrider.acceptance.Authority;
 import org.bolabaden.outrider.acceptance.PublicDns;
+import org.bolabaden.outrider.blackbox.Pki;
 import org.bolabaden.outrider.released.Released;
 import org.bolabaden.outrider.released.ReleasedProgram;
-import org.bolabaden.outrider.blackbox.Pki;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
@@ -51,7 +51,10 @@ class HoldersRecorder {
                             record.resolve("holders/" + node + "/" + part.getKey()));
                 }
                 // Copies of the proxies' files would serve the old holders whatever a later build decides.
-                run("rm", "-r", record.resolve("holders/" + node + "/state/outputs").toString());
+                run(
+                        "rm",
+                        "-r",
+                        record.resolve("holders/" + node + "/state/outputs").toString());
             }
         }
     }
@@ -70,8 +73,9 @@ class HoldersRecorder {
     }
 
     private static void removeDouglas(ContestedFleet nodes) {
-        eventually(() -> assertThat(nodes.douglas.outrider().json("/api/v1/peers").findValuesAsText("state"))
-                .containsOnly("up"));
+        eventually(
+                () -> assertThat(nodes.douglas.outrider().json("/api/v1/peers").findValuesAsText("state"))
+                        .containsOnly("up"));
         nodes.alder.installed().registry().change(registry -> {
             registry.withObjectProperty("nodes").remove("douglas");
             registry.setAll(YamlFile.parse("""
@@ -89,7 +93,11 @@ class HoldersRecorder {
         nodes.awaitHeard("second");
         nodes.stopSomeHolders();
         nodes.awaitAnswers(nodes.cedar, Map.of("archive", "status 503"));
-        eventually(() -> assertThat(nodes.cedar.outrider().run("forget", "archive.example.org").exit()).isZero());
+        eventually(() -> assertThat(nodes.cedar
+                        .outrider()
+                        .run("forget", "archive.example.org")
+                        .exit())
+                .isZero());
 
         nodes.assertDiaryIsDownAndArchiveIsForgotten();
         nodes.assertOlderContainersHaveTheNames();
@@ -111,7 +119,9 @@ class HoldersRecorder {
                 "$0/helm-free-deploy/backup.sh" "$1/node.tar.gz"
                 """, node.directory().toString(), backup.toString(), commit);
         for (String route : new String[] {"certificates", "registry"}) {
-            Files.writeString(backup.resolve(route + ".json"), node.outrider().get("/api/v1/" + route).body());
+            Files.writeString(
+                    backup.resolve(route + ".json"),
+                    node.outrider().get("/api/v1/" + route).body());
         }
     }
 

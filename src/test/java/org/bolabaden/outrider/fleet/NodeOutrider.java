@@ -1,6 +1,5 @@
 package org.bolabaden.outrider.fleet;
 
-import org.bolabaden.outrider.blackbox.DescribedAnswers;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -13,6 +12,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.blackbox.Artefact;
+import org.bolabaden.outrider.blackbox.DescribedAnswers;
 import org.bolabaden.outrider.blackbox.Pki;
 import org.bolabaden.outrider.blackbox.Sidecar;
 
@@ -23,7 +23,7 @@ public final class NodeOutrider extends Daemon {
     private final Map<String, String> watcher = new LinkedHashMap<>();
     private List<String> program = Artefact.command();
     private boolean drivesHaproxy;
-private volatile boolean runsThisBuild;
+    private volatile boolean runsThisBuild;
 
     NodeOutrider(FleetNode node, Fleet fleet) {
         super(node, "outrider");
@@ -107,10 +107,13 @@ private volatile boolean runsThisBuild;
     public Answer get(String path) {
         try (Visitor local = node().visitor(node().privateAddress())) {
             Answer answer = local.ask(node(), "http://%s:%d%s".formatted(node().privateAddress(), API_PORT, path));
-if (runsThisBuild && answer.status() != 0) {
-DescribedAnswers.checked("GET", path, new Sidecar.Answer(answer.status(), answer.headers().get("content-type"), answer.body()));
-}
-return answer;
+            if (runsThisBuild && answer.status() != 0) {
+                DescribedAnswers.checked(
+                        "GET",
+                        path,
+                        new Sidecar.Answer(answer.status(), answer.headers().get("content-type"), answer.body()));
+            }
+            return answer;
         }
     }
 
@@ -145,7 +148,7 @@ return answer;
 
     @Override
     List<String> prepare() {
-runsThisBuild = program.equals(Artefact.command());
+        runsThisBuild = program.equals(Artefact.command());
         return node().isInstalled() ? node().installed().command("outrider", image(), "run") : command("run");
     }
 }

@@ -10,9 +10,9 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import org.bolabaden.outrider.fleet.gone.GoneFile;
 import org.bolabaden.outrider.config.registry.NodeName;
 import org.bolabaden.outrider.fleet.discovery.links.HopsFile;
+import org.bolabaden.outrider.fleet.gone.GoneFile;
 import org.bolabaden.outrider.fleet.peers.NodeReportJson;
 import org.bolabaden.outrider.fleet.peers.PeerFile;
 import org.bolabaden.outrider.fleet.peers.Peers;
@@ -98,7 +98,8 @@ class StoredStateTest {
 
     @Test
     void goneAndForgottenNamesAreWrittenBackUnchanged() throws Exception {
-        StoredFiles.assertReleasedAreWrittenBack("gone.json", scratch, (from, to) -> GoneFile.write(to, GoneFile.read(from)));
+        StoredFiles.assertReleasedAreWrittenBack(
+                "gone.json", scratch, (from, to) -> GoneFile.write(to, GoneFile.read(from)));
     }
 
     @Test
@@ -117,9 +118,9 @@ class StoredStateTest {
     @ParameterizedTest
     @ValueSource(strings = {"alder", "birch", "douglas"})
     void aRecordedReportIsWrittenBackUnchanged(String node) throws IOException {
-for (Path release : RecordedFleet.releases()) {
-assertReportIsWrittenBack(Files.readString(release.resolve("fleet/answers/" + node + "/report.json")));
-}
+        for (Path release : RecordedFleet.releases()) {
+            assertReportIsWrittenBack(Files.readString(release.resolve("fleet/answers/" + node + "/report.json")));
+        }
     }
 
     @Test

@@ -1,6 +1,5 @@
 package org.bolabaden.outrider.released;
 
-import org.bolabaden.outrider.blackbox.DescribedAnswers;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -13,6 +12,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import org.bolabaden.outrider.blackbox.Artefact;
+import org.bolabaden.outrider.blackbox.DescribedAnswers;
 import org.bolabaden.outrider.blackbox.Namespaces;
 import org.bolabaden.outrider.blackbox.Pki;
 import org.bolabaden.outrider.blackbox.Sidecar;
@@ -111,14 +111,19 @@ final class UpgradedNode implements AutoCloseable {
 
     JsonNode get(String route) {
         String path = "/api/v1/" + route;
-return DescribedAnswers.checked("GET", path, network.get(name, "http://" + address + ":9180" + path, "application/json"))
+        return DescribedAnswers.checked(
+                        "GET", path, network.get(name, "http://" + address + ":9180" + path, "application/json"))
                 .json();
     }
 
     /** What the node tells its peers. */
     JsonNode report() throws IOException {
         String text = RecordedFleet.report(network, name, address, Files.readString(root.resolve("peers_token")));
-        return DescribedAnswers.checked("GET", "/api/v1/local", new Sidecar.Answer(200, "application/json", text.isEmpty() ? "{}" : text)).json();
+        return DescribedAnswers.checked(
+                        "GET",
+                        "/api/v1/local",
+                        new Sidecar.Answer(200, "application/json", text.isEmpty() ? "{}" : text))
+                .json();
     }
 
     String log() {

@@ -1,8 +1,5 @@
 package org.bolabaden.outrider.report.api;
 
-import org.eclipse.microprofile.openapi.annotations.media.Schema;
-import org.eclipse.microprofile.openapi.annotations.media.Content;
-import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 import io.smallrye.common.annotation.Blocking;
 import io.vertx.core.http.HttpServerRequest;
 import jakarta.ws.rs.ClientErrorException;
@@ -27,6 +24,9 @@ import org.bolabaden.outrider.fleet.certificates.NameSet;
 import org.bolabaden.outrider.report.stages.Stages;
 import org.bolabaden.outrider.support.observe.PrintableText;
 import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.media.Content;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 import org.jboss.resteasy.reactive.ResponseStatus;
 import org.jspecify.annotations.Nullable;
@@ -61,7 +61,10 @@ public class CertificatesResource {
     @Blocking
     @ResponseStatus(202)
     @Operation(summary = "Has this node order the certificate for a name now, or without a name all certificates")
-    @APIResponse(responseCode = "202", description = "The orders have begun", content = @Content(schema = @Schema(implementation = CertificatesJson.Renewals.class)))
+    @APIResponse(
+            responseCode = "202",
+            description = "The orders have begun",
+            content = @Content(schema = @Schema(implementation = CertificatesJson.Renewals.class)))
     @APIResponse(responseCode = "409", description = "This node orders no such certificate")
     public CertificatesJson.Renewals renew(
             @Context HttpServerRequest request, @QueryParam("name") @Nullable String name) {

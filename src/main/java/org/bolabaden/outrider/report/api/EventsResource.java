@@ -1,9 +1,5 @@
 package org.bolabaden.outrider.report.api;
 
-import org.eclipse.microprofile.openapi.annotations.enums.SchemaType;
-import org.eclipse.microprofile.openapi.annotations.media.Schema;
-import org.eclipse.microprofile.openapi.annotations.media.Content;
-import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 import io.smallrye.mutiny.Multi;
 import io.smallrye.mutiny.subscription.BackPressureStrategy;
 import io.vertx.core.http.HttpServerRequest;
@@ -20,6 +16,10 @@ import org.bolabaden.outrider.report.stages.Stages;
 import org.bolabaden.outrider.support.observe.EventJson;
 import org.bolabaden.outrider.support.observe.EventLog;
 import org.bolabaden.outrider.support.observe.RecordedEvent;
+import org.eclipse.microprofile.openapi.annotations.enums.SchemaType;
+import org.eclipse.microprofile.openapi.annotations.media.Content;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 import org.jboss.resteasy.reactive.RestStreamElementType;
 
@@ -38,7 +38,10 @@ public class EventsResource {
     /** The last events, the oldest first, in the form of the log's lines. */
     @GET
     @Produces(MediaType.APPLICATION_JSON)
-    @APIResponse(responseCode = "200", description = "The events", content = @Content(mediaType = MediaType.APPLICATION_JSON, schema = @Schema(ref = OpenApiRules.EVENTS)))
+    @APIResponse(
+            responseCode = "200",
+            description = "The events",
+            content = @Content(mediaType = MediaType.APPLICATION_JSON, schema = @Schema(ref = OpenApiRules.EVENTS)))
     @APIResponse(responseCode = "400", description = "The limit is out of range")
     public String recent(@QueryParam("limit") @DefaultValue("200") int limit) {
         if (limit < 1 || limit > EventLog.REMEMBERED) {
@@ -55,7 +58,13 @@ public class EventsResource {
     // The lower quality value gives the finite list to a client that does not ask for a stream.
     @Produces(MediaType.SERVER_SENT_EVENTS + ";qs=0.5")
     @RestStreamElementType(MediaType.TEXT_PLAIN)
-    @APIResponse(responseCode = "200", description = "The events", content = @Content(mediaType = MediaType.SERVER_SENT_EVENTS, schema = @Schema(type = SchemaType.STRING, description = "Each data line is an Event")))
+    @APIResponse(
+            responseCode = "200",
+            description = "The events",
+            content =
+                    @Content(
+                            mediaType = MediaType.SERVER_SENT_EVENTS,
+                            schema = @Schema(type = SchemaType.STRING, description = "Each data line is an Event")))
     @APIResponse(responseCode = "503", description = "Too many clients follow the events")
     public Multi<String> follow(@Context HttpServerRequest request) {
         EventJson json = json();

@@ -1,6 +1,5 @@
 package org.bolabaden.outrider.report.api;
 
-import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 import io.quarkus.runtime.annotations.RegisterForReflection;
 import jakarta.ws.rs.BadRequestException;
 import jakarta.ws.rs.DefaultValue;
@@ -22,6 +21,7 @@ import org.bolabaden.outrider.report.history.Incident;
 import org.bolabaden.outrider.report.history.Uptime;
 import org.bolabaden.outrider.report.overview.Overview;
 import org.bolabaden.outrider.report.stages.Stages;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 
 /** The API routes for the overall verdict, past incidents and uptime. */

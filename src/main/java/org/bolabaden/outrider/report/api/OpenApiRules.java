@@ -39,7 +39,8 @@ public final class OpenApiRules implements OASFilter {
                 response.setContent(OASFactory.createContent()
                         .addMediaType(
                                 ErrorResponses.MEDIA_TYPE,
-                                OASFactory.createMediaType().schema(OASFactory.createSchema().ref("Problem"))));
+                                OASFactory.createMediaType()
+                                        .schema(OASFactory.createSchema().ref("Problem"))));
             }
         });
         operation
@@ -57,11 +58,11 @@ public final class OpenApiRules implements OASFilter {
         }
         Content content = OASFactory.createContent();
         response.getContent().getMediaTypes().forEach((type, body) -> {
-if (type.startsWith("text/plain")) {
-body.setSchema(OASFactory.createSchema().addType(SchemaType.STRING));
-}
-content.addMediaType(type.replaceFirst(";qs=.*", ""), body);
-});
+            if (type.startsWith("text/plain")) {
+                body.setSchema(OASFactory.createSchema().addType(SchemaType.STRING));
+            }
+            content.addMediaType(type.replaceFirst(";qs=.*", ""), body);
+        });
         return response.content(content);
     }
 
@@ -79,12 +80,19 @@ content.addMediaType(type.replaceFirst(";qs=.*", ""), body);
                 describeAbsence(schema, !SPARSE.contains(name));
             }
         });
-        document.getComponents().addSchema("Event", event()).addSchema(EVENTS, OASFactory.createSchema().addType(SchemaType.ARRAY).items(OASFactory.createSchema().ref("Event")));
+        document.getComponents()
+                .addSchema("Event", event())
+                .addSchema(
+                        EVENTS,
+                        OASFactory.createSchema()
+                                .addType(SchemaType.ARRAY)
+                                .items(OASFactory.createSchema().ref("Event")));
     }
 
     /** The scanner takes an {@code Optional} for a field that may be null. Answers leave such a field out, and have all others. */
     private static void describeAbsence(Schema record, boolean hasAllOthers) {
-        for (Map.Entry<String, Schema> field : List.copyOf(record.getProperties().entrySet())) {
+        for (Map.Entry<String, Schema> field :
+                List.copyOf(record.getProperties().entrySet())) {
             Optional<Schema> present = withoutNull(field.getValue());
             if (present.isPresent()) {
                 record.addProperty(field.getKey(), present.get());
@@ -101,7 +109,9 @@ content.addMediaType(type.replaceFirst(";qs=.*", ""), body);
             return choices.stream().filter(choice -> !allowsNull(choice)).findFirst();
         }
         return allowsNull(field)
-                ? Optional.of(field.type(field.getType().stream().filter(type -> type != SchemaType.NULL).toList()))
+                ? Optional.of(field.type(field.getType().stream()
+                        .filter(type -> type != SchemaType.NULL)
+                        .toList()))
                 : Optional.empty();
     }
 
@@ -124,7 +134,9 @@ content.addMediaType(type.replaceFirst(";qs=.*", ""), body);
                 .description(json.path("description").textValue());
         json.path("enum").forEach(word -> schema.addEnumeration(word.asText()));
         json.path("required").forEach(name -> schema.addRequired(name.asText()));
-        json.path("properties").properties().forEach(field -> schema.addProperty(field.getKey(), converted(field.getValue())));
+        json.path("properties")
+                .properties()
+                .forEach(field -> schema.addProperty(field.getKey(), converted(field.getValue())));
         return schema;
     }
 }

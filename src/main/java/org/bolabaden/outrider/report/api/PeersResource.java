@@ -1,8 +1,5 @@
 package org.bolabaden.outrider.report.api;
 
-import org.eclipse.microprofile.openapi.annotations.media.Schema;
-import org.eclipse.microprofile.openapi.annotations.media.Content;
-import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 import io.smallrye.common.annotation.Blocking;
 import io.vertx.core.http.HttpServerRequest;
 import jakarta.ws.rs.GET;
@@ -31,6 +28,9 @@ import org.bolabaden.outrider.fleet.peers.PeerExchange;
 import org.bolabaden.outrider.fleet.peers.proof.AnswerProof;
 import org.bolabaden.outrider.report.stages.Stages;
 import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.media.Content;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 import org.jspecify.annotations.Nullable;
 
@@ -73,10 +73,15 @@ public class PeersResource {
     @Operation(
             summary = "What this node tells its peers: drains, what it sees down, its registry; for those who know the"
                     + " token of peers.token_file, where one is set")
-    @APIResponse(responseCode = "200", description = "The report", content = @Content(schema = @Schema(implementation = NodeReportJson.class)))
+    @APIResponse(
+            responseCode = "200",
+            description = "The report",
+            content = @Content(schema = @Schema(implementation = NodeReportJson.class)))
     @APIResponse(responseCode = "304", description = "The report has the tag in If-None-Match")
     @APIResponse(responseCode = "404", description = "This node does not reach the node that is asked for")
-    @APIResponse(responseCode = "503", description = "This node has lost its state, and has not read its containers yet")
+    @APIResponse(
+            responseCode = "503",
+            description = "This node has lost its state, and has not read its containers yet")
     public Response local(
             @Context HttpServerRequest request, @HeaderParam(HttpHeaders.IF_NONE_MATCH) @Nullable String known) {
         PeerAuthentication.Visitor visitor = authentication.admit(request);

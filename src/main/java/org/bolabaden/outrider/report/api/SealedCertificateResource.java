@@ -1,6 +1,5 @@
 package org.bolabaden.outrider.report.api;
 
-import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 import io.smallrye.common.annotation.Blocking;
 import io.vertx.core.http.HttpServerRequest;
 import jakarta.ws.rs.BadRequestException;
@@ -20,6 +19,7 @@ import org.bolabaden.outrider.fleet.peers.proof.PeerKey;
 import org.bolabaden.outrider.fleet.peers.proof.Seal;
 import org.bolabaden.outrider.report.stages.Stages;
 import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 
 /** Hands a certificate and its key to a peer, sealed. No other route returns a private key. */

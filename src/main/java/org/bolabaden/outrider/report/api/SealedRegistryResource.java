@@ -1,6 +1,5 @@
 package org.bolabaden.outrider.report.api;
 
-import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 import io.smallrye.common.annotation.Blocking;
 import io.vertx.core.http.HttpServerRequest;
 import jakarta.ws.rs.BadRequestException;
@@ -18,6 +17,7 @@ import org.bolabaden.outrider.fleet.peers.proof.PeerKey;
 import org.bolabaden.outrider.fleet.peers.proof.Seal;
 import org.bolabaden.outrider.report.stages.Stages;
 import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 
 /** Hands the files of the registry to a peer. They are sealed, because they may have the hashes of passwords. */

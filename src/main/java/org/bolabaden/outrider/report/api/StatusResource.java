@@ -1,6 +1,5 @@
 package org.bolabaden.outrider.report.api;
 
-import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 import com.fasterxml.jackson.databind.PropertyNamingStrategies;
 import io.quarkus.runtime.annotations.RegisterForReflection;
 import jakarta.ws.rs.GET;
@@ -15,6 +14,7 @@ import org.bolabaden.outrider.health.sentinel.MinReplicas;
 import org.bolabaden.outrider.health.verdicts.Isolation;
 import org.bolabaden.outrider.plan.Proxies;
 import org.bolabaden.outrider.report.stages.Stages;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 
 /** The read-only API routes for what this sidecar knows and has decided. */

@@ -8,6 +8,7 @@ import org.junit.jupiter.api.io.TempDir;
 class StoredMembersTest {
     @Test
     void theMembersAndRemovalsOfTheReleasesAreWrittenBackUnchanged(@TempDir Path scratch) throws Exception {
-        StoredFiles.assertReleasedAreWrittenBack("members.json", scratch, (from, to) -> new RosterFile(to).write(new RosterFile(from).read()));
+        StoredFiles.assertReleasedAreWrittenBack(
+                "members.json", scratch, (from, to) -> new RosterFile(to).write(new RosterFile(from).read()));
     }
 }

@@ -25,7 +25,8 @@ import org.junit.jupiter.api.Test;
 /** The OpenAPI document describes each record as Jackson writes it, also the fields that no test's answer happens to have. */
 @Tag("slow")
 class OpenApiTypesTest {
-    private final ObjectMapper jackson = new ObjectMapper().setPropertyNamingStrategy(PropertyNamingStrategies.SNAKE_CASE);
+    private final ObjectMapper jackson =
+            new ObjectMapper().setPropertyNamingStrategy(PropertyNamingStrategies.SNAKE_CASE);
     private final JsonNode document = jackson.readTree(getClass().getResourceAsStream("/openapi/openapi.json"));
 
     OpenApiTypesTest() throws IOException {}
@@ -34,10 +35,13 @@ class OpenApiTypesTest {
     void everyRecordThatARouteReturnsHasItsNamesTypesAndWords() throws ClassNotFoundException {
         String home = getClass().getPackageName();
         int routes = 0;
-        for (String file : new File("src/main/java", home.replace('.', '/')).list((_, name) -> name.endsWith("Resource.java"))) {
-            for (Method method : Class.forName(home + "." + file.replace(".java", "")).getMethods()) {
+        for (String file :
+                new File("src/main/java", home.replace('.', '/')).list((_, name) -> name.endsWith("Resource.java"))) {
+            for (Method method :
+                    Class.forName(home + "." + file.replace(".java", "")).getMethods()) {
                 if (method.getReturnType().isRecord() || method.getReturnType() == List.class) {
-                    assertDescribes(method.getName(), answerOf(method), jackson.constructType(method.getGenericReturnType()));
+                    assertDescribes(
+                            method.getName(), answerOf(method), jackson.constructType(method.getGenericReturnType()));
                     routes++;
                 }
             }
@@ -57,27 +61,43 @@ class OpenApiTypesTest {
                 .orElseThrow()
                 .value();
         String path = method.getDeclaringClass().getAnnotation(Path.class).value()
-                + Optional.ofNullable(method.getAnnotation(Path.class)).map(Path::value).orElse("");
+                + Optional.ofNullable(method.getAnnotation(Path.class))
+                        .map(Path::value)
+                        .orElse("");
         return answerOf(verb.toLowerCase(Locale.ROOT), path.replaceAll(":[^}]*", ""));
     }
 
     private JsonNode answerOf(String verb, String path) {
-        return document.path("paths").path(path).path(verb).path("responses").findPath("application/json").path("schema");
+        return document.path("paths")
+                .path(path)
+                .path(verb)
+                .path("responses")
+                .findPath("application/json")
+                .path("schema");
     }
 
     private void assertDescribes(String place, JsonNode written, JavaType type) {
-        JsonNode schema = written.has("$ref") ? document.at(written.path("$ref").asText().substring(1)) : written;
+        JsonNode schema =
+                written.has("$ref") ? document.at(written.path("$ref").asText().substring(1)) : written;
         if (type.hasRawClass(Optional.class)) {
             assertDescribes(place, schema, type.containedType(0));
             return;
         }
         assertThat(schema.path("type").asText()).as(place).isEqualTo(jsonType(type));
         if (type.isContainerType()) {
-            assertDescribes(place + "[]", schema.path(type.isMapLikeType() ? "additionalProperties" : "items"), type.getContentType());
+            assertDescribes(
+                    place + "[]",
+                    schema.path(type.isMapLikeType() ? "additionalProperties" : "items"),
+                    type.getContentType());
         } else if (type.isEnumType()) {
-            assertThat(schema.path("enum")).as(place).isEqualTo(jackson.valueToTree(type.getRawClass().getEnumConstants()));
+            assertThat(schema.path("enum"))
+                    .as(place)
+                    .isEqualTo(jackson.valueToTree(type.getRawClass().getEnumConstants()));
         } else if (type.isRecordType()) {
-            assertDescribesFields(place, schema, jackson.getSerializationConfig().introspect(type).findProperties());
+            assertDescribesFields(
+                    place,
+                    schema,
+                    jackson.getSerializationConfig().introspect(type).findProperties());
         }
     }
 
@@ -86,9 +106,14 @@ class OpenApiTypesTest {
                 .as(place)
                 .containsExactlyInAnyOrderElementsOf(schema.path("properties")::fieldNames);
         for (BeanPropertyDefinition field : fields) {
-            assertDescribes(place + "." + field.getName(), schema.path("properties").path(field.getName()), field.getPrimaryType());
+            assertDescribes(
+                    place + "." + field.getName(),
+                    schema.path("properties").path(field.getName()),
+                    field.getPrimaryType());
             if (mayBeLeftOut(field)) {
-                assertThat(schema.path("required").valueStream().map(JsonNode::asText)).as(place).doesNotContain(field.getName());
+                assertThat(schema.path("required").valueStream().map(JsonNode::asText))
+                        .as(place)
+                        .doesNotContain(field.getName());
             }
         }
     }
