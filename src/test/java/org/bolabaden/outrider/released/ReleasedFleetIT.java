@@ -88,11 +88,10 @@ class ReleasedFleetIT {
     void theCertificatesTheAccountAndTheOrdersWithTheirFailuresAreKept() {
         for (UpgradedNode node : List.of(birch, douglas)) {
             eventually(() -> assertKept(
-                    node.report(),
-                    node.recorded("report"),
-                    "/certificates/held",
-                    "/certificates/orders/thumbprint",
-                    "/certificates/orders/history"));
+                    node.report(), node.recorded("report"), "/certificates/held", "/certificates/orders/thumbprint"));
+            // An order may have ended between the release's last report and its stop.
+            Path orders = node.recordedFile("state/certificates/orders/orders.json");
+            eventually(() -> assertKept(node.report().at("/certificates/orders"), Released.json(orders), "/history"));
             assertThat(node.get("certificates").toString()).contains("the authority refused");
         }
     }
