@@ -49,6 +49,9 @@ class SocketMistakesIT {
             restartWith("stats socket " + socket + " mode 600 level " + level);
             String next = awaitCause("below level admin", "has level " + level);
             assertThat(next).contains("mode 600");
+            assertThat(sidecar.get("/api/v1/status").json().at("/haproxy/steered"))
+                    .isEmpty();
+            assertThat(Artefact.runIn(directory, "drain", "shop").err()).contains("cannot use HAProxy's socket");
             writeTheLineOf(next);
         }
 

@@ -100,6 +100,11 @@ public final class HaproxyStage implements Stage, CauseSource {
         return applier.isSilent();
     }
 
+    /** Returns true if HAProxy does not answer, or its socket refuses every change. */
+    public boolean takesNoCommands() {
+        return isSilent() || applier.socketFault().isPresent();
+    }
+
     /** Returns why HAProxy counts as dead; empty if it answers, or if a mistake of its socket hides its state. */
     public Optional<String> death() {
         Optional<SocketFault> fault = applier.socketFault();
@@ -119,7 +124,8 @@ public final class HaproxyStage implements Stage, CauseSource {
     public List<Cause> causes(Instant now) {
         Optional<Cause> ofSocket =
                 applier.socketFault().filter(this::isMistake).map(fault -> SocketAccess.cause(fault, now));
-        return Stream.concat(ofSocket.stream(), differences(now)).toList();
+        // A socket that refuses changes causes differences whose own remedies would not help.
+        return ofSocket.map(List::of).orElseGet(() -> differences(now).toList());
     }
 
     /** Returns the counter of the clients' requests. */
@@ -149,6 +155,7 @@ public final class HaproxyStage implements Stage, CauseSource {
     /** Returns which services are steered in a hand-written haproxy.cfg. */
     public Steering steering() {
         return applier.comparison()
+                .filter(_ -> applier.socketFault().isEmpty())
                 .map(compared -> Steering.of(compared, unrendered))
                 .orElse(Steering.NONE);
     }

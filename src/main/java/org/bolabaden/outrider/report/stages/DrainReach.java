@@ -34,7 +34,7 @@ record DrainReach(Stages stages) {
                 .filter(covered::contains)
                 .toList();
         boolean cutOff = stages.settings().templates().isEmpty()
-                && stages.haproxy().filter(HaproxyStage::isSilent).isPresent();
+                && stages.haproxy().filter(HaproxyStage::takesNoCommands).isPresent();
         if (unsteered.isEmpty() && !cutOff) {
             return;
         }
