@@ -170,7 +170,7 @@ services:
   prometheus:
     <<: *service
     profiles: [observability]
-    image: docker.io/prom/prometheus:v3.13.7
+    image: docker.io/prom/prometheus:v3.13.5
     network_mode: host
     read_only: true
     user: "65534:65534"
