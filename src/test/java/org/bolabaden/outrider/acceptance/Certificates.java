@@ -36,7 +36,9 @@ class Certificates {
         authority("ours");
         authority("somebody-elses");
         for (Node one : stage.nodes()) {
-            Files.copy(directory.resolve("ours.pem"), one.installed().path(AUTHORITY));
+            Files.copy(
+                    directory.resolve("ours.pem"),
+                    InstallersNode.of(one).installed().path(AUTHORITY));
         }
         vault = node.nginx("vault", """
             listen %d ssl;

@@ -38,7 +38,7 @@ class Chaos {
         System.out.printf("chaos: seed %d, %d minutes%n", seed, minutes);
         stage.node(1).program("dozzle").start();
         stage.distribute(stage.registry(1, 3));
-        stage.awaitUp("node1:" + Node.DOZZLE);
+        stage.awaitUp(stage.node(1).backendAt(Node.DOZZLE));
         List<String> told = new ArrayList<>();
         LostWrites lost = new LostWrites(stage);
 

@@ -22,7 +22,8 @@ class FailureStories {
     /** Everybody but that node holds its site for that. */
     private boolean othersSee(Node node, String verdict) {
         return stage.others(node).stream()
-                .allMatch(other -> stage.verdict(other, node + ":" + Node.SITE).equals(verdict));
+                .allMatch(
+                        other -> stage.verdict(other, node.backendAt(Node.SITE)).equals(verdict));
     }
 
     @Test
@@ -63,8 +64,13 @@ class FailureStories {
                 .happens(() -> {
                     stage.node(1).program("dozzle").start();
                     stage.distribute(stage.registry(3, 1));
-                    stage.awaitUp("node1:" + Node.DOZZLE);
-                    stage.run(stage.node(3), "drain", TestCluster.DOZZLE + "/node3:" + Node.DOZZLE, "--for", "10m");
+                    stage.awaitUp(stage.node(1).backendAt(Node.DOZZLE));
+                    stage.run(
+                            stage.node(3),
+                            "drain",
+                            TestCluster.DOZZLE + "/" + stage.node(3).backendAt(Node.DOZZLE),
+                            "--for",
+                            "10m");
                     stage.awaitServedBy(stage.node(1), TestCluster.DOZZLE);
                     stage.distribute(stage.registry(1));
                     stage.awaitLeftOut(stage.node(3), Node.DOZZLE);
@@ -76,7 +82,7 @@ class FailureStories {
                 .mended(() -> {
                     stage.node(3).program("dozzle").start();
                     stage.distribute(stage.registry(1, 3));
-                    stage.awaitUp("node3:" + Node.DOZZLE);
+                    stage.awaitUp(stage.node(3).backendAt(Node.DOZZLE));
                     stage.distribute(stage.registry(3));
                     stage.awaitLeftOut(stage.node(1), Node.DOZZLE);
                     stage.node(1).program("dozzle").kill();
@@ -94,8 +100,8 @@ class FailureStories {
                     stage.network().deafen(one.name(), two.address());
                     stage.network().deafen(two.name(), one.address());
                 })
-                .settlesWhen(() -> stage.verdict(one, two + ":" + Node.SITE).equals("down")
-                        && stage.verdict(two, one + ":" + Node.SITE).equals("down"))
+                .settlesWhen(() -> stage.verdict(one, two.backendAt(Node.SITE)).equals("down")
+                        && stage.verdict(two, one.backendAt(Node.SITE)).equals("down"))
                 .mended(() -> {
                     stage.network().undeafen(one.name(), two.address());
                     stage.network().undeafen(two.name(), one.address());
@@ -110,7 +116,8 @@ class FailureStories {
 
         new Scenario(stage, "a partition in one direction: node3 does not hear node1")
                 .happens(() -> stage.network().deafen(three.name(), one.address()))
-                .settlesWhen(() -> stage.verdict(three, one + ":" + Node.SITE).equals("down"))
+                .settlesWhen(
+                        () -> stage.verdict(three, one.backendAt(Node.SITE)).equals("down"))
                 .mended(() -> stage.network().undeafen(three.name(), one.address()))
                 // Who asks node1 for Dozzle meets a node that cannot reach the only one that has it.
                 .lostNothingOf(TestCluster.SITE);
@@ -162,7 +169,8 @@ class FailureStories {
                     stage.fill(node);
                     stage.node(2).program("site").kill();
                 })
-                .settlesWhen(() -> stage.verdict(node, "node2:" + Node.SITE).equals("down"))
+                .settlesWhen(() ->
+                        stage.verdict(node, stage.node(2).backendAt(Node.SITE)).equals("down"))
                 .mended(() -> {
                     stage.free(node);
                     stage.node(2).program("site").start();
@@ -173,7 +181,7 @@ class FailureStories {
     @Test
     void theClockOfANodeJumps() throws Exception {
         Node node = stage.node(2);
-        String backend = "node1:" + Node.SITE;
+        String backend = stage.node(1).backendAt(Node.SITE);
 
         new Scenario(stage, "the clock of a node jumps an hour ahead, and back")
                 .happens(() -> stage.jump(node, "+3600"))

@@ -29,7 +29,7 @@ class SanityChecklist {
                     .startsWith("200 ");
             assertThat(stage.get(node, "https", "www." + TestCluster.SITE))
                     .as("by " + node)
-                    .startsWith("200 ");
+                    .startsWith(stage.setUp().statusOfWww() + " ");
         }
         // A node that runs the site serves it from its own backend.
         assertThat(stage.get(stage.node(1), "http", TestCluster.SITE)).endsWith("served by node1");
@@ -54,8 +54,9 @@ class SanityChecklist {
         Outcome outcome = new Scenario(stage, "a container is killed")
                 .happens(container::kill)
                 .settlesWhen(() -> stage.nodes().stream()
-                                .allMatch(node ->
-                                        stage.verdict(node, "node1:8080").equals("down"))
+                                .allMatch(node -> stage.verdict(
+                                                node, stage.node(1).backendAt(Node.SITE))
+                                        .equals("down"))
                         && stage.get(stage.node(1), "http", TestCluster.SITE).endsWith("served by node2"))
                 .mended(container::start);
 
@@ -75,8 +76,8 @@ class SanityChecklist {
                     container.kill();
                 })
                 .settlesWhen(() -> stage.nodes().stream()
-                        .allMatch(node ->
-                                stage.verdict(node, "node2:" + Node.SITE).equals("down")))
+                        .allMatch(node -> stage.verdict(node, stage.node(2).backendAt(Node.SITE))
+                                .equals("down")))
                 .mended(() -> {
                     stage.sync(true);
                     container.start();
@@ -114,7 +115,7 @@ class SanityChecklist {
                     Node next = stage.primary();
                     return next != old
                             && stage.nodes().stream()
-                                    .allMatch(node -> stage.redisServers(node).equals(List.of(next.address())));
+                                    .allMatch(node -> node.redisServers(stage).equals(List.of(next.address())));
                 })
                 .mended(() -> old.program("redis").start());
 

@@ -25,7 +25,7 @@ final class SharedCluster implements ParameterResolver {
 
     private static Built built() {
         try {
-            return new Built(Optional.of(new TestCluster()), Optional.empty());
+            return new Built(Optional.of(new TestCluster(new InstallersSetUp())), Optional.empty());
         } catch (IOException | RuntimeException | AssertionError failed) {
             return new Built(Optional.empty(), Optional.of(failed));
         }

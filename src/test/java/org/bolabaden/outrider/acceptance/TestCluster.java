@@ -16,18 +16,14 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.blackbox.Namespaces;
 import org.bolabaden.outrider.blackbox.Pki;
 import org.bolabaden.outrider.config.distribution.GitRepository;
 import org.bolabaden.outrider.fleet.Fleet;
-import org.bolabaden.outrider.fleet.FleetNode;
-import org.bolabaden.outrider.fleet.InstalledNode;
-import org.bolabaden.outrider.fleet.Installer;
 
 /**
- * Three nodes that the installer has made, the public DNS and the certificate authority on the internet, and the visitors. The site is on node1 and node2,
+ * Three nodes of one {@link SetUp}, the public DNS and the certificate authority on the internet, and the visitors. The site is on node1 and node2,
  * Dozzle on node3, the Redis that begins as the primary on node1. Each test leaves it as it found it.
  */
 final class TestCluster implements Cluster, AutoCloseable {
@@ -56,18 +52,18 @@ final class TestCluster implements Cluster, AutoCloseable {
 
     private final Path directory;
     private final Fleet fleet;
-    private final Installer installer =
-            new Installer().with("--domain=" + SITE, "--profiles=edge redis", "--set=REGISTRY=own");
+    private final SetUp setUp;
     private final PublicDns dns;
     private final Authority authority;
     private final List<Node> nodes = new ArrayList<>();
     private final Traffic traffic;
-    private final Report report = new Report("acceptance");
+    private final Report report;
     private final RequestLog ledger = new RequestLog(this);
     private final GitRepository registry;
-    private final String seededRegistry;
 
-    TestCluster() throws IOException {
+    TestCluster(SetUp setUp) throws IOException {
+        this.setUp = setUp;
+        report = new Report(setUp.name());
         requirePrograms();
         directory = Files.createTempDirectory("stage");
         registry = new GitRepository(directory);
@@ -76,11 +72,10 @@ final class TestCluster implements Cluster, AutoCloseable {
             network().host("internet", 53).host("user", 99);
             dns = new PublicDns(network(), "internet", directory, Map.of(SITE, ""));
             authority = new Authority(network(), "internet", directory, VALIDITY);
-            fleet.install(installer.ordering(authority.roots()));
-            seededRegistry = Files.readString(fleet.node(1).installed().path(InstalledNode.ETC + "/services.yaml"));
+            nodes.addAll(setUp.install(fleet, REPOSITORY, dns, authority));
             start();
             traffic = new Traffic(
-                    network(), "user", directory, authority.root(), Visits.ofTheSites(installer.redisPassword()));
+                    network(), "user", directory, authority.root(), Visits.ofTheSites(setUp.redisPassword()));
             awaitWell();
         } catch (IOException | RuntimeException | AssertionError failed) {
             release();
@@ -101,7 +96,7 @@ final class TestCluster implements Cluster, AutoCloseable {
 
     private void release() {
         fleet.close();
-        nodes.forEach(Node::releaseDisks);
+        nodes.forEach(Node::release);
     }
 
     private void start() throws IOException {
@@ -114,40 +109,21 @@ final class TestCluster implements Cluster, AutoCloseable {
                         "daemon",
                         "--export-all",
                         "--base-path=" + directory);
-        for (FleetNode host : fleet.nodes()) {
-            Node node = new Node(host);
-            nodes.add(node);
-            node.configure(REPOSITORY, dns);
-            node.mountDisks();
-            node.program(nodes.size() == NODES ? "dozzle" : "site").start();
-        }
-        node(2).fakeClock();
-        fleet.start();
+        nodes.forEach(
+                node -> node.program(node == node(NODES) ? "dozzle" : "site").start());
+        setUp.start(fleet);
         // The visitors take the nodes' addresses from DNS, and a node enters DNS when it has a certificate.
         await("all nodes in DNS; see " + directory)
                 .atMost(PATIENCE)
                 .until(() -> nodes.stream().allMatch(node -> dns.hasAdded(SITE, node.address())));
     }
 
-    /** The registry that the installer has begun, with the site, and with Dozzle on these nodes. Both also serve plain HTTP. */
+    SetUp setUp() {
+        return setUp;
+    }
+
     String registry(int... dozzle) {
-        return seededRegistry
-                + """
-            http:
-              bolabaden.org:
-                aliases: [www.bolabaden.org]
-                https: {required: false}
-                check: {path: /_healthz, expect: {status: 200, body: ok}}
-                backends:
-                  - {host: node1, port: 8080}
-                  - {host: node2, port: 8080}
-              dozzle.bolabaden.org:
-                https: {required: false}
-                backends:
-            %s
-            """.formatted(IntStream.of(dozzle)
-                        .mapToObj(number -> "      - {host: node" + number + ", port: " + Node.DOZZLE + "}")
-                        .collect(Collectors.joining("\n")));
+        return setUp.registry(dozzle);
     }
 
     /** Pushes this registry, for every node to pull. */
@@ -235,7 +211,7 @@ final class TestCluster implements Cluster, AutoCloseable {
     }
 
     private String wrongOn(Node node) {
-        for (String what : List.of("redis", "sentinel", "haproxy", "traefik")) {
+        for (String what : node.stack()) {
             if (!node.program(what).isRunning()) {
                 return what + " does not run";
             }
@@ -248,7 +224,7 @@ final class TestCluster implements Cluster, AutoCloseable {
             return "its status is " + status;
         }
         String written = output(node.name(), List.of("cat", node.http().toString()));
-        if (!Stream.of(node(1).address() + ":8080", node(2).address() + ":8080", ":9999")
+        if (!Stream.of(node(1).serverAt(Node.SITE), node(2).serverAt(Node.SITE), ":9999")
                 .allMatch(written::contains)) {
             return "Traefik's file misses somebody";
         }
@@ -268,7 +244,7 @@ final class TestCluster implements Cluster, AutoCloseable {
         return "";
     }
 
-    /** Its sentinel sees a primary that is up, two replicas and two other sentinels. */
+    /** Its sentinel sees a primary that is up, all replicas and two other sentinels. */
     private boolean sentinelIsContent(Node node) {
         Map<String, String> seen = new HashMap<>();
         String[] words = redis(node.address(), Node.SENTINEL, "SENTINEL", "MASTER", "redis-main")
@@ -276,17 +252,19 @@ final class TestCluster implements Cluster, AutoCloseable {
         for (int i = 0; i + 1 < words.length; i += 2) {
             seen.put(words[i], words[i + 1]);
         }
+        long replicas =
+                nodes.stream().filter(one -> one.stack().contains("redis")).count() - 1;
         return "master".equals(seen.get("flags"))
-                && "2".equals(seen.get("num-slaves"))
+                && Long.toString(replicas).equals(seen.get("num-slaves"))
                 && "2".equals(seen.get("num-other-sentinels"))
-                && redis(seen.get("ip"), Node.REDIS, "INFO", "replication").contains("connected_slaves:2");
+                && redis(seen.get("ip"), Node.REDIS, "INFO", "replication").contains("connected_slaves:" + replicas);
     }
 
     /** Runs redis-cli on the visitors' host against a Redis or a Sentinel, and returns its output. */
     String redis(String address, int port, String... words) {
         List<String> command = new ArrayList<>(List.of("redis-cli", "-h", address, "-p", "" + port));
-        if (port == Node.REDIS) {
-            command.addAll(0, List.of("env", "REDISCLI_AUTH=" + installer.redisPassword()));
+        if (port == Node.REDIS && !setUp.redisPassword().isEmpty()) {
+            command.addAll(0, List.of("env", "REDISCLI_AUTH=" + setUp.redisPassword()));
         }
         command.addAll(List.of(words));
         return output("user", command);
@@ -358,7 +336,7 @@ final class TestCluster implements Cluster, AutoCloseable {
 
     /** Waits until no Traefik sends requests to that backend any more. */
     void awaitLeftOut(Node node, int port) {
-        String there = node.address() + ":" + port;
+        String there = node.serverAt(port);
         await().atMost(PATIENCE)
                 .until(() -> nodes.stream()
                         .noneMatch(other -> output(
@@ -379,7 +357,7 @@ final class TestCluster implements Cluster, AutoCloseable {
 
     /** Fills the disks that hold the sidecar's state and the proxies' files. */
     void fill(Node node) {
-        for (Path disk : node.disks()) {
+        for (Path disk : InstallersNode.of(node).disks()) {
             assertThat(output(
                             node.name(),
                             List.of(
@@ -394,14 +372,15 @@ final class TestCluster implements Cluster, AutoCloseable {
     }
 
     void free(Node node) {
-        node.disks()
+        InstallersNode.of(node)
+                .disks()
                 .forEach(disk -> output(
                         node.name(), List.of("rm", disk.resolve("ballast").toString())));
     }
 
     /** Sets how far the clock of the node's sidecar is off, in seconds. */
     void jump(Node node, String seconds) throws IOException {
-        Files.writeString(node.clock(), seconds + "\n");
+        Files.writeString(InstallersNode.of(node).clock(), seconds + "\n");
     }
 
     /** When the node's sidecar checked that backend last, by its own clock. */
@@ -424,25 +403,6 @@ final class TestCluster implements Cluster, AutoCloseable {
                         "-c",
                         "openssl s_client -connect " + node.address() + ":443 -servername " + SITE
                                 + " </dev/null 2>/dev/null | openssl x509 -noout -serial"));
-    }
-
-    /** The servers of redis-main that take sessions, as the HAProxy of that node tells. */
-    List<String> redisServers(Node node) {
-        return output(
-                        node.name(),
-                        List.of(
-                                "sh",
-                                "-c",
-                                "echo 'show servers state redis-main' | socat - UNIX-CONNECT:" + node.socket()))
-                .lines()
-                .map(line -> line.split(" "))
-                // Up, and in no kind of maintenance or drain.
-                .filter(columns -> columns.length > 8
-                        && columns[1].equals("redis-main")
-                        && columns[5].equals("2")
-                        && (Integer.parseInt(columns[6]) & (1 | 2 | 8 | 16 | 32)) == 0)
-                .map(columns -> columns[4])
-                .toList();
     }
 
     /** Returns the backend's status on that node, such as {@code up}; empty if the sidecar reports none. */
