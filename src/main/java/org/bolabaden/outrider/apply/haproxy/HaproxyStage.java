@@ -154,8 +154,10 @@ public final class HaproxyStage implements Stage, CauseSource {
 
     /** Returns which services are steered in a hand-written haproxy.cfg. */
     public Steering steering() {
+        if (applier.socketFault().isPresent()) {
+            return Steering.NONE;
+        }
         return applier.comparison()
-                .filter(_ -> applier.socketFault().isEmpty())
                 .map(compared -> Steering.of(compared, unrendered))
                 .orElse(Steering.NONE);
     }
