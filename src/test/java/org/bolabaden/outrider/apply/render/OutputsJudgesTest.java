@@ -15,10 +15,12 @@ import org.bolabaden.outrider.apply.render.model.TestModels;
 import org.bolabaden.outrider.config.registry.NodeSettings.Template;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The user's own validate commands, when they take their time. */
+@Tag("slow")
 class OutputsJudgesTest {
     @TempDir
     Path directory;

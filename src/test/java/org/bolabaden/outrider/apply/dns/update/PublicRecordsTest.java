@@ -33,11 +33,13 @@ import org.bolabaden.outrider.config.registry.NodeName;
 import org.bolabaden.outrider.support.observe.Event;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
 @Execution(ExecutionMode.CONCURRENT)
+@Tag("slow")
 class PublicRecordsTest {
     private static final String NAME = "www.example.org";
     private static final Duration PATIENCE = Duration.ofSeconds(30);
