@@ -1,5 +1,6 @@
 package org.bolabaden.outrider.report.api;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -46,7 +47,7 @@ final class PageJson {
             StatusJson.RegistryStatus registry,
             StatusJson.HaproxyStatus haproxy,
             List<StatusJson.Output> outputs,
-            Optional<Isolation> isolation,
+            @JsonProperty("isolation") Optional<Isolation> isolation,
             List<String> nodes,
             List<Row> services,
             OverviewJson overview,

@@ -1,5 +1,6 @@
 package org.bolabaden.outrider.report.api;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.quarkus.runtime.annotations.RegisterForReflection;
 import java.time.Instant;
 import java.util.List;
@@ -43,7 +44,7 @@ public final class PeerJson {
             Optional<String> version,
             Optional<String> registry,
             Optional<Boolean> inStep,
-            Optional<String> isolated,
+            @JsonProperty("isolated") Optional<String> isolated,
             int drains,
             Map<String, Boolean> sees,
             List<String> notUp,

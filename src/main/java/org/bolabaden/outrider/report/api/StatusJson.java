@@ -1,5 +1,6 @@
 package org.bolabaden.outrider.report.api;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.quarkus.runtime.annotations.RegisterForReflection;
 import java.time.Instant;
 import java.util.Collection;
@@ -44,7 +45,7 @@ public final class StatusJson {
             Counts services,
             Counts backends,
             Optional<Counts> peers,
-            Optional<Isolation> isolation,
+            @JsonProperty("isolation") Optional<Isolation> isolation,
             List<DrainsJson.Drain> drains,
             Optional<DnsJson.Summary> dns,
             Optional<String> discovery,

@@ -3,6 +3,7 @@ package org.bolabaden.outrider.report.api;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -18,6 +19,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.fleet.peers.NodeReportJson;
+import org.bolabaden.outrider.support.json.JsonRecord;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -110,6 +112,14 @@ class OpenApiTypesTest {
                     place + "." + field.getName(),
                     schema.path("properties").path(field.getName()),
                     field.getPrimaryType());
+            boolean byQuarkus =
+                    !JsonRecord.class.isAssignableFrom(field.getGetter().getDeclaringClass());
+            if (byQuarkus && field.getInternalName().matches("(is|get).*")) {
+                // Quarkus takes such an accessor for a getter, and would write "isolation" a second time as "olation".
+                assertThat(field.getGetter().hasAnnotation(JsonProperty.class))
+                        .as(place + "." + field.getName() + " has @JsonProperty")
+                        .isTrue();
+            }
             if (mayBeLeftOut(field)) {
                 assertThat(schema.path("required").valueStream().map(JsonNode::asText))
                         .as(place)
