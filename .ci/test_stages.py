@@ -56,6 +56,12 @@ class SecondTries(unittest.TestCase):
             ],
         )
 
+    def test_an_undescribed_answer_that_a_waiting_test_swallowed_is_one(self):
+        self.assertEqual(
+            printed("mkdir target; echo 'GET / answered 418' >$MISMATCHES; print_second_tries"),
+            ["verify: second try: differs from the OpenAPI document: GET / answered 418"],
+        )
+
     def test_a_run_without_any_says_so(self):
         self.assertEqual(second_tries("[INFO] Tests run: 12\n"), ["verify: no test needed a second try"])
 

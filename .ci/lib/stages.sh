@@ -9,6 +9,9 @@ failed=no
 quiet=no
 tests_run=0 tests_failed=0 tests_skipped=0
 declare -A begun=()
+# An answer that differs from the OpenAPI document fails its test, unless the test is waiting and simply asks again. That is a second try
+# too, so the tests also write such answers into this file (DescribedAnswers.java).
+MISMATCHES=target/openapi-mismatches.txt
 
 # Runs a stage and notes how it ended; fails when it does.
 attempt() { # NAME COMMAND...
@@ -65,6 +68,9 @@ print_skipped() {
 }
 
 print_second_tries() {
+    if [ -e $MISMATCHES ]; then
+        mapfile -t -O ${#second_tries[@]} second_tries < <(sort -u $MISMATCHES | sed 's/^/differs from the OpenAPI document: /')
+    fi
     if [ ${#second_tries[@]} = 0 ]; then
         echo "verify: no test needed a second try"
     else

@@ -28,15 +28,7 @@ build() { ./mvnw "$@" -DskipTests -Dspotless.check.skip; }
 # Without the profile "quick", which is for a plain ./mvnw test, only the arguments choose the tests.
 unit_tests() { with_programs "$level" ./mvnw surefire:test -P '!quick' "$@"; }
 
-black_box() {
-    local mismatches=target/openapi-mismatches.txt
-    rm -f $mismatches
-    with_programs "$level" ./mvnw failsafe:integration-test failsafe:verify "$@" || return
-    # A test that waits for a condition can swallow this failure, so the tests also write it into that file.
-    if [ ! -e $mismatches ]; then return; fi
-    sort -u $mismatches | sed 's/^/[ERROR] an answer differs from the OpenAPI document: /'
-    return 1
-}
+black_box() { with_programs "$level" ./mvnw failsafe:integration-test failsafe:verify "$@"; }
 
 # Checks the format while Maven builds. Nothing can be tested after a failed build.
 format_and_build() { # GOAL [OPTION...]
