@@ -2,7 +2,6 @@ package org.bolabaden.outrider.report.api;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Locale;
@@ -10,6 +9,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import org.bolabaden.outrider.support.json.JsonTrees;
 import org.bolabaden.outrider.support.observe.EventSchema;
 import org.eclipse.microprofile.openapi.OASFactory;
 import org.eclipse.microprofile.openapi.OASFilter;
@@ -122,7 +122,7 @@ public final class OpenApiRules implements OASFilter {
     /** An event has no record, so its fields come from the schema that {@code outrider schema event} prints. */
     private static Schema event() {
         try {
-            return converted(new ObjectMapper().readTree(EventSchema.text()));
+            return converted(JsonTrees.parse(EventSchema.text()));
         } catch (JsonProcessingException invalid) {
             throw new UncheckedIOException(invalid);
         }
