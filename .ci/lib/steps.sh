@@ -25,15 +25,22 @@ set_up() { # LEVEL of .ci/programs
 
 build() { ./mvnw "$@" -DskipTests -Dspotless.check.skip; }
 
+# Packages the JVM build and compiles the tests, unless no source has changed since this function last did so.
+build_if_changed() {
+    if is_current target/.verify-built src .mvn && [ -e target/quarkus-app/quarkus-run.jar ] && [ -d target/test-classes ]; then return; fi
+    touch target/.verify-building
+    build package $NO_ANALYSIS -Dcyclonedx.skip && mv target/.verify-building target/.verify-built
+}
+
 # Without the profile "quick", which is for a plain ./mvnw test, only the arguments choose the tests.
 unit_tests() { with_programs "$level" ./mvnw surefire:test -P '!quick' "$@"; }
 
 black_box() { with_programs "$level" ./mvnw failsafe:integration-test failsafe:verify "$@"; }
 
 # Checks the format while Maven builds. Nothing can be tested after a failed build.
-format_and_build() { # GOAL [OPTION...]
+format_beside() { # COMMAND...
     begin format ./mvnw spotless:check
-    stage build build "$@"
+    stage build "$@"
     stage format await format
     stop_if_failed
 }
