@@ -33,7 +33,11 @@ final class Edge implements AutoCloseable {
 
     private static Path sockets() {
         try {
-            return Files.createTempDirectory("ox");
+            Path directory = Files.createTempDirectory("ox");
+            // Not in close(), since a test may start the same HAProxy again.
+            Runtime.getRuntime()
+                    .addShutdownHook(new Thread(() -> org.assertj.core.util.Files.delete(directory.toFile())));
+            return directory;
         } catch (IOException failed) {
             throw new AssertionError(failed);
         }

@@ -1,13 +1,10 @@
 package org.bolabaden.outrider.support.process;
 
 import java.io.IOException;
+import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
-import java.nio.channels.FileChannel;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
@@ -22,8 +19,9 @@ public final class FreePorts {
 
     private final AtomicInteger given = new AtomicInteger();
     private final int first;
-    // Held until the process ends.
-    private FileChannel share;
+    // A UDP port reserves the range until the process ends. Unlike a lock file, it leaves nothing that blocks another
+    // user.
+    private DatagramSocket share;
 
     private FreePorts() {
         int number = 0;
@@ -38,14 +36,8 @@ public final class FreePorts {
             throw new IllegalStateException("all shares of ports are held by other tests");
         }
         try {
-            Path directory = Files.createDirectories(Path.of(System.getProperty("java.io.tmpdir"), "outrider-ports"));
-            share = FileChannel.open(
-                    directory.resolve("" + number), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
-            if (share.tryLock() != null) {
-                return true;
-            }
-            share.close();
-            return false;
+            share = new DatagramSocket(LEAST - SHARES + number, InetAddress.getLoopbackAddress());
+            return true;
         } catch (IOException somebodyElses) {
             return false;
         }
