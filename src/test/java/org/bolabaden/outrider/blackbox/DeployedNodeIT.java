@@ -114,7 +114,7 @@ class DeployedNodeIT {
         int health = Sidecar.freePort();
         int service = Sidecar.freePort();
         // Long paths do not fit into a socket's name.
-        Path sockets = Files.createTempDirectory("hr");
+        Path sockets = Edge.sockets();
         node.edit(
                 node.etc().resolve("watcher.yaml"),
                 "/var/lib/outrider",

@@ -31,12 +31,12 @@ final class Edge implements AutoCloseable {
         this.files = List.copyOf(files);
     }
 
-    private static Path sockets() {
+    /** Returns a new directory whose path is short enough for a socket. */
+    static Path sockets() {
         try {
             Path directory = Files.createTempDirectory("ox");
             // Not in close(), since a test may start the same HAProxy again.
-            Runtime.getRuntime()
-                    .addShutdownHook(new Thread(() -> org.assertj.core.util.Files.delete(directory.toFile())));
+            Runtime.getRuntime().addShutdownHook(new Thread(() -> Debian.run(30, "rm", "-r", directory.toString())));
             return directory;
         } catch (IOException failed) {
             throw new AssertionError(failed);
