@@ -50,7 +50,7 @@ class ConfigurationIT {
                 "",
             })
     void everyMistakeIsALineWithItsPlaceAndExitCode2(String services) {
-        new Sidecar(directory).services(services);
+        new Sidecar(directory).watcher("").services(services);
 
         for (String command : new String[] {"lint", "run"}) {
             Artefact.Ended ended = Artefact.run(command, "--config", directory.toString());

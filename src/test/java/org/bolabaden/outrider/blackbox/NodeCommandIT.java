@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -12,6 +13,11 @@ import org.junit.jupiter.api.io.TempDir;
 class NodeCommandIT {
     @TempDir
     Path directory;
+
+    @BeforeEach
+    void aStateDirectoryOfItsOwn() throws IOException {
+        write("watcher.yaml", "state_dir: " + directory.resolve("state") + "\n");
+    }
 
     private Path write(String name, String text) throws IOException {
         Files.createDirectories(directory.resolve(name).getParent());
