@@ -46,7 +46,9 @@ import org.bolabaden.outrider.report.notify.send.DeliveryCounts;
 import org.bolabaden.outrider.report.notify.send.MessageSender;
 import org.bolabaden.outrider.report.notify.send.Notifications;
 import org.bolabaden.outrider.report.otlp.OtlpExport;
+import org.bolabaden.outrider.report.overview.LatestOverview;
 import org.bolabaden.outrider.report.stages.OperatorActions;
+import org.bolabaden.outrider.report.stages.OverviewStage;
 import org.bolabaden.outrider.report.stages.Stages;
 import org.bolabaden.outrider.report.stages.TraefikSessions;
 import org.bolabaden.outrider.report.stages.UnrenderedServices;
@@ -86,6 +88,8 @@ class SidecarWiring {
         String node = settings.node().value();
         EventLog events = new EventLog(new EventJson(node), clock, System.out, launch.logLine, file(settings.events()));
         LibraryLog.replaceStandardError(events);
+        LatestOverview published = new LatestOverview();
+        OverviewStage verdict = new OverviewStage(this::stages, published, events);
         // Notifications come first, so that they also report the faults that the start finds.
         Notifications notifications =
                 new Notifications(node, new MessageSender(vertx), clock, events, new DeliveryCounts(meters));
@@ -152,6 +156,7 @@ class SidecarWiring {
                         () -> stages().requests().traffic(),
                         events,
                         clock),
+                verdict,
                 otlp,
                 running::causes,
                 this::series,
@@ -247,7 +252,7 @@ class SidecarWiring {
                         stages.peers()::retryFailedWrite,
                         stages.registry()::retryFailedWrite)));
         all.add(new SecretFileWarnings(context.stateDirectory(), context.events()));
-        all.addAll(List.of(registryWatcher(), stages.history(), Chore.releasePages(context.vertx())));
+        all.addAll(List.of(registryWatcher(), stages.history(), stages.verdict(), Chore.releasePages(context.vertx())));
         all.add(new PublicListener(context.readers(), stages.history(), context.events()));
         return all;
     }

@@ -71,6 +71,8 @@ public final class TraefikMetrics implements MetricsWriter.Source, Stage {
     // The duration of the quickest recent reading, which leaves out the moments in which the machine was busy.
     private long quickest = SHORTEST_PAUSE.toNanos() / SHARE;
     private volatile @Nullable Reading last;
+    private volatile RouterResults results = RouterResults.NONE;
+    private final LastResult<Map<TraefikSeries, ResponseCounts>> ofRouters = new LastResult<>();
 
     /**
      * One reading of Traefik's counters.
@@ -165,6 +167,7 @@ public final class TraefikMetrics implements MetricsWriter.Source, Stage {
     /** Reads a page that differs from the last one. */
     private TraefikCounters read(String page) {
         TraefikRequests requests = TraefikRequests.read(page);
+        results = RouterResults.read(page);
         changedAt = System.nanoTime();
         synchronized (this) {
             growth.see(requests.startMillis(), requests.startMillis() > startMillis, requests.counters());
@@ -233,6 +236,17 @@ public final class TraefikMetrics implements MetricsWriter.Source, Stage {
      */
     public Optional<Map<String, ResponseCounts>> responses() {
         return Optional.ofNullable(last).map(read -> read.counters().responses());
+    }
+
+    /** Returns the statuses of the last reading; the same object until a counter changes. */
+    public RouterResults results() {
+        return results;
+    }
+
+    /** Returns the response counts of each router; empty while the metrics cannot be read. */
+    public Optional<Map<TraefikSeries, ResponseCounts>> routerResponses() {
+        RouterResults now = results;
+        return Optional.ofNullable(last).map(_ -> ofRouters.of(List.of(now), now::ofRouters));
     }
 
     /** Returns true while the metrics can be read. */

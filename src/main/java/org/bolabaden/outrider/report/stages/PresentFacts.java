@@ -124,7 +124,8 @@ final class PresentFacts {
         });
         Map<String, Integer> micros = new HashMap<>();
         plan.services().forEach((name, service) -> micros.put(name.value(), micros(service)));
-        return new HistoryStage.Sample(overview(), name -> micros.getOrDefault(name, 0), unproven, health.size());
+        return new HistoryStage.Sample(
+                stages.overview(), name -> micros.getOrDefault(name, 0), unproven, health.size());
     }
 
     private int micros(ServicePlan service) {

@@ -103,6 +103,7 @@ public record Stages(
         OutlierStage outliers,
         FrontDoorStage frontDoor,
         HistoryStage history,
+        OverviewStage verdict,
         Optional<OtlpExport> otlp,
         CauseSource noted,
         Supplier<List<MetricsWriter.Source>> series,
@@ -189,7 +190,7 @@ public record Stages(
 
     /** Returns the present overview of nodes, services and causes. */
     public Overview overview() {
-        return history.dated(new PresentFacts(this).overview());
+        return verdict.judge();
     }
 
     /** Returns the present state as a sample for the history. */

@@ -1,0 +1,84 @@
+package org.bolabaden.outrider.report.stages;
+
+import java.time.Duration;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
+import org.bolabaden.outrider.config.registry.Stage;
+import org.bolabaden.outrider.report.overview.LatestOverview;
+import org.bolabaden.outrider.report.overview.Overview;
+import org.bolabaden.outrider.support.observe.Event;
+import org.bolabaden.outrider.support.observe.EventLog;
+import org.bolabaden.outrider.support.observe.Worker;
+import org.bolabaden.outrider.support.time.Deadline;
+
+/**
+ * Judges the node and publishes the verdict. It does so after each event, and for each reader, who thus sees the effect of the command that
+ * he has just given. The history is such a reader every few seconds, so this stage's thread sleeps while nothing happens.
+ */
+public final class OverviewStage implements Stage {
+
+    // The plan and the proxies follow an event first.
+    private static final Duration SETTLING = Duration.ofMillis(250);
+    // The thread judges by the clock only if no reader has come for this long, as when the history's disk hangs.
+    private static final Duration OLDEST = Duration.ofSeconds(30);
+    // A stream of events among thousands of backends costs at most this fraction of a core.
+    private static final int SHARE = 50;
+    private static final Duration LONGEST_REST = Duration.ofSeconds(5);
+
+    private final Supplier<Stages> stages;
+    private final LatestOverview published;
+    private final Worker worker;
+    private final AtomicBoolean news = new AtomicBoolean();
+    private volatile Deadline stale = Deadline.after(OLDEST);
+
+    /** Creates the stage, which asks for the other stages only once it has started. */
+    public OverviewStage(Supplier<Stages> stages, LatestOverview published, EventLog events) {
+        this.stages = stages;
+        this.published = published;
+        this.worker = new Worker(
+                "verdict",
+                Duration.ofMinutes(5),
+                OLDEST,
+                Duration.ZERO,
+                this::turn,
+                bug -> events.emit(Event.warn("internal_fault").reason("verdict: " + bug)));
+        events.witness(_ -> judgeSoon());
+    }
+
+    // The worker has no heartbeat, since a verdict that hangs is no reason to restart the process that steers.
+    @Override
+    public void start() {
+        worker.start();
+    }
+
+    /** Has the node judged in a moment. Never blocks. */
+    public void judgeSoon() {
+        if (!news.getAndSet(true)) {
+            worker.wake();
+        }
+    }
+
+    private Duration turn() throws InterruptedException {
+        if (news.get() || stale.hasPassed()) {
+            Thread.sleep(SETTLING);
+            news.set(false);
+            long began = System.nanoTime();
+            judge();
+            TimeUnit.NANOSECONDS.sleep(Math.min(SHARE * (System.nanoTime() - began), LONGEST_REST.toNanos()));
+        }
+        return stale.remaining();
+    }
+
+    /** Judges the present state, and returns the verdict as it is published. */
+    public synchronized Overview judge() {
+        stale = Deadline.after(OLDEST);
+        Stages all = stages.get();
+        return published.publish(all.history().dated(new PresentFacts(all).overview()));
+    }
+
+    @Override
+    public void close() {
+        worker.close();
+    }
+}
