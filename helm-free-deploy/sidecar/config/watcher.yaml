@@ -1,4 +1,7 @@
+# After an edit: docker compose restart outrider
+# Any name for this host. The status page, the log and the metrics show it.
 node: sidecar
+# These are paths inside the containers, where this folder is /etc/bolabaden. Leave them as they are.
 haproxy:
   socket: /run/haproxy/admin.sock
   master_socket: /run/haproxy/master.sock

@@ -26,6 +26,7 @@ class TheSidecarAlone {
     private static final String STATUS = "docker compose exec outrider outrider status";
     // What a kernel and a system leave of 1 GB.
     private static final String MEGABYTES = "800";
+    private static final int WRITES = 60;
 
     private DockerHosts hosts;
     private DockerHost host;
@@ -58,16 +59,17 @@ class TheSidecarAlone {
         shown.getFirst().forEach(looking -> soon().untilAsserted(() -> printsWhatIsShown(looking)));
         assertThat(tries("curl -s http://127.0.0.1:8090/")).startsWith("served by");
         assertThat(tries("curl -s http://127.0.0.1:9180/")).contains("All is well");
-        assertThat(tries("docker compose exec outrider outrider lint"))
+        assertThat(tries(commandIn("config/services.yaml")))
                 .contains("no mistake found")
                 .doesNotContain("warning");
 
         shown.getLast().forEach(this::printsWhatIsShown);
+        String counted = theClientWroteThroughTheFailover();
 
         // HAProxy's own check would find the new primary too, so Outrider's part needs its own evidence.
         awaitScraped("outrider_sentinel_primary{address=~\".*:639[23]\"} == 1");
         awaitScraped("outrider_haproxy_commands_total{result=\"success\"} > 0");
-        awaitOutput("docker compose exec redis1 redis-cli -p 6391 get visits", "2\n");
+        awaitOutput("docker compose exec redis1 redis-cli -p 6391 get visits", counted + "\n");
         awaitOutput(STATUS, "All is well");
         assertThat(host.sh("docker inspect -f '{{.Name}} {{.RestartCount}} {{.State.OOMKilled}}' $(docker ps -aq)")
                         .lines())
@@ -75,6 +77,26 @@ class TheSidecarAlone {
 
         servesTheOwnersServerAtPort80(steps.getLast());
         reloadsAsHaproxysFileSays();
+    }
+
+    /** Returns the last number that the README's client was told. */
+    private String theClientWroteThroughTheFailover() {
+        List<String> answers = soon().until(
+                () -> tries("docker compose exec sentinel1 grep . /tmp/writes").lines().toList(),
+                lines -> lines.size() == WRITES);
+        List<Integer> counts = answers.stream().filter(line -> line.matches("\\d+")).map(Integer::valueOf).toList();
+        System.out.printf("figure: %d of %d writes failed in the failover%n", WRITES - counts.size(), WRITES);
+
+        assertThat(String.join("\n", answers) + "\n")
+                .as("the writes fail for one short time, and none reaches a replica")
+                .matches("(\\d+\n)+((Error|NOREPLICAS).*\n){1,20}(\\d+\n)+");
+        assertThat(counts).as("the new primary has the old one's count").isSorted();
+        return answers.getLast();
+    }
+
+    /** Returns the first command that a comment of the file tells its reader to type. */
+    private String commandIn(String name) throws IOException {
+        return Files.readString(file(name)).replaceFirst("(?s).*?(docker compose [^\n]*).*", "$1");
     }
 
     private void aSmallHost() throws IOException {
@@ -110,8 +132,7 @@ class TheSidecarAlone {
     }
 
     private void reloadsAsHaproxysFileSays() throws IOException {
-        String reload =
-                Files.readAllLines(file("config/haproxy.cfg")).getFirst().replaceFirst(".*: ", "");
+        String reload = commandIn("config/haproxy.cfg");
         edit("config/haproxy.cfg", " level admin", "");
         host.sh(inFolder(reload));
         String remedy = awaitOutput(STATUS, "below level admin");
