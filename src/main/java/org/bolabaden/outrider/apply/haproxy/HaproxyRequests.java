@@ -64,7 +64,7 @@ public final class HaproxyRequests {
 
     /** Reads HAProxy's counters now, if it answered last time. Blocks for a second at most. */
     void read() {
-        if (applier.statistics().isEmpty()) {
+        if (applier.reading().statistics().isEmpty()) {
             return;
         }
         try {
@@ -103,8 +103,8 @@ public final class HaproxyRequests {
 
     /** Returns the services that HAProxy has, each with its growth since the last call; none while it is silent. */
     public synchronized Map<ServiceName, OfService> take() {
-        applier.takeReplaced().ifPresent(this::see);
-        Optional<HaproxyStats> last = applier.statistics();
+        applier.reading().takeReplaced().ifPresent(this::see);
+        Optional<HaproxyStats> last = applier.reading().statistics();
         if (last.isEmpty()) {
             return Map.of();
         }

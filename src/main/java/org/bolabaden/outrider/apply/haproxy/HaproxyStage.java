@@ -97,7 +97,7 @@ public final class HaproxyStage implements Stage, CauseSource {
 
     /** Returns true if HAProxy was asked and does not answer. */
     public boolean isSilent() {
-        return applier.isSilent();
+        return applier.reading().isSilent();
     }
 
     /** Returns true if HAProxy does not answer, or its socket refuses every change. */
@@ -140,7 +140,9 @@ public final class HaproxyStage implements Stage, CauseSource {
 
     /** Returns which backends get new sessions from HAProxy. */
     public Proxies proxies() {
-        return isSilent() && death().isEmpty() ? Proxies.SILENT : applier.proxies(onlyProxy);
+        return isSilent() && death().isEmpty()
+                ? Proxies.SILENT
+                : applier.reading().proxies(onlyProxy);
     }
 
     /**
@@ -171,7 +173,7 @@ public final class HaproxyStage implements Stage, CauseSource {
 
     /** Returns the source of HAProxy's traffic metrics for the plan's services. */
     public MetricsWriter.Source series(Supplier<Plan> plan) {
-        return new TrafficMetrics(applier::statistics, plan, System::nanoTime);
+        return new TrafficMetrics(applier.reading()::statistics, plan, System::nanoTime);
     }
 
     @Override

@@ -79,7 +79,7 @@ public final class PassiveChecks implements Stage {
     }
 
     private void look(long now) throws IOException {
-        Map<String, BackendId> bound = applier.bound();
+        Map<String, BackendId> bound = applier.reading().bound();
         if (bound.isEmpty()) {
             before = Map.of();
             return;
@@ -101,7 +101,7 @@ public final class PassiveChecks implements Stage {
      */
     Optional<Map<BackendId, ResponseCounts>> responses() {
         Map<String, ServerCounters> read = before;
-        Map<String, BackendId> bound = applier.bound();
+        Map<String, BackendId> bound = applier.reading().bound();
         Map<BackendId, ResponseCounts> responses = new HashMap<>();
         read.forEach((server, counters) -> {
             BackendId backend = counters.responses().equals(ResponseCounts.NONE) ? null : bound.get(server);

@@ -3,16 +3,12 @@ package org.bolabaden.outrider.apply.haproxy;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
-import org.bolabaden.outrider.config.registry.BackendId;
 import org.bolabaden.outrider.config.registry.Stage;
 import org.bolabaden.outrider.plan.Plan;
-import org.bolabaden.outrider.plan.Proxies;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
 import org.bolabaden.outrider.support.observe.Trouble;
@@ -26,20 +22,6 @@ import org.jspecify.annotations.Nullable;
  * <p>Stopping it changes no rendered server's state, and leaves the {@link HeldServers} to HAProxy's own checks.
  */
 public final class RuntimeApplier implements Stage {
-    private static final long MILLI = 1_000_000;
-    private static final long PID_CHECK = 250 * MILLI;
-    private static final long FULL_PASS = 2_000 * MILLI;
-    // Reading this many servers takes HAProxy some 50 ms in which it answers no client, so more are read less often.
-    private static final int SERVERS_PER_PAUSE = 5_000;
-    // The pause between readings is bounded, because the metrics drop statistics that are ten seconds old.
-    private static final int MOST_PAUSES = 4;
-    private static final long RETRY = 100 * MILLI;
-    // New plans go before a full reading, which takes milliseconds, but may delay it by at most this long.
-    private static final long LONGEST_DEFERRAL = 250 * MILLI;
-    // The plan is applied again after this time: commands that the old worker accepts within some 10 ms of the reload
-    // signal are lost.
-    private static final long REPLAY = 50 * MILLI;
-    private static final int REPLAYS = 2;
     private static final long NO_WORKER = 0;
     // The thread counts as stuck if one round takes longer. A round can have dozens of exchanges with HAProxy, each of
     // up to a second.
@@ -55,37 +37,25 @@ public final class RuntimeApplier implements Stage {
     private final SocketAccess access;
     private final Trouble unreachable;
     private final Worker worker;
+    private final LastReading reading = new LastReading();
     private final AtomicReference<@Nullable PendingPlan> waiting = new AtomicReference<>();
     private final AtomicBoolean looking = new AtomicBoolean();
     // The worker that a reload waits for; a reading is not repeated for one that follows the plan already.
     private volatile long awaited = NO_WORKER;
-    /** The last reading of HAProxy; null if there was none, or HAProxy is gone. */
-    private volatile @Nullable HaproxyStats read;
-
-    private final AtomicReference<@Nullable HaproxyStats> replaced = new AtomicReference<>();
-
     private volatile @Nullable AppliedPlan proof;
-    private volatile Map<String, BackendId> bound = Map.of();
-    /** The mapping of backends to servers when HAProxy stopped answering; null if it never did. */
-    private volatile @Nullable ServerMapping lost;
-    // False until the first plan has mapped HAProxy's servers to the registry's backends.
-    private volatile boolean compared;
     private volatile long followedBy = NO_WORKER;
     private volatile long delivered;
     private volatile boolean stopped;
     private volatile boolean up;
 
     // Only the applier's thread uses the fields from here on.
-    private ServerMapping mapping = ServerMapping.NONE;
+    private final ReadingSchedule schedule;
     private @Nullable PendingPlan current;
     private boolean met;
     private long outdated;
     private boolean tried;
     private boolean proven;
     private long workerPid = NO_WORKER;
-    private int replaysLeft;
-    private long pidCheckAt;
-    private long fullPassAt;
     private long readAt;
 
     /** Receives HAProxy's state once, when it first answers and before it gets any command. */
@@ -115,6 +85,7 @@ public final class RuntimeApplier implements Stage {
             SinglePrimaryListener primaryListener,
             Ticker ticks) {
         this.ticks = ticks;
+        this.schedule = new ReadingSchedule(ticks);
         this.events = events;
         this.listener = listener;
         this.meeting = meeting;
@@ -125,7 +96,7 @@ public final class RuntimeApplier implements Stage {
         this.worker = new Worker(
                 "haproxy-applier",
                 LONGEST_TURN,
-                Duration.ofNanos(FULL_PASS),
+                Duration.ofNanos(ReadingSchedule.FULL_PASS),
                 LAST_EXCHANGE,
                 () -> {
                     turn();
@@ -150,7 +121,7 @@ public final class RuntimeApplier implements Stage {
 
     /** Returns the last plan with HAProxy's state after it; empty before the first plan, or if HAProxy is gone. */
     Optional<Comparison> comparison() {
-        return read == null ? Optional.empty() : stateSync.comparison();
+        return reading.exists() ? stateSync.comparison() : Optional.empty();
     }
 
     /** Submits the plan to apply; it supersedes any plan that is still waiting. Never blocks. */
@@ -170,7 +141,7 @@ public final class RuntimeApplier implements Stage {
 
     /** Returns HAProxy's state as last read; empty if it was never read, or is gone. */
     public Optional<ActualState> actual() {
-        return statistics().map(HaproxyStats::state);
+        return reading.statistics().map(HaproxyStats::state);
     }
 
     /** Returns the plan that is proven to be in force; empty if the worker or the plan is new, or HAProxy is gone. */
@@ -178,47 +149,12 @@ public final class RuntimeApplier implements Stage {
         return Optional.ofNullable(proof);
     }
 
-    /**
-     * Returns the registry's backend for each mapped server, by {@code backend/server}; empty while HAProxy is silent.
-     */
-    Map<String, BackendId> bound() {
-        return bound;
-    }
-
-    /** Returns HAProxy's last counters, which are at most seconds old; empty if it does not answer. */
-    Optional<HaproxyStats> statistics() {
-        return Optional.ofNullable(read);
-    }
-
-    /** Returns, once, the last counters of a worker that was replaced or has ended. */
-    Optional<HaproxyStats> takeReplaced() {
-        return Optional.ofNullable(replaced.getAndSet(null));
-    }
-
-    private void keepLastReading() {
-        statistics().ifPresent(replaced::set);
-    }
-
-    /**
-     * Returns which backends get new sessions from HAProxy, as it was last read.
-     *
-     * @param alone whether HAProxy is the only proxy for which files are rendered
-     */
-    public Proxies proxies(boolean alone) {
-        HaproxyStats now = read;
-        ServerMapping before = lost;
-        if (now != null && compared) {
-            return new ServedByHaproxy(Optional.of(now.state()), now.binding(), alone);
-        }
-        return now == null && before != null ? new ServedByHaproxy(Optional.empty(), before, alone) : Proxies.SILENT;
+    LastReading reading() {
+        return reading;
     }
 
     Optional<SocketFault> socketFault() {
         return access.fault();
-    }
-
-    boolean isSilent() {
-        return read == null && lost != null;
     }
 
     /** Returns true if this worker was proven to match a plan, even if newer plans exist. */
@@ -248,7 +184,7 @@ public final class RuntimeApplier implements Stage {
 
     /** Wakes the applier's thread, unless HAProxy is silent: then it is not asked before the next retry. */
     private void wake() {
-        if (read != null) {
+        if (reading.exists()) {
             worker.wake();
         }
     }
@@ -267,8 +203,7 @@ public final class RuntimeApplier implements Stage {
 
     /** Returns the nanoseconds until HAProxy must next be polled: for its pid, for its full state, or as a retry. */
     long timeToNextRun() {
-        long from = ticks.nanos();
-        return up ? Math.min(pidCheckAt - from, fullPassAt - from) : RETRY;
+        return up ? schedule.nanosToNext() : ReadingSchedule.RETRY;
     }
 
     /** Returns true if a plan or a reading is waiting. While HAProxy is silent, neither is a reason to retry sooner. */
@@ -284,11 +219,11 @@ public final class RuntimeApplier implements Stage {
             proven = false;
             proof = null;
         }
-        if (next != null && mayWait(now)) {
+        if (next != null && up && !looking.get() && schedule.mayDefer(now)) {
             apply();
-        } else if (isAskedToLook() || !up || now - fullPassAt >= 0) {
+        } else if (isAskedToLook() || !up || schedule.isFullPassDue(now)) {
             fullPass();
-        } else if (now - pidCheckAt >= 0 && anotherWorker()) {
+        } else if (schedule.isPidCheckDue(now) && anotherWorker()) {
             fullPass();
         } else if (next != null) {
             apply();
@@ -303,13 +238,8 @@ public final class RuntimeApplier implements Stage {
         return submission == null || submission.plan().sequence() <= outdated ? null : submission;
     }
 
-    /** Returns true if a full pass that is due may be put off until a new plan has been applied. */
-    private boolean mayWait(long now) {
-        return up && replaysLeft == 0 && !looking.get() && now - fullPassAt < LONGEST_DEFERRAL;
-    }
-
     private boolean anotherWorker() throws IOException {
-        pidCheckAt = ticks.inStep(PID_CHECK) + ticks.nanos();
+        schedule.pidChecked();
         return stateSync.worker().pid() != workerPid;
     }
 
@@ -323,19 +253,14 @@ public final class RuntimeApplier implements Stage {
             current = upToDate(current);
         }
         notice(found.worker());
-        boolean replay = replaysLeft > 0;
-        replaysLeft = Math.max(0, replaysLeft - 1);
-        int pauses = Math.clamp(found.servers().size() / SERVERS_PER_PAUSE, 1, MOST_PAUSES);
-        fullPassAt = (replay ? REPLAY : ticks.inStep(pauses * FULL_PASS)) + ticks.nanos();
-        pidCheckAt = ticks.inStep(PID_CHECK) + ticks.nanos();
+        boolean replay = schedule.isReplaying();
+        schedule.readInFull(found.servers().size());
         if (replay) {
             stateSync.invalidate();
         }
         boolean untouched = apply();
-        if (replay && untouched && ticks.nanos() - began > REPLAYS * REPLAY) {
-            // No command was sent that could be lost, and this pass over many servers has outlasted the replays.
-            replaysLeft = 0;
-            fullPassAt = ticks.inStep(pauses * FULL_PASS) + ticks.nanos();
+        if (replay && untouched) {
+            schedule.replayedWithoutCommands(began);
         }
         found(found.worker());
         access.answered(found.worker());
@@ -348,19 +273,17 @@ public final class RuntimeApplier implements Stage {
         StateSync.Outcome outcome = wanted == null ? null : stateSync.converge(wanted.plan());
         Optional<ActualState> now = stateSync.actual();
         now.map(ActualState::worker).ifPresent(this::notice);
-        read = now.map(state -> new HaproxyStats(state, stateSync.binding(), readAt))
-                .orElse(null);
+        now.ifPresent(state -> reading.update(new HaproxyStats(state, stateSync.binding(), readAt)));
         if (wanted == null || outcome == null) {
             proof = new AppliedPlan(workerPid, 0);
             followedBy = workerPid;
             return false;
         }
         tried = true;
-        compared = true;
-        publish(stateSync.binding());
+        reading.compared(stateSync.binding());
         // Do not count the plan as applied if a command was refused just after a reload. The refusal may have come from
         // the old worker, which lacks the new servers.
-        boolean shown = outcome.proven() && !(outcome.refused() && replaysLeft > 0);
+        boolean shown = outcome.proven() && !(outcome.refused() && schedule.isReplaying());
         proof = shown ? new AppliedPlan(workerPid, wanted.plan().sequence()) : null;
         followedBy = shown ? workerPid : followedBy;
         if (!proven && shown) {
@@ -369,16 +292,6 @@ public final class RuntimeApplier implements Stage {
                     wanted.plan().sequence(), Duration.ofNanos(ticks.nanos() - wanted.causedAt()), outcome.commands());
         }
         return shown && outcome.commands() == 0 && !outcome.refused();
-    }
-
-    private void publish(ServerMapping next) {
-        if (next.equals(mapping) && !bound.isEmpty()) {
-            return;
-        }
-        mapping = next;
-        Map<String, BackendId> inverted = HashMap.newHashMap(next.servers().size());
-        next.servers().forEach((backend, server) -> inverted.put(server.toString(), backend));
-        bound = Map.copyOf(inverted);
     }
 
     /** Detects a new worker, which knows none of the commands that the previous worker got. */
@@ -392,12 +305,11 @@ public final class RuntimeApplier implements Stage {
                 primaryListener.reloaded();
             }
         }
-        keepLastReading();
+        reading.workerEnded();
         workerPid = now.pid();
         proof = null;
         followedBy = NO_WORKER;
-        replaysLeft = REPLAYS;
-        fullPassAt = ticks.nanos() + REPLAY;
+        schedule.workerChanged();
         stateSync.invalidate();
     }
 
@@ -418,10 +330,7 @@ public final class RuntimeApplier implements Stage {
             unreachable.begins(() -> Event.error("haproxy_down").reason(String.valueOf(why.getMessage())));
         }
         stateSync.invalidate();
-        lost = stateSync.binding();
-        keepLastReading();
-        read = null;
-        bound = Map.of();
+        reading.fellSilent(stateSync.binding());
         proof = null;
     }
 

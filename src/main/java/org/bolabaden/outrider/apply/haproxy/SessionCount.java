@@ -34,8 +34,10 @@ public record SessionCount(RuntimeSocket socket, Optional<MasterSocket> master, 
      * @throws IOException when the present worker, the master or an old worker does not answer in time
      */
     public Map<BackendId, Busy> read(Set<BackendId> backends) throws IOException {
-        Map<BackendId, ServerRef> bound =
-                applier.statistics().map(last -> last.binding().servers()).orElse(Map.of());
+        Map<BackendId, ServerRef> bound = applier.reading()
+                .statistics()
+                .map(last -> last.binding().servers())
+                .orElse(Map.of());
         Map<ServerRef, BackendId> wanted = new HashMap<>();
         backends.stream().filter(bound::containsKey).forEach(backend -> wanted.put(bound.get(backend), backend));
         ActualState actual = ActualState.read(socket, wanted.keySet());

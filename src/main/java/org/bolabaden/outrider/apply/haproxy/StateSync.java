@@ -2,26 +2,20 @@ package org.bolabaden.outrider.apply.haproxy;
 
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.bolabaden.outrider.apply.haproxy.Command.AddServer;
-import org.bolabaden.outrider.apply.haproxy.Command.CountSessions;
 import org.bolabaden.outrider.apply.haproxy.Command.HealthUp;
-import org.bolabaden.outrider.apply.haproxy.Command.SetFullWeight;
-import org.bolabaden.outrider.apply.haproxy.Command.SetWeight;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.support.observe.EventSink;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes one HAProxy match a plan: it computes the difference, sends it and reads back, for at most three rounds. It
- * remembers what cannot be read from HAProxy: the mapping, refusals and static algorithms. Confined to the applier's
- * thread.
+ * Makes one HAProxy match a plan: it computes the difference, sends it and reads back, for at most three rounds.
+ * Confined to the applier's thread.
  */
 final class StateSync {
     private static final int ROUNDS = 3;
@@ -38,19 +32,13 @@ final class StateSync {
     private final RemovedServers removed;
     private final SinglePrimaryListener primaryListener;
     private final PrimarySwitchDetector switches = new PrimarySwitchDetector();
-    private final Map<ServerRef, Integer> counted = new HashMap<>();
-    private final Set<String> fixedWeights = new HashSet<>();
     private final ProxyChecks checks = new ProxyChecks();
     private final OwnServerChanges changed;
     private final HeldServers holds = new HeldServers();
-    // The servers whose checks we have paused while they are being removed.
-    private final Set<ServerRef> paused = new HashSet<>();
-    // The backup servers that we added. The table of states does not show them, and statistics are read only at times.
-    private final Set<ServerRef> addedBackups = new HashSet<>();
+    private final CommandSender sender;
+    private final DriftDetector drift;
     private final PlanTranslator translator = new PlanTranslator(checks);
     private @Nullable ActualState actual;
-    private @Nullable Plan proven;
-    private DesiredState asProven = new DesiredState(List.of());
     private long delivered;
     private boolean refused;
     private boolean upgraded;
@@ -74,6 +62,8 @@ final class StateSync {
         this.additions = new ServerAdditions(configuration, events);
         this.removed = new RemovedServers(events);
         this.primaryListener = primaryListener;
+        this.sender = new CommandSender(socket, listener, rejected, additions, holds, this::carriedOut);
+        this.drift = new DriftDetector(rejected, removed, holds);
     }
 
     /** Notes that the previous release kept dead servers in maintenance, so the maintenance found first is ours. */
@@ -123,9 +113,7 @@ final class StateSync {
             changed.inheritAll(now);
             upgraded = false;
         }
-        rejected.retry();
-        additions.retry();
-        addedBackups.clear();
+        sender.readInFull();
         actual = now;
         return now;
     }
@@ -144,7 +132,7 @@ final class StateSync {
      * Forgets that HAProxy matched the plan, so that the next difference is not reported as an outside change (drift).
      */
     void invalidate() {
-        proven = null;
+        drift.forget();
     }
 
     /**
@@ -163,10 +151,10 @@ final class StateSync {
         SinglePrimaryBackends exclusive = SinglePrimaryBackends.of(desired);
         // The session cutter is told before HAProxy, so that it does not cut the server that is about to be offered.
         primaryListener.wanted(exclusive);
-        counted.clear();
+        sender.beginCount();
         Outcome outcome = converge(plan, desired, found);
         ActualState now = actual != null ? actual : found;
-        switches.observe(exclusive, found, now).forEach(move -> primaryListener.switched(move, counted));
+        switches.observe(exclusive, found, now).forEach(move -> primaryListener.switched(move, sender.counted()));
         return outcome;
     }
 
@@ -178,11 +166,14 @@ final class StateSync {
             List<Command> todo = todo(plan, desired, state);
             if (round == 0) {
                 conflicts.observe(desired, state, plan, ticks.nanos());
-                drift(plan, desired, state, todo);
+                report(drift.drifted(plan, desired, state, todo), desired, state);
             }
             if (todo.isEmpty() || round == ROUNDS) {
-                proven = todo.isEmpty() ? plan : null;
-                asProven = desired;
+                if (todo.isEmpty()) {
+                    drift.matched(plan, desired);
+                } else {
+                    drift.forget();
+                }
                 holds.follow(desired, state, changed, ticks.nanos());
                 file.ifPresent(saved -> saved.save(changed.handWritten()));
                 comparison = new Comparison(plan, binding(), desired, state);
@@ -192,7 +183,7 @@ final class StateSync {
                 ticks.rest(SETTLE_NANOS);
             }
             sent += todo.size();
-            send(todo);
+            sender.send(todo, state);
             ActualState before = state;
             state = readBack(before, todo);
             if (!state.servers().keySet().equals(before.servers().keySet())) {
@@ -202,7 +193,7 @@ final class StateSync {
     }
 
     private DesiredState desired(Plan plan, ActualState state) {
-        DesiredState desired = translator.desired(plan, state, addedBackups);
+        DesiredState desired = translator.desired(plan, state, sender.addedBackups());
         warnings.observe(plan, binding(), delivered);
         return desired;
     }
@@ -212,7 +203,7 @@ final class StateSync {
         changed.inherit(desired, state);
         removed.wanted(desired, now);
         ObservedLimits limits = new ObservedLimits(
-                fixedWeights,
+                sender.fixedWeights(),
                 ref -> conflicts.mayOverrule(ref, now),
                 checks::onlyConnect,
                 changed,
@@ -233,120 +224,17 @@ final class StateSync {
         return additions.sparing(absent, todo);
     }
 
-    private void drift(Plan plan, DesiredState desired, ActualState state, List<Command> todo) {
-        if (todo.isEmpty() || !plan.equals(proven)) {
-            return;
-        }
-        Map<ServerRef, DesiredState.Server> before = asProven.byRef();
-        Map<ServerRef, DesiredState.Server> now = desired.byRef();
-        List<Command> drifted = todo.stream()
-                .filter(command -> command.setting()
-                        && !rejected.known(command)
-                        && !follows(command, before.get(command.server()), now.get(command.server())))
-                .filter(command -> !removed.isDrained(command.server()) && !answersACheck(command, state))
-                .toList();
+    private void report(List<Command> drifted, DesiredState desired, ActualState state) {
         if (!drifted.isEmpty()) {
             listener.drift(drifted.size());
             warnings.drift(drifted, desired, state);
         }
     }
 
-    /** Returns true if the command follows from a result of HAProxy's own check, which is no change by hand. */
-    private boolean answersACheck(Command command, ActualState state) {
-        return holds.cannotHold(command.server())
-                || (command instanceof Command.HealthDown
-                        && state.server(command.server())
-                                .filter(server -> server.checkEnabled() || server.agentEnabled())
-                                .isPresent());
-    }
-
-    /**
-     * Returns true if the command sets a weight whose desired value has changed under the same plan, because HAProxy
-     * found other servers up or down. Such a command is not reported as drift.
-     */
-    private static boolean follows(
-            Command command, DesiredState.@Nullable Server before, DesiredState.@Nullable Server now) {
-        return (command instanceof SetWeight || command instanceof SetFullWeight)
-                && before != null
-                && now != null
-                && !before.weight().equals(now.weight());
-    }
-
-    private void send(List<Command> todo) throws IOException {
-        int refused = 0;
-        Set<ServerRef> absent = new HashSet<>();
-        List<Command> additions =
-                todo.stream().filter(command -> command instanceof AddServer).toList();
-        refused += judge(additions, socket.send(additions), absent);
-        List<Command> present = todo.stream()
-                .filter(command -> !(command instanceof AddServer) && !absent.contains(command.server()))
-                .toList();
-        List<Command> rest = this.additions.sparing(absent, present);
-        refused += judge(rest, socket.send(rest), absent);
-        listener.commands(additions.size() + rest.size() - refused, refused);
-    }
-
-    private int judge(List<Command> commands, List<RuntimeReply> replies, Set<ServerRef> absent)
-            throws UnreadableReplyException {
-        int refused = 0;
-        for (int i = 0; i < commands.size(); i++) {
-            RuntimeReply reply = replies.get(i);
-            if (reply.accepted()) {
-                accepted(commands.get(i), reply.text());
-            } else {
-                refused++;
-                refused(commands.get(i), reply.text(), absent);
-            }
-        }
-        return refused;
-    }
-
-    private void accepted(Command command, String text) throws UnreadableReplyException {
-        rejected.accepted(command);
+    private void carriedOut(Command command) {
         changed.accepted(command);
         if (command instanceof HealthUp) {
             conflicts.overruled(command.server(), ticks.nanos());
-        } else if (command instanceof AddServer add && add.backup()) {
-            addedBackups.add(add.server());
-        } else if (command instanceof Command.DisableHealth) {
-            paused.add(command.server());
-        } else if (command instanceof Command.EnableHealth || command instanceof Command.DeleteServer) {
-            paused.remove(command.server());
-        } else if (command instanceof CountSessions) {
-            Map<ServerRef, Integer> sessions = CurrentWorker.count(text);
-            counted.putAll(sessions.isEmpty() ? lastCounted(command.server().backend()) : sessions);
-        }
-    }
-
-    /**
-     * Returns the backend's session counts from the last full reading. They are needed when a frontend has the same
-     * name, since HAProxy then does not report the backend by name.
-     */
-    private Map<ServerRef, Integer> lastCounted(String backend) {
-        Map<ServerRef, Integer> sessions = new HashMap<>();
-        if (actual != null) {
-            actual.serverStats().forEach((server, row) -> {
-                if (server.backend().equals(backend)) {
-                    sessions.put(server, (int) Math.min(row.sessions(), Integer.MAX_VALUE));
-                }
-            });
-        }
-        return sessions;
-    }
-
-    private void refused(Command command, String text, Set<ServerRef> absent) {
-        if (command instanceof SetWeight && text.contains("static LB algorithm")) {
-            // This backend's algorithm accepts only weights of 0 % or 100 %. Remember that for the next attempt.
-            fixedWeights.add(command.server().backend());
-            return;
-        }
-        if (text.contains("tracking server")) {
-            holds.tracks(command.server());
-            return;
-        }
-        rejected.refused(command, text);
-        if (command instanceof AddServer) {
-            absent.add(command.server());
         }
     }
 
@@ -402,17 +290,15 @@ final class StateSync {
     /** Ends the holds and the pauses of checks that nothing would end once Outrider has stopped. */
     void handBack() throws IOException {
         List<Command> todo = new ArrayList<>(holds.handBack());
-        paused.forEach(server -> todo.add(new Command.EnableHealth(server)));
+        todo.addAll(sender.resumptions());
         if (!todo.isEmpty()) {
             socket.send(todo);
         }
     }
 
     private void anotherWorker() {
-        paused.clear();
+        sender.workerChanged();
         holds.forget();
-        rejected.forget();
-        fixedWeights.clear();
-        proven = null;
+        drift.forget();
     }
 }

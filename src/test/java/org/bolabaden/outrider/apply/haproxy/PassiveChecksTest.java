@@ -160,7 +160,7 @@ class PassiveChecksTest {
         watch.start();
         Awaitility.await()
                 .atMost(Duration.ofSeconds(30))
-                .until(() -> !applier.bound().isEmpty());
+                .until(() -> !applier.reading().bound().isEmpty());
     }
 
     private <T extends AutoCloseable> T opened(T one) {

@@ -138,7 +138,7 @@ public final class SimulatedDriver {
 
     /** The registry's backend of each bound server. */
     public Map<String, BackendId> bound() {
-        return applier.bound();
+        return applier.reading().bound();
     }
 
     /** What the plan wants of each of HAProxy's bound servers, in HAProxy's words: {@code ready 100}, {@code maint}. */

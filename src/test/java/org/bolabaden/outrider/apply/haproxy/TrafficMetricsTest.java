@@ -80,7 +80,7 @@ class TrafficMetricsTest {
                         Optional.of(one.getValue()),
                         false))
                 .toList();
-        return written(new TrafficMetrics(applier::statistics, plan::get, System::nanoTime))
+        return written(new TrafficMetrics(applier.reading()::statistics, plan::get, System::nanoTime))
                 + (services.isEmpty() ? "" : written(out -> RequestMetrics.write(out, services)));
     }
 

@@ -82,9 +82,14 @@ class TheSidecarAlone {
     /** Returns the last number that the README's client was told. */
     private String theClientWroteThroughTheFailover() {
         List<String> answers = soon().until(
-                () -> tries("docker compose exec sentinel1 grep . /tmp/writes").lines().toList(),
-                lines -> lines.size() == WRITES);
-        List<Integer> counts = answers.stream().filter(line -> line.matches("\\d+")).map(Integer::valueOf).toList();
+                        () -> tries("docker compose exec sentinel1 grep . /tmp/writes")
+                                .lines()
+                                .toList(),
+                        lines -> lines.size() == WRITES);
+        List<Integer> counts = answers.stream()
+                .filter(line -> line.matches("\\d+"))
+                .map(Integer::valueOf)
+                .toList();
         System.out.printf("figure: %d of %d writes failed in the failover%n", WRITES - counts.size(), WRITES);
 
         assertThat(String.join("\n", answers) + "\n")
