@@ -122,7 +122,7 @@ class ServiceByNameIT {
     @Order(4)
     void aPortThatIsNotPublishedOrIsTakenIsACauseAndHoldsNothingElseUp() {
         WebServer holder = other.serveContainers(new InetSocketAddress(DOCKER, 3306));
-        other.serveContainers(2525);
+        WebServer mailServer = other.serveContainers(2525);
         owner.docker().run(labelled("queue", 5672));
         owner.docker().run(labelled("shop-db", 3306).publishedAt(PUBLISHED));
         fleet.services(
@@ -135,6 +135,17 @@ class ServiceByNameIT {
         awaitAnswer(2222);
 
         holder.close();
+        mailServer.close();
+        // A port that is asked for later shows that the node has decided and rendered since.
+        owner.docker().run(labelled("search", 9200).publishedAt(PUBLISHED));
+        awaitAnswer(9200);
+        assertThat(List.of(answerAt(DOCKER, 3306), answerAt(DOCKER, 2525)))
+                .as("the programs may be restarting")
+                .containsOnly("000");
+        awaitCause("shop-db is not served on this node", "outrider render --force");
+
+        other.outrider().run("render", "--force");
+        awaitAnswer(2525);
         awaitAnswer(3306);
         Reports.eventually(
                 () -> assertThat(Reports.overview(other).toString()).doesNotContain("shop-db is not served"));

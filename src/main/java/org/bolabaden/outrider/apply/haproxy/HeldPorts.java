@@ -1,11 +1,13 @@
 package org.bolabaden.outrider.apply.haproxy;
 
+import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.bolabaden.outrider.apply.render.check.PreviousOutput;
 import org.bolabaden.outrider.apply.render.model.HaproxyModel;
 import org.bolabaden.outrider.apply.render.model.ServiceModel;
@@ -13,13 +15,17 @@ import org.bolabaden.outrider.apply.render.model.TemplateModel;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
+import org.bolabaden.outrider.support.process.SocketOwners;
 
 /**
  * Leaves out the ports of tcp services that another program on this machine holds, so that one blocked service does not
- * keep the others from being served. Each port is tried again at every rendering. Not thread-safe.
+ * keep the others from being served. A port at which a program has listened stays out until a forced
+ * rendering, since that program may only be restarting. The note in the rendered file remembers it. Not thread-safe.
  */
 final class HeldPorts {
     private static final String TEMPLATE = "builtin:haproxy-tcp";
+    private static final String KEPT = "another program holds it";
+    private static final String IN_USE = "it is in use at the moment";
 
     private final HaproxyNetwork network;
     private final EventSink events;
@@ -37,11 +43,17 @@ final class HeldPorts {
         }
         Set<BindAddress> haproxyBinds =
                 Set.copyOf(BindAddress.parse(earlier.file().orElse("")));
+        Set<String> notes = earlier.force() ? Set.of() : notes(earlier);
         BindTrials trials = new BindTrials();
         Map<String, String> held = new TreeMap<>();
         for (ServiceModel service : model.tcp()) {
-            if (service.notBound().isEmpty() && isHeld(service, model.haproxy(), haproxyBinds, trials)) {
-                held.put(service.name(), "another program holds it");
+            if (!service.notBound().isEmpty()) {
+                continue;
+            }
+            if (notes.contains("# Port " + service.port() + " is not bound: " + KEPT + ".")) {
+                held.put(service.name(), KEPT);
+            } else if (isHeld(service, model.haproxy(), haproxyBinds, trials)) {
+                held.put(service.name(), hasListener(service.port()) ? KEPT : IN_USE);
             }
         }
         boolean ours = network.isOurs();
@@ -75,6 +87,26 @@ final class HeldPorts {
                 .anyMatch(fault -> fault.startsWith(BindTrials.HELD));
     }
 
+    private static Set<String> notes(PreviousOutput earlier) {
+        return earlier
+                .file()
+                .or(() -> earlier.kept().get().stream().findFirst())
+                .filter(text -> text.contains(KEPT))
+                .stream()
+                .flatMap(String::lines)
+                .filter(line -> line.contains(KEPT))
+                .collect(Collectors.toSet());
+    }
+
+    /** An outgoing connection can have the port too, and does not come back to it. */
+    private static boolean hasListener(int port) {
+        try {
+            return SocketOwners.read(port).isListening();
+        } catch (IOException untold) {
+            return true;
+        }
+    }
+
     private void tell(TemplateModel model, Map<String, String> held) {
         Map<String, Integer> ports = new TreeMap<>();
         model.tcp().stream()
@@ -82,10 +114,12 @@ final class HeldPorts {
                 .forEach(service -> ports.put(service.name(), service.port()));
         ports.forEach((service, port) -> {
             if (!heldPorts.containsKey(service)) {
-                events.emit(Event.warn("port_not_bound")
-                        .service(service)
-                        .reason(why(port)
-                                + "; stop that, or give the service another port; the other services are served"));
+                events.emit(
+                        Event.warn("port_not_bound")
+                                .service(service)
+                                .reason(
+                                        why(port)
+                                                + "; stop that and run 'outrider render --force', or give the service another port; the other services are served"));
             }
         });
         heldPorts = ports;
@@ -102,8 +136,8 @@ final class HeldPorts {
                         "held_port",
                         held.getKey(),
                         held.getKey() + " is not served on this node",
-                        why(held.getValue()),
-                        "Stop that program and run 'outrider render', or give the service another port.",
+                        why(held.getValue()) + ", and is kept for it while it is stopped",
+                        "Stop that program and run 'outrider render --force', or give the service another port.",
                         now))
                 .toList();
     }

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.Copies;
@@ -25,6 +26,12 @@ public record LabelledRouters(Map<String, Copies> settings, Map<String, Instant>
     public static final LabelledRouters NONE = new LabelledRouters(Map.of(), Map.of());
 
     private static final Duration AFTER_THE_STOP = Duration.ofSeconds(10);
+
+    /** Starts with the settings that an earlier process saved. Docker's first answer replaces them. */
+    public static LabelledRouters restored(Map<String, Copies> saved) {
+        return new LabelledRouters(
+                saved, saved.keySet().stream().collect(Collectors.toMap(name -> name, _ -> Instant.EPOCH)));
+    }
 
     /** Takes the settings of the containers that run now. */
     public LabelledRouters after(Map<String, Copies> running, Instant now) {

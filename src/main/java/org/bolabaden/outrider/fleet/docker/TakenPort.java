@@ -16,10 +16,11 @@ public sealed interface TakenPort {
                     "held_port",
                     service,
                     service + " is not served on this node",
-                    "port " + port + " is held by another program on this node",
+                    "port " + port + " is held by another program on this node, and is kept for it while it is stopped",
                     "'sudo ss -ltnp sport = :" + port
                             + "' names that program. Stop it, or let it listen at an address that"
-                            + " haproxy.tcp_bind does not have. Or give the service another port, before a colon in outrider.tcp.",
+                            + " haproxy.tcp_bind does not have, and then run 'outrider render --force' on this node."
+                            + " Or give the service another port, before a colon in outrider.tcp.",
                     now);
         }
     }

@@ -15,7 +15,6 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.NodeSettings;
-import org.bolabaden.outrider.config.registry.TcpAddresses;
 import org.bolabaden.outrider.config.registry.TraefikVersion;
 import org.bolabaden.outrider.fleet.discovery.TraefikReading;
 import org.bolabaden.outrider.fleet.discovery.hops.ChallengeRelay;
@@ -31,7 +30,6 @@ import org.bolabaden.outrider.fleet.traefik.TraefikApi;
 import org.bolabaden.outrider.fleet.traefik.TraefikPoller;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 import org.bolabaden.outrider.support.observe.EventSink;
-import org.bolabaden.outrider.support.process.SocketOwners;
 
 /** The sources of the {@link FleetFacts}. Each has its own thread, and only replaces its part. */
 final class FactSources implements AutoCloseable {
@@ -42,6 +40,7 @@ final class FactSources implements AutoCloseable {
     private final ChallengeRelay relay;
 
     final RenderedHaproxyFile rendered;
+    final ProgramPorts ports;
     private final Recovery recovery;
     final TraefikPoller poller;
     final DockerStage docker;
@@ -73,6 +72,7 @@ final class FactSources implements AutoCloseable {
         NodeSettings settings = inputs.files().get().settings();
         this.rendered =
                 settings.discovery().isPresent() ? RenderedHaproxyFile.read(settings) : RenderedHaproxyFile.NONE;
+        this.ports = new ProgramPorts(saved.containers());
         this.recovery = new Recovery(settings, saved);
         this.links = new FleetLinks(
                 inputs.files(),
@@ -134,7 +134,7 @@ final class FactSources implements AutoCloseable {
         FleetFacts.OwnNode own = new FleetFacts.OwnNode(
                 traefik,
                 containers,
-                freePorts(memory, peers, containers, files.settings().haproxy().tcpBind()),
+                freePorts(memory, peers, containers, files.settings()),
                 authorities.text(files.settings()),
                 inputs.authoritiesFault().get().isEmpty(),
                 relayPort);
@@ -150,8 +150,8 @@ final class FactSources implements AutoCloseable {
     }
 
     private Set<Integer> freePorts(
-            RoutingMemory memory, PeerFacts peers, Optional<NodeContainers> own, TcpAddresses addresses) {
-        return Stream.of(
+            RoutingMemory memory, PeerFacts peers, Optional<NodeContainers> own, NodeSettings settings) {
+        Set<Integer> wanted = Stream.of(
                         memory.offers.containers().values(),
                         peers.containers().values(),
                         own.map(NodeContainers::offers).stream().toList())
@@ -159,17 +159,15 @@ final class FactSources implements AutoCloseable {
                 .flatMap(List::stream)
                 .map(PublishedService::port)
                 .filter(port -> port > 0 && !memory.ports.contains(port))
-                .distinct()
-                .filter(port -> (recovery.isUnderWay() && rendered.binds(port)) || isFree(port, addresses))
                 .collect(Collectors.toSet());
-    }
-
-    private static boolean isFree(int port, TcpAddresses addresses) {
-        try {
-            return !SocketOwners.read(port).isListening(addresses::overlaps);
-        } catch (IOException untold) {
-            return true;
-        }
+        Set<Integer> free = ports.free(
+                wanted,
+                memory.ports,
+                settings.haproxy().tcpBind(),
+                port -> RenderedHaproxyFile.read(settings).binds(port));
+        return wanted.stream()
+                .filter(port -> free.contains(port) || (recovery.isUnderWay() && rendered.binds(port)))
+                .collect(Collectors.toSet());
     }
 
     /**

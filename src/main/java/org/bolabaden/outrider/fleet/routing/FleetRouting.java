@@ -82,8 +82,7 @@ public final class FleetRouting {
         this.memory = memory;
         this.now = facts.now();
         this.steps = new StepResults(memory.results);
-        this.labels = memory.labels.after(
-                facts.own().docker().map(NodeContainers::routers).orElse(Map.of()), now);
+        this.labels = labels(facts, memory.labels);
         this.files = steps.of(
                 Configuration.class, List.of(facts.files(), labels.settings()), () -> labels.addTo(facts.files()));
         boolean removed = facts.peers().removed();
@@ -104,6 +103,19 @@ public final class FleetRouting {
             return new Routing(facts.files(), planned, OwnReport.NONE, Optional.empty(), memory);
         }
         return new FleetRouting(facts, memory).decide();
+    }
+
+    /** Until Docker has answered, the labels that an earlier process knew count. */
+    private static LabelledRouters labels(FleetFacts facts, LabelledRouters last) {
+        boolean asksDocker = facts.files()
+                .settings()
+                .discovery()
+                .flatMap(DiscoverySettings::docker)
+                .isPresent();
+        return facts.own()
+                .docker()
+                .map(docker -> last.after(docker.routers(), facts.now()))
+                .orElse(asksDocker ? last : LabelledRouters.NONE);
     }
 
     private Routing decide() {

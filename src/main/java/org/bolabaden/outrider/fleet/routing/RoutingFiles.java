@@ -23,6 +23,7 @@ final class RoutingFiles {
     private final StateWriter containers;
     private final StateWriter owners;
     private final StateWriter gone;
+    private final StateWriter labels;
     private SavedRouting written;
 
     /** Reads what an earlier process saved. A file that cannot be read is reported, and counts as empty. */
@@ -35,11 +36,16 @@ final class RoutingFiles {
         this.owners =
                 new StateWriter(events, "after a restart, the names of dead nodes would go back to them for a while");
         this.gone = new StateWriter(events, "after a restart, stopped and forgotten names would not be known");
+        this.labels =
+                new StateWriter(events, "after a restart, Outrider's labels would not be known until Docker answers");
+        Map<NodeName, NodeOffers> lastRoutes = readRoutes(stateDirectory, events);
+        OwnersFile lastOwners = OwnersFile.read(stateDirectory);
         this.written = new SavedRouting(
-                readRoutes(stateDirectory, events),
+                lastRoutes,
                 readContainers(stateDirectory, events),
-                OwnersFile.read(stateDirectory),
-                readGone(stateDirectory, events));
+                lastOwners,
+                readGone(stateDirectory, events),
+                LabelsFile.read(stateDirectory, lastOwners.self().map(lastRoutes::get)));
     }
 
     private static GoneLedger readGone(Path stateDirectory, EventSink events) {
@@ -79,6 +85,9 @@ final class RoutingFiles {
 
     /** Writes each file that has changed, or whose last write failed. */
     void save(SavedRouting next) {
+        if (!next.labels().equals(written.labels()) || labels.isBehind()) {
+            labels.write(() -> LabelsFile.write(stateDirectory, next.labels()));
+        }
         if (!Objects.equals(next.routes(), written.routes()) || routes.isBehind()) {
             routes.write(() -> KnownOffers.in(stateDirectory).write(next.routes()));
         }

@@ -73,7 +73,7 @@ public final class RoutingMemory {
         Optional<NodeOffers> own = Optional.ofNullable(routes.get(members.self()));
         Map<NodeName, List<PublishedService>> containers = saved.containers().services();
         return new RoutingMemory(
-                LabelledRouters.NONE,
+                LabelledRouters.restored(saved.labels()),
                 OwnOffers.restored(own, mark),
                 ClaimAges.restored(own.map(NodeOffers::passed).orElse(PassedOffers.NONE)),
                 new FleetOffers(routes, containers, members.nodes(), Map.of()),

@@ -147,6 +147,11 @@ public final class RoutingStage implements Stage, CauseSource {
         worker.wake();
     }
 
+    /** Lets the next decision give HAProxy the ports that programs of this host have left. */
+    public void releasePorts() {
+        sources.ports.release();
+    }
+
     /** Tells this stage that a peer sent a report. Never blocks. */
     public void heard() {
         worker.wake();

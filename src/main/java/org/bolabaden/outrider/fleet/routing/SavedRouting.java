@@ -4,6 +4,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.bolabaden.outrider.config.registry.Configuration;
+import org.bolabaden.outrider.config.registry.Copies;
 import org.bolabaden.outrider.config.registry.NodeName;
 import org.bolabaden.outrider.fleet.discovery.OwnersFile;
 import org.bolabaden.outrider.fleet.discovery.links.Links;
@@ -19,13 +20,22 @@ import org.bolabaden.outrider.fleet.gone.GoneLedger;
  * @param containers the containers with Outrider's own labels, and the ports that this node gave them
  * @param owners this node's name, the dead nodes, and the pools that were reported
  * @param gone the names that the nodes have lost, and those that were forgotten
+ * @param labels what this node's labels say about copies of Traefik's routers
  */
 public record SavedRouting(
-        Map<NodeName, NodeOffers> routes, KnownContainers containers, OwnersFile owners, GoneLedger gone) {
+        Map<NodeName, NodeOffers> routes,
+        KnownContainers containers,
+        OwnersFile owners,
+        GoneLedger gone,
+        Map<String, Copies> labels) {
 
     /** The state of a node that has saved nothing. */
     public static final SavedRouting NONE = new SavedRouting(
-            Map.of(), KnownContainers.NONE, new OwnersFile(Optional.empty(), Map.of(), Map.of()), GoneLedger.EMPTY);
+            Map.of(),
+            KnownContainers.NONE,
+            new OwnersFile(Optional.empty(), Map.of(), Map.of()),
+            GoneLedger.EMPTY,
+            Map.of());
 
     /** Returns the routes with this node's entry under its present name, so that they keep their age when it is renamed. */
     Map<NodeName, NodeOffers> routesFor(NodeName self) {

@@ -50,6 +50,10 @@ public record OperatorActions(Stages stages, Consumer<Boolean> taking) {
             stages.distribution().lookNow();
             taking.accept(accepted.shrink());
         }
+        if (accepted.overwrite() || accepted.whatIsHeld()) {
+            stages.discovery().releasePorts();
+            stages.discovery().decideNow();
+        }
         List<OutputStatus> now = render(accepted.overwrite());
         if (!accepted.whatIsHeld()) {
             return;

@@ -37,7 +37,7 @@ class HeldPortsTest {
     private final HeldPorts ports = new HeldPorts(new HaproxyNetwork(OptionalLong::empty), events::add);
 
     @Test
-    void theOthersAreServedWithoutItUntilThePortIsFree() throws Exception {
+    void theOthersAreServedWithoutIt() throws Exception {
         int taken;
         int free = FreePorts.next();
         try (ServerSocket other = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
@@ -57,6 +57,19 @@ class HeldPortsTest {
                     .contains("bind 127.0.0.1:" + taken);
         }
         assertThat(rendered(taken, free, "")).contains("bind 127.0.0.1:" + taken);
+    }
+
+    @Test
+    void aProgramThatRestartsKeepsItsPortAlsoOverARestartOfOutrider() throws Exception {
+        int taken = FreePorts.next();
+        int free = FreePorts.next();
+        String text;
+        try (var _ = new ServerSocket(taken, 1, InetAddress.getLoopbackAddress())) {
+            text = rendered(taken, free, "");
+        }
+        HeldPorts restarted = new HeldPorts(new HaproxyNetwork(OptionalLong::empty), events::add);
+
+        assertThat(rendered(restarted, taken, free, text)).isEqualTo(text).doesNotContain("bind 127.0.0.1:" + taken);
     }
 
     @Test

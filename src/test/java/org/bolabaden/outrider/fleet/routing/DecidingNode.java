@@ -76,7 +76,11 @@ final class DecidingNode {
     }
 
     DecidingNode restarted(Routing last, Instant now) {
-        memory = RoutingMemory.of(last.discovered().orElseThrow().saved(), files, NodeMark.random(), now);
+        return restarted(last.discovered().orElseThrow().saved(), now);
+    }
+
+    DecidingNode restarted(SavedRouting saved, Instant now) {
+        memory = RoutingMemory.of(saved, files, NodeMark.random(), now);
         heard.clear();
         return this;
     }

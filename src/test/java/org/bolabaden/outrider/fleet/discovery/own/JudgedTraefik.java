@@ -62,7 +62,7 @@ public final class JudgedTraefik {
         return this;
     }
 
-    TraefikConfig config() {
+    public TraefikConfig config() {
         return Configs.api(String.join("\n", entryPoints.values()), String.join("\n", routers), SERVICES, MIDDLEWARES);
     }
 

@@ -1,0 +1,54 @@
+package org.bolabaden.outrider.fleet.routing;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.fleet.discovery.offers.OfferedRoute;
+import org.bolabaden.outrider.fleet.discovery.offers.Offers;
+import org.bolabaden.outrider.fleet.discovery.own.JudgedTraefik;
+import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Outrider restarts while Docker does not answer. Traefik still has the router of a container that is for this node alone. */
+class LocalWhileDockerIsSilentTest {
+    private static final String PRINTER = """
+            [{"Names": ["/printer"], "State": "running",
+              "Labels": {"outrider.enable": "%s", "traefik.http.routers.printer.rule": "Host(`printer.example.org`)"}}]""";
+    private static final TraefikConfig TRAEFIK = JudgedTraefik.usual()
+            .secure("printer", "Host(`printer.example.org`)", "service: app")
+            .secure("wiki", "Host(`wiki.example.org`)", "service: app")
+            .config();
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void theContainerStaysAtHomeUntilDockerSaysOtherwise(boolean savedByAnEarlierRelease, @TempDir Path directory)
+            throws Exception {
+        DecidingNode node = new DecidingNode(Offers.HERE, directory, Offers.NOW);
+        Routing first =
+                node.lists(PRINTER.formatted(false), Offers.NOW).reads(TRAEFIK).decides(Offers.NOW);
+        new RoutingFiles(directory, _ -> {})
+                .save(first.discovered().orElseThrow().saved());
+        if (savedByAnEarlierRelease) {
+            Files.delete(directory.resolve("labels.json"));
+        }
+        Instant later = Offers.NOW.plusSeconds(86_400);
+
+        node.restarted(new RoutingFiles(directory, _ -> {}).last(), Offers.NOW)
+                .unread()
+                .reads(TRAEFIK);
+
+        assertThat(shared(node.decides(Offers.NOW))).containsExactly("wiki.example.org");
+        assertThat(shared(node.decides(later))).containsExactly("wiki.example.org");
+        assertThat(shared(node.lists(PRINTER.formatted(true), later).decides(later)))
+                .contains("printer.example.org");
+    }
+
+    private static Stream<String> shared(Routing decided) {
+        return decided.report().offers().orElseThrow().routes().stream().map(OfferedRoute::host);
+    }
+}
