@@ -486,3 +486,43 @@ tests:
     promql_expr_test:
       - {expr: 'ALERTS', eval_time: 1m}
       - {expr: 'ALERTS', eval_time: 20m}
+  - name: 'OutriderServiceDown: down under passing checks; without a healthy backend; muted'
+    interval: 30s
+    input_series:
+      - {series: 'outrider_service_down{job="outrider",instance="n1",service="web"}', values: '1x14 stale'}
+      - {series: 'outrider_service_down{job="outrider",instance="n1",service="dead"}', values: '1x14 stale'}
+      - {series: 'outrider_service_healthy_backends{job="outrider",instance="n1",service="dead"}', values: '0x14 1'}
+      - {series: 'outrider_service_down{job="outrider",instance="n1",service="night"}', values: '1x14 stale'}
+      - {series: 'outrider_service_muted{job="outrider",instance="n1",service="night"}', values: '1x20'}
+    promql_expr_test:
+      - {expr: 'ALERTS{alertname="OutriderServiceDown",alertstate="firing"}', eval_time: 30s}
+      - {expr: 'ALERTS{alertname="OutriderServiceDown",alertstate="firing"}', eval_time: 1m, exp_samples: [
+          {labels: 'ALERTS{alertname="OutriderServiceDown",alertstate="firing",job="outrider",severity="critical",service="web"}', value: 1},
+        ]}
+      - {expr: 'ALERTS{alertname="OutriderServiceDown",alertstate="firing"}', eval_time: 8m}
+  - name: 'OutriderSeriousFault: a dead node; the cause of a service that is down; a lesser fault'
+    interval: 30s
+    input_series:
+      - {series: 'outrider_causes{job="outrider",instance="n1",kind="node",level="error",node="n2"}', values: '1x14 stale'}
+      - {series: 'outrider_causes{job="outrider",instance="n1",kind="gone",level="error",service="web"}', values: '1x14 stale'}
+      - {series: 'outrider_service_down{job="outrider",instance="n1",service="web"}', values: '1x14 stale'}
+      - {series: 'outrider_causes{job="outrider",instance="n1",kind="dns",level="warn"}', values: '1x14 stale'}
+    promql_expr_test:
+      - {expr: 'ALERTS{alertname="OutriderSeriousFault",alertstate="firing"}', eval_time: 30s}
+      - {expr: 'ALERTS{alertname="OutriderSeriousFault",alertstate="firing"}', eval_time: 2m, exp_samples: [
+          {labels: 'ALERTS{alertname="OutriderSeriousFault",alertstate="firing",job="outrider",severity="critical",instance="n1",kind="node",level="error",node="n2"}', value: 1},
+        ]}
+      - {expr: 'ALERTS{alertname="OutriderSeriousFault",alertstate="firing"}', eval_time: 8m}
+  - name: 'OutriderFault: a refused label; a short fault; one of a muted service'
+    interval: 30s
+    input_series:
+      - {series: 'outrider_causes{job="outrider",instance="n1",kind="name",level="warn"}', values: '1x14 stale'}
+      - {series: 'outrider_causes{job="outrider",instance="n1",kind="dns",level="warn"}', values: '_x8 1x5 stale'}
+      - {series: 'outrider_causes{job="outrider",instance="n1",kind="backend",level="warn",service="night"}', values: '1x14 stale'}
+      - {series: 'outrider_service_muted{job="outrider",instance="n1",service="night"}', values: '1x20'}
+    promql_expr_test:
+      - {expr: 'ALERTS{alertname="OutriderFault",alertstate="firing"}', eval_time: 30s}
+      - {expr: 'ALERTS{alertname="OutriderFault",alertstate="firing"}', eval_time: 6m, exp_samples: [
+          {labels: 'ALERTS{alertname="OutriderFault",alertstate="firing",job="outrider",severity="warning",instance="n1",kind="name",level="warn"}', value: 1},
+        ]}
+      - {expr: 'ALERTS{alertname="OutriderFault",alertstate="firing"}', eval_time: 8m}

@@ -43,6 +43,43 @@ groups:
             {{ range query (printf "outrider_service_healthy_backends{job=%q, service=%q} == 0" $labels.job $labels.service) | sortByLabel "instance" }}{{ .Labels.instance }} {{ end }}.
           runbook: docs/monitoring.md#outriderservicewithouthealthybackend
 
+      # The next three follow the verdict of `outrider status`, so they cover every cause. The first stays silent where the alert
+      # above fires, so that one outage is one alert.
+      - alert: OutriderServiceDown
+        expr: |
+          count by (job, service) (
+            outrider_service_down == 1 unless on (job, instance, service) (outrider_service_muted == 1)
+          )
+            unless on (job, service) ALERTS{alertname="OutriderServiceWithoutHealthyBackend", alertstate="firing"}
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: '{{ $labels.service }} is down on {{ $value }} node(s).'
+          description: '"outrider explain {{ $labels.service }}" has the cause and the remedy.'
+          runbook: docs/monitoring.md#outriderservicedown
+
+      - alert: OutriderSeriousFault
+        expr: |
+          outrider_causes{level="error"}
+            unless on (job, instance, service) (outrider_service_down == 1 or outrider_service_muted == 1)
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: '{{ $labels.instance }} reports a serious fault: {{ $labels.kind }} {{ $labels.service }} {{ $labels.node }}'
+          description: 'A node is down, or clients fail. "outrider status" on {{ $labels.instance }} has the cause and the remedy.'
+          runbook: docs/monitoring.md#outriderseriousfault
+
+      - alert: OutriderFault
+        expr: |
+          outrider_causes{level="warn"}
+            unless on (job, instance, service) (outrider_service_down == 1 or outrider_service_muted == 1)
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: '{{ $labels.instance }} reports a fault: {{ $labels.kind }} {{ $labels.service }} {{ $labels.node }}'
+          description: '"outrider status" on {{ $labels.instance }} has the cause and the remedy.'
+          runbook: docs/monitoring.md#outriderfault
+
       - alert: OutriderBackendDownEverywhere
         expr: |
           job_service_backend_node:outrider_backend_up:max == 0

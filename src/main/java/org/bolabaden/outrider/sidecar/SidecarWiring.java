@@ -45,6 +45,7 @@ import org.bolabaden.outrider.report.history.HistoryStage;
 import org.bolabaden.outrider.report.notify.send.DeliveryCounts;
 import org.bolabaden.outrider.report.notify.send.MessageSender;
 import org.bolabaden.outrider.report.notify.send.Notifications;
+import org.bolabaden.outrider.report.notify.send.UncleanStop;
 import org.bolabaden.outrider.report.otlp.OtlpExport;
 import org.bolabaden.outrider.report.overview.LatestOverview;
 import org.bolabaden.outrider.report.stages.OperatorActions;
@@ -90,9 +91,10 @@ class SidecarWiring {
         LibraryLog.replaceStandardError(events);
         LatestOverview published = new LatestOverview();
         OverviewStage verdict = new OverviewStage(this::stages, published, events);
+        LatestPlan planned = new LatestPlan();
         // Notifications come first, so that they also report the faults that the start finds.
-        Notifications notifications =
-                new Notifications(node, new MessageSender(vertx), clock, events, new DeliveryCounts(meters));
+        Notifications notifications = new Notifications(
+                node, new MessageSender(vertx), clock, events, new DeliveryCounts(meters), published, planned::plan);
         notifications.follow(settings.receivers());
         running = new RunningStages(this::stages, notifications);
         Optional<OtlpExport> otlp =
@@ -103,7 +105,7 @@ class SidecarWiring {
         ConfigurationStages configuration = ConfigurationStages.of(
                 context, launch, read, new RoutingStage.Followers(running::follow, this::publishSoon, this::checkSoon));
         PlannerThread planner = new PlannerThread(events);
-        LatestPlan planned = new LatestPlan();
+
         checks = CheckStages.of(context, configuration, this::onVerdict);
         FleetStages fleet = FleetStages.of(context, configuration, checks, sentinels, planner::replan);
         ProxyStages proxies =
@@ -163,10 +165,12 @@ class SidecarWiring {
                 running::heartbeats);
         connect();
 
-        prometheus.sample(StageMetrics.sampled(stages, proxies.traefikMetrics(), certificates.orders(), meters));
+        prometheus.sample(
+                StageMetrics.sampled(stages, proxies.traefikMetrics(), certificates.orders(), published, meters));
         StageMetrics.register(stages, checks.engine(), meters);
         series = StageMetrics.series(stages, proxies.traefikMetrics());
         running.addAll(inOrder(context, configuration.poller(), proxies.feedback(), certificates.orders()));
+        running.addAll(List.of(new UncleanStop(settings.stateDir(), notifications::tell)));
     }
 
     private EditionStage editions(

@@ -13,6 +13,8 @@ import org.bolabaden.outrider.fleet.discovery.DiscoveryMetrics;
 import org.bolabaden.outrider.fleet.traefik.TraefikMetrics;
 import org.bolabaden.outrider.health.probe.ProbeEngine;
 import org.bolabaden.outrider.plan.PlanMetrics;
+import org.bolabaden.outrider.report.notify.VerdictMetrics;
+import org.bolabaden.outrider.report.overview.LatestOverview;
 import org.bolabaden.outrider.report.stages.Stages;
 import org.bolabaden.outrider.support.observe.MetricsWriter;
 import org.bolabaden.outrider.support.observe.ProcessMetrics;
@@ -38,13 +40,15 @@ final class StageMetrics {
     }
 
     /** Registers and returns the metrics whose series appear and disappear at run time, such as one for each peer. */
-    static SampledMeters sampled(Stages stages, TraefikMetrics traefik, OrderStage orders, MeterRegistry registry) {
+    static SampledMeters sampled(
+            Stages stages, TraefikMetrics traefik, OrderStage orders, LatestOverview verdict, MeterRegistry registry) {
         SampledMeters meters = new SampledMeters(registry);
         stages.primaries().metrics().register(meters);
         stages.peers().register(meters, () -> stages.services().files(), stages.sharing());
         stages.events().counts().register(meters);
         traefik.register(meters);
         orders.register(meters);
+        VerdictMetrics.register(verdict, meters);
         stages.edgeCertificates().register(meters);
         stages.outliers().register(meters);
         DiscoveryMetrics.register(stages.discovery()::status, meters);

@@ -368,6 +368,9 @@ class AlertsIT {
         flap();
 
         fired("OutriderServiceWithoutHealthyBackend", "service=\"web\"");
+        fired("OutriderServiceDown", "service=\"pool\"");
+        fired("OutriderSeriousFault", "kind=\"proxy\",node=\"node-b\"");
+        fired("OutriderFault", "instance=\"node-a\",kind=\"registry\"");
         fired("OutriderBackendDownEverywhere", "service=\"web\"");
         fired("OutriderBackendFlapping", "service=\"comes-and-goes\"");
         fired("OutriderServicePanic", "service=\"pool\"");

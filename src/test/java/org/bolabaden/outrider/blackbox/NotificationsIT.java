@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.bolabaden.outrider.health.sentinel.RedisFleet;
 import org.bolabaden.outrider.report.notify.send.ReceivingServer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -97,6 +98,50 @@ class NotificationsIT {
                 .containsPattern(
                         "outrider_notifications_total\\{[^}]*receiver=\"hook\"[^}]*result=\"success\"[^}]*} 2");
         assertThat(sidecar.events().toString() + sidecar.errors()).doesNotContain("sEcReT", "tk-4711");
+    }
+
+    @Test
+    void aPhoneLearnsOfFailingWritesOfADeadSiteAndOfAnUncleanStop() {
+        try (RedisFleet redis =
+                RedisFleet.in(directory).replicas(1).sentinels(1, 1).start()) {
+            sidecar.watcher("""
+                    node: n1
+                    health_checks: {interval: 500ms}
+                    notify: [{name: phone, webhook: {url: "%s"}, min_level: error, group_for: 1s}]
+                    """.formatted(receiver.url("/phone")))
+                    .services("""
+                    http:
+                      site.example.org: {backends: ["%s"]}
+                    tcp:
+                      redis-main: {port: %d, check: {type: redis}, backends: ["127.0.0.1:%d", "127.0.0.1:%d"]}
+                    """.formatted(
+                                    one.endpoint(),
+                                    Sidecar.freePort(),
+                                    redis.redis().getFirst().port(),
+                                    redis.redis().getLast().port()))
+                    .start();
+            awaitTitle("n1: redis-main sends writes to a Redis replica");
+
+            one.kill();
+            awaitTitle("n1: site.example.org is down");
+            assertThat(sidecar.get("/metrics", "text/plain").body())
+                    .contains(
+                            "outrider_service_down{service=\"site.example.org\"} 1",
+                            "outrider_causes{kind=\"replica\",level=\"error\",node=\"\",service=\"redis-main\"} 1");
+            one.start();
+            awaitTitle("n1: site.example.org is back");
+            assertThat(messages()).hasSize(3);
+
+            sidecar.kill();
+            sidecar.start();
+            await().atMost(Sidecar.PATIENCE).until(() -> messages().toString().contains("unclean_stop"));
+        }
+    }
+
+    private void awaitTitle(String beginning) {
+        await().atMost(Sidecar.PATIENCE)
+                .untilAsserted(() -> assertThat(messages())
+                        .anyMatch(message -> message.path("title").asText().startsWith(beginning)));
     }
 
     @Test

@@ -142,15 +142,16 @@ class SituationsIT {
 
         hosts.get(2).kill();
 
-        reader.findsOnTop("down", "1 site is down").reads("#troubles", "shop.example.org is down: no healthy backend");
+        reader.findsOnTop("down", "1 site is down: shop.example.org")
+                .reads("#troubles", "shop.example.org is down: no healthy backend");
         assertThat(outrider("status", "--failed").out())
-                .startsWith("✕ 1 site is down\n")
+                .startsWith("✕ 1 site is down: shop.example.org\n")
                 .contains("HEALTH", "refused", "→ Look at")
                 .doesNotContain("www");
         assertThat(outrider("status", "www.example.org").exit()).isZero();
         assertThat(outrider("status", "shpo").err()).contains("did you mean 'shop.example.org'?");
         new PageReader(chromium.withoutScripts(reader.page().url()).page())
-                .awaits("1 site is down")
+                .awaits("1 site is down: shop.example.org")
                 .reads("#summary li", "shop.example.org is down");
         await().atMost(Sidecar.PATIENCE)
                 .until(() -> !api("incidents?about=shop.example.org").isEmpty());
@@ -161,7 +162,7 @@ class SituationsIT {
         reader.findsOnTop("unknown", "node1 does not answer").reads("#away", "if its host is down, so are they");
         nodes.getFirst().start();
 
-        reader.findsOnTop("down", "1 site is down");
+        reader.findsOnTop("down", "1 site is down: shop.example.org");
         assertThat(api("overview").at("/causes/0/since")).isEqualTo(began);
         assertThat(api("services/shop.example.org").at("/backends/0/since")).isEqualTo(since);
         assertThat(api("events").findValuesAsText("event")).containsSubsequence("backend_down", "stopping", "started");
@@ -195,7 +196,7 @@ class SituationsIT {
         secondNodeDies();
 
         reader.reads("#troubles", "node2 is down: 11 backends, 2 sites affected")
-                .findsOnTop("down", "2 sites are down");
+                .findsOnTop("down", "2 sites are down: docs.example.org and forum.example.org");
         assertThat(reader.page().locator("#troubles li").count()).isOne();
         reader.reads("#incidents", "node2 is down");
         reader.picture("page-phone", ColorScheme.LIGHT, Chromium.PHONE);

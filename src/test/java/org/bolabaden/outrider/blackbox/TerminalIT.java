@@ -152,7 +152,7 @@ class TerminalIT {
         try (OnTerminal brief = new OnTerminal("NO_COLOR=1", "status");
                 OnTerminal all = new OnTerminal("NO_COLOR=1", "status", "--all")) {
             assertThat(brief.allLines())
-                    .startsWith("✕ 1 site is down")
+                    .startsWith("✕ 1 site is down: zz-gone.example.org")
                     .hasSizeLessThan(14)
                     .anyMatch(line -> line.contains("services are well"))
                     .allMatch(line -> line.length() <= 70);

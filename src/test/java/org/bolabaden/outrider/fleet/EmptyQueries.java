@@ -24,6 +24,8 @@ final class EmptyQueries {
 
     /** The metrics that alerts read. */
     static final Map<String, String> METRICS = Map.ofEntries(
+            entry("outrider_causes", "nothing has to be wrong"),
+            entry("outrider_service_down", "no site has to be down"),
             entry("outrider_backend_ejected", "no twin fails its visitors"),
             entry("outrider_service_failing", "a site counts as failing only after some seconds of errors"),
             entry("outrider_notifications_total", NO_RECEIVER),

@@ -124,7 +124,7 @@ class FrontDoorIT {
         node.label("tls", "tls: {certificates: [{certFile: %s, keyFile: %s}]}".formatted(old.certificate(), old.key()));
 
         awaitCause("shop.example.org has an expired certificate", "Traefik shows ended at 2024-02-01", "Renew");
-        assertThat(Reports.headline(node)).isEqualTo("1 site is down");
+        assertThat(Reports.headline(node)).isEqualTo("1 site is down: shop.example.org");
         assertThat(APPLICATION.requests()).isEqualTo(requests);
     }
 

@@ -113,7 +113,7 @@ class GoneSitesIT {
 
         for (FleetNode node : List.of(owner, other)) {
             eventually(() -> {
-                assertThat(Reports.headline(node)).isEqualTo("1 site is down");
+                assertThat(Reports.headline(node)).isEqualTo("1 site is down: shop.example.org");
                 assertThat(Reports.overview(node).at("/causes/0/why").asText())
                         .contains("Docker says that shop exited with code 137, killed for lack of memory");
                 assertThat(metrics(node))

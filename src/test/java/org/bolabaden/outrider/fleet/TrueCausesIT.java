@@ -42,8 +42,11 @@ class TrueCausesIT {
             Sites.publish(alder, "wiki", "tls: {}");
             fleet.start();
 
-            assertThat(Reports.awaitOutput(
-                            birch, "status", "2 sites are down, because the certificate of alder is not trusted here"))
+            assertThat(
+                            Reports.awaitOutput(
+                                    birch,
+                                    "status",
+                                    "2 sites are down: blog.example.org and wiki.example.org, because the certificate of alder is not trusted here"))
                     .contains("discovery.ca_file")
                     .doesNotContain("docker ps", "Look at its containers");
         }

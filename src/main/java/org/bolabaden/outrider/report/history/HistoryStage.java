@@ -258,10 +258,10 @@ public final class HistoryStage implements Stage {
                 .filter(wanted)
                 .limit(limit)
                 .toList();
-        return Stream.concat(recent.stream().filter(wanted), kept.stream())
+        return Incident.withoutCrashesOfLoops(Stream.concat(recent.stream().filter(wanted), kept.stream())
                 .distinct()
                 .limit(limit)
-                .toList();
+                .toList());
     }
 
     public Uptime ofService(String name) {

@@ -6,6 +6,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.bolabaden.outrider.report.overview.CrashLoops;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.cause.Condition;
 import org.bolabaden.outrider.support.json.SkippableRecord;
@@ -57,6 +58,22 @@ public record Incident(
         boolean worse = cause.condition().compareTo(condition) < 0
                 || Math.min(cause.down().size(), MOST_SERVICES) > services.size();
         return worse ? of(cause.began(began)) : this;
+    }
+
+    /** Leaves out the first crashes of each crash loop, which were recorded before they were known to be a loop. */
+    static List<Incident> withoutCrashesOfLoops(List<Incident> all) {
+        List<Incident> loops =
+                all.stream().filter(one -> one.kind.equals(CrashLoops.KIND)).toList();
+        return all.stream()
+                .filter(one -> loops.stream().noneMatch(one::isCrashOf))
+                .toList();
+    }
+
+    private boolean isCrashOf(Incident loop) {
+        return !kind.equals(CrashLoops.KIND)
+                && services.equals(loop.services)
+                && ended.filter(end -> end.isAfter(loop.began) && !end.isAfter(loop.ended.orElse(end)))
+                        .isPresent();
     }
 
     Incident over(Instant at) {

@@ -6,6 +6,9 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.bolabaden.outrider.report.overview.CrashLoops;
 import org.bolabaden.outrider.report.overview.NotReadyCauses;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.cause.Condition;
@@ -51,8 +54,14 @@ final class OpenIncidents {
      */
     List<Incident> see(List<Cause> causes, Instant now) {
         Map<String, Entry> gone = new LinkedHashMap<>(open);
+        Set<String> looping = causes.stream()
+                .filter(cause -> cause.kind().equals(CrashLoops.KIND))
+                .map(Cause::subject)
+                .collect(Collectors.toSet());
         for (Cause cause : causes) {
-            if (cause.condition() == Condition.WELL || NotReadyCauses.includes(cause)) {
+            boolean oneCrash = !cause.kind().equals(CrashLoops.KIND)
+                    && cause.about().service().filter(looping::contains).isPresent();
+            if (oneCrash || cause.condition() == Condition.WELL || NotReadyCauses.includes(cause)) {
                 continue;
             }
             Entry before = gone.remove(cause.key());

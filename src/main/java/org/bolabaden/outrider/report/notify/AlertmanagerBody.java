@@ -9,12 +9,14 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import org.bolabaden.outrider.support.observe.Event;
+import org.bolabaden.outrider.support.observe.PrintableText;
 
 /**
  * Formats a message as Alertmanager alerts. A problem fires until it is over or no longer repeated. A one-off event
  * fires for five minutes.
  */
 public final class AlertmanagerBody {
+    private static final int LONGEST_LABEL = 600;
     private static final Duration NEWS = Duration.ofMinutes(5);
     private static final Duration FOR_GOOD = Duration.ofDays(365);
     // An alert expires after this many missed repeats, as in Prometheus.
@@ -94,8 +96,11 @@ public final class AlertmanagerBody {
                         });
         key.service().ifPresent(service -> labels.put("service", service));
         key.backend().ifPresent(backend -> labels.put("backend", backend));
+        line.alarm().ifPresent(alarm -> labels.put("subject", PrintableText.line(alarm.subject(), LONGEST_LABEL)));
         alert.putObject("annotations")
-                .put("summary", line.event().replace('_', ' '))
+                .put(
+                        "summary",
+                        line.alarm().map(Alarm::title).orElse(line.event().replace('_', ' ')))
                 .put("description", line.reason());
     }
 }

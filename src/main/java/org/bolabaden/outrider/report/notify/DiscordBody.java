@@ -35,11 +35,11 @@ public final class DiscordBody {
         body.putObject("allowed_mentions").putArray("parse");
         ArrayNode embeds = body.putArray("embeds");
         List<String> lines = MessageText.lines(message);
+        List<MessageLine> shown = MessageText.shown(message);
         List<String> bad = new ArrayList<>();
         List<String> over = new ArrayList<>();
         for (int i = 0; i < lines.size(); i++) {
-            boolean trouble =
-                    !message.test() && Message.isTrouble(message.items().get(i).kind());
+            boolean trouble = !message.test() && Message.isTrouble(shown.get(i).kind());
             (trouble ? bad : over).add(escaped(lines.get(i)));
         }
         add(embeds, bad, BAD_ROOM, colour(message));

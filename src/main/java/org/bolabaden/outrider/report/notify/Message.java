@@ -5,6 +5,7 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import org.bolabaden.outrider.support.observe.AlarmType;
 import org.bolabaden.outrider.support.observe.Event;
 
 /**
@@ -28,6 +29,8 @@ public record Message(
         boolean test) {
     private static final Comparator<MessageLine> ORDER = Comparator.comparing(MessageLine::kind)
             .thenComparing(MessageLine::level, Comparator.reverseOrder())
+            .thenComparingInt(
+                    item -> item.is(AlarmType.NODE_DOWN) ? 0 : item.alarm().isPresent() ? 1 : 2)
             .thenComparing(MessageLine::since)
             .thenComparing(item -> item.service().orElse(""))
             .thenComparing(item -> item.backend().orElse(""));
@@ -48,11 +51,6 @@ public record Message(
                 .map(MessageLine::level)
                 .max(Comparator.naturalOrder())
                 .orElse(Event.Level.INFO);
-    }
-
-    /** Returns the number of items of the given kind. */
-    public long count(MessageLine.Kind kind) {
-        return items.stream().filter(item -> item.kind() == kind).count();
     }
 
     static boolean isTrouble(MessageLine.Kind kind) {

@@ -3,6 +3,7 @@ package org.bolabaden.outrider.report.notify;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
+import org.bolabaden.outrider.support.observe.AlarmType;
 import org.bolabaden.outrider.support.observe.Event;
 
 /**
@@ -15,6 +16,7 @@ import org.bolabaden.outrider.support.observe.Event;
  * @param since when it began
  * @param lasted how long it took; empty: it continues, or is a one-off event
  * @param times how often it came; 1 or more
+ * @param alarm the part of the verdict that it reports; empty for an event
  */
 public record MessageLine(
         Kind kind,
@@ -25,7 +27,26 @@ public record MessageLine(
         String reason,
         Instant since,
         Optional<Duration> lasted,
-        int times) {
+        int times,
+        Optional<Alarm> alarm) {
+
+    /** Creates the line for an event. */
+    public MessageLine(
+            Kind kind,
+            Event.Level level,
+            String event,
+            Optional<String> service,
+            Optional<String> backend,
+            String reason,
+            Instant since,
+            Optional<Duration> lasted,
+            int times) {
+        this(kind, level, event, service, backend, reason, since, lasted, times, Optional.empty());
+    }
+
+    boolean is(AlarmType type) {
+        return alarm.filter(one -> one.type() == type).isPresent();
+    }
 
     /** The kinds of line, in the order in which a message lists them. */
     public enum Kind {

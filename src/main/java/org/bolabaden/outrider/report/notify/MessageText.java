@@ -4,8 +4,13 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.bolabaden.outrider.support.observe.AlarmType;
+import org.bolabaden.outrider.support.observe.Event;
+import org.bolabaden.outrider.support.observe.NameList;
 import org.bolabaden.outrider.support.observe.PrintableText;
 
 /** Formats a message as text: a title, and one line for each item. */
@@ -19,32 +24,88 @@ final class MessageText {
         if (message.test()) {
             return message.node() + ": test message";
         }
-        if (message.items().size() == 1) {
-            MessageLine only = message.items().getFirst();
-            return message.node() + ": " + subject(only) + summary(only);
+        List<MessageLine> items = message.items();
+        if (items.isEmpty()) {
+            return message.node() + ": events were missed";
         }
-        String counts = Stream.of(
-                        counted(message, MessageLine.Kind.BAD, "problem", "problems"),
-                        counted(message, MessageLine.Kind.NEWS, "event", "events"),
-                        counted(message, MessageLine.Kind.STILL, "still bad", "still bad"),
-                        counted(message, MessageLine.Kind.OVER, "over", "over"),
-                        counted(message, MessageLine.Kind.FORGOTTEN, "forgotten", "forgotten"),
-                        counted(message, MessageLine.Kind.BRIEF, "brief", "brief"))
-                .filter(part -> !part.isEmpty())
-                .collect(Collectors.joining(", "));
-        return message.node() + ": " + (counts.isEmpty() ? "events were missed" : counts);
+        MessageLine first = items.stream()
+                .filter(item -> item.level() != Event.Level.INFO)
+                .findFirst()
+                .orElse(items.getFirst());
+        List<MessageLine> leading =
+                items.stream().filter(item -> item.kind() == first.kind()).toList();
+        return message.node() + ": " + outages(leading).orElseGet(() -> others(leading));
     }
 
-    private static String counted(Message message, MessageLine.Kind kind, String one, String many) {
-        long count = message.count(kind);
-        return count == 0 ? "" : count + " " + (count == 1 ? one : many);
+    /** Names the sites and then the nodes that are down or back; empty if the items, which are of one kind, have none. */
+    private static Optional<String> outages(List<MessageLine> items) {
+        return Stream.of(AlarmType.SITE_DOWN, AlarmType.NODE_DOWN)
+                .map(type -> items.stream().filter(item -> item.is(type)).toList())
+                .filter(alike -> !alike.isEmpty())
+                .map(MessageText::sentence)
+                .reduce((sites, nodes) -> sites + "; " + nodes);
     }
 
-    /** Returns one line for each item, in the message's order. */
+    /** Says the first item, and names the services of the others. */
+    private static String others(List<MessageLine> items) {
+        MessageLine first = items.getFirst();
+        List<String> services = items.stream()
+                .filter(item -> !item.service().equals(first.service()))
+                .flatMap(item -> item.service().stream())
+                .distinct()
+                .map(MessageText::oneLine)
+                .toList();
+        return sentence(List.of(first)) + (services.isEmpty() ? "" : "; more about " + NameList.of(services));
+    }
+
+    /** Says what has happened to one item, or to several sites or nodes alike. */
+    private static String sentence(List<MessageLine> alike) {
+        MessageLine first = alike.getFirst();
+        if (first.alarm().isEmpty()) {
+            return subject(first) + summary(first);
+        }
+        Alarm alarm = first.alarm().get();
+        List<String> names = alike.stream()
+                .flatMap(item -> item.alarm().stream())
+                .map(one -> oneLine(one.subject()))
+                .toList();
+        String what = alike.size() == 1 ? alarm.title() : NameList.are(names) + " down";
+        String lasted = first.lasted().map(MessageText::duration).orElse("");
+        return switch (first.kind()) {
+            case BAD, NEWS -> what;
+            case STILL -> "still: " + what;
+            case OVER ->
+                alarm.isOutage()
+                        ? NameList.are(names) + " back, after " + lasted
+                        : "over, after " + lasted + ": " + what;
+            case FORGOTTEN -> "forgotten, after " + lasted + ": " + what;
+            case BRIEF ->
+                NameList.are(names) + " back from a short outage"
+                        + (first.times() > 1 ? " (" + first.times() + " times)" : "");
+        };
+    }
+
+    /** Returns the items that get a line. An event gets none if it is a detail of what the verdict says about its service or backend. */
+    static List<MessageLine> shown(Message message) {
+        Set<Concern> said = message.items().stream()
+                .filter(item -> item.is(AlarmType.SITE_DOWN)
+                        || (item.is(AlarmType.FAULT) && item.backend().isPresent()))
+                .map(item -> new Concern(item.kind(), item.service(), item.backend()))
+                .collect(Collectors.toSet());
+        return message.items().stream()
+                .filter(item -> item.alarm().isPresent()
+                        || !(said.contains(new Concern(item.kind(), item.service(), item.backend()))
+                                || said.contains(new Concern(item.kind(), item.service(), Optional.empty()))))
+                .toList();
+    }
+
+    private record Concern(MessageLine.Kind kind, Optional<String> service, Optional<String> backend) {}
+
+    /** Returns one line for each item that is {@link #shown}, in the message's order. */
     static List<String> lines(Message message) {
         return message.test()
                 ? List.of("This is a test by 'outrider notify --test'. Nothing is wrong.")
-                : message.items().stream().map(MessageText::line).toList();
+                : shown(message).stream().map(MessageText::line).toList();
     }
 
     /** Returns the additional remarks: other open problems, a delay, and dropped events. */
@@ -67,7 +128,13 @@ final class MessageText {
     }
 
     private static String line(MessageLine item) {
-        return symbol(item) + " " + subject(item) + summary(item) + reason(item);
+        // A cause of several sites has a line of its own, which has the remedy once.
+        String remedy = item.alarm()
+                .filter(alarm -> Message.isTrouble(item.kind())
+                        && alarm.service().equals(alarm.cause().about().service()))
+                .map(Alarm::remedy)
+                .orElse("");
+        return symbol(item) + " " + sentence(List.of(item)) + reason(item) + (remedy.isEmpty() ? "" : " → " + remedy);
     }
 
     private static String symbol(MessageLine item) {

@@ -13,29 +13,41 @@ import org.bolabaden.outrider.support.observe.Event;
  * @param told when the receiver was last notified of it; empty if not yet
  * @param end how and when it ended; empty while it continues
  * @param worse whether it has got worse since the receiver was notified
+ * @param alarm the part of the verdict that it is; empty if events begin and end it
  */
-record Problem(Event event, Instant since, Optional<Instant> told, Optional<End> end, boolean worse) {
+record Problem(
+        Event event, Instant since, Optional<Instant> told, Optional<End> end, boolean worse, Optional<Alarm> alarm) {
     /** How a problem ended. */
     record End(Instant at, Optional<String> reason, boolean forgotten) {}
 
     static Problem open(Event event, Instant at) {
-        return new Problem(event, at, Optional.empty(), Optional.empty(), false);
+        return new Problem(event, at, Optional.empty(), Optional.empty(), false, Optional.empty());
+    }
+
+    /** Returns the problem as that part of the verdict. */
+    Problem of(Alarm latest) {
+        return new Problem(event, since, told, end, worse, Optional.of(latest));
+    }
+
+    /** Returns true for a site or node that is down, of which the receiver does not know. */
+    boolean isNewOutage() {
+        return told.isEmpty() && alarm.filter(Alarm::isOutage).isPresent();
     }
 
     /** Returns the problem after a further event about it. A problem that had ended is open again. */
     Problem goesOn(Event more) {
         boolean worsened = more.level().compareTo(event.level()) > 0;
         Event now = more.level().compareTo(event.level()) >= 0 ? more : event;
-        return new Problem(now, since, told, Optional.empty(), worse || (worsened && told.isPresent()));
+        return new Problem(now, since, told, Optional.empty(), worse || (worsened && told.isPresent()), alarm);
     }
 
     Problem over(Instant at, Optional<String> reason) {
-        return new Problem(event, since, told, Optional.of(new End(at, reason, false)), worse);
+        return new Problem(event, since, told, Optional.of(new End(at, reason, false)), worse, alarm);
     }
 
     /** Returns the problem after its service was removed or forgotten. */
     Problem forgotten(Instant at, Optional<String> reason) {
-        return new Problem(event, since, told, Optional.of(new End(at, reason, true)), worse);
+        return new Problem(event, since, told, Optional.of(new End(at, reason, true)), worse, alarm);
     }
 
     boolean isForgotten() {
@@ -43,7 +55,7 @@ record Problem(Event event, Instant since, Optional<Instant> told, Optional<End>
     }
 
     Problem toldAt(Instant at) {
-        return new Problem(event, since, Optional.of(at), end, false);
+        return new Problem(event, since, Optional.of(at), end, false, alarm);
     }
 
     boolean isOver() {
@@ -65,6 +77,7 @@ record Problem(Event event, Instant since, Optional<Instant> told, Optional<End>
                 end.flatMap(End::reason).or(event::reason).orElse(""),
                 since,
                 end.map(last -> Duration.between(since, last.at())),
-                times);
+                times,
+                alarm);
     }
 }

@@ -1,6 +1,7 @@
 package org.bolabaden.outrider.report.notify;
 
 import java.util.Optional;
+import org.bolabaden.outrider.support.observe.AlarmType;
 import org.bolabaden.outrider.support.observe.Event;
 
 /**
@@ -13,6 +14,11 @@ record ProblemKey(String kind, Optional<String> service, Optional<String> backen
         return ProblemKind.of(event)
                 .map(family -> family.subject(event))
                 .orElseGet(() -> new ProblemKey(event.name(), event.service(), event.backend()));
+    }
+
+    /** Returns the key of the service's outage. */
+    static ProblemKey ofOutage(Optional<String> service) {
+        return new ProblemKey(AlarmType.SITE_DOWN.word(), service, service);
     }
 
     static EventRole role(Event event) {

@@ -12,8 +12,8 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.support.observe.Event;
 
 /**
- * Tracks what one receiver has been told, and what is still to be sent. It depends only on events and times, and is
- * not thread-safe.
+ * Tracks what one receiver has been told, and what is still to be sent. It depends only on verdicts, events and
+ * times, and is not thread-safe.
  *
  * <p>It stores no messages, only the state of each problem. A message is the difference between that state and what
  * the receiver was last told. So an undelivered message needs no queue: the next attempt reports the state by then.
@@ -24,7 +24,9 @@ import org.bolabaden.outrider.support.observe.Event;
  *       no message, only a line in the next one within an hour. The third time, it does cause a message.
  *   <li>A reported problem that ends and returns before its end was reported counts as unchanged.
  *   <li>An open problem is reported again after {@code repeat_after}.
- *   <li>A message beyond the {@link MessageRateLimit} waits, and then sums up what has happened.
+ *   <li>A message beyond the {@link MessageRateLimit} waits, and then sums up what has happened. A site or node that is
+ *       down does not wait. Its end does, so that one which comes and goes cannot flood the receiver.
+ *   <li>While a site is down, no event reports that a problem of it is over.
  * </ul>
  */
 public final class ProblemTracker {
@@ -39,6 +41,7 @@ public final class ProblemTracker {
     private final Map<ProblemKey, Problem> problems = new LinkedHashMap<>();
     private final Map<ProblemKey, Counted> news = new LinkedHashMap<>();
     private final Map<ProblemKey, Counted> briefs = new LinkedHashMap<>();
+    private final WaitingAlarms waiting = new WaitingAlarms();
     private ReceiverRules rules;
     private MessageRateLimit allowance;
     private Optional<Instant> waitingSince = Optional.empty();
@@ -94,6 +97,71 @@ public final class ProblemTracker {
         waitFrom(at);
     }
 
+    /**
+     * Compares the problems with the verdict.
+     *
+     * @return when to do so again even if the verdict has not changed
+     */
+    public Optional<Instant> judged(Alarms alarms, Instant now) {
+        waiting.lasting(alarms, now).forEach(this::raise);
+        for (Problem problem : List.copyOf(problems.values())) {
+            problem.alarm().ifPresent(alarm -> {
+                if (!alarms.raised().containsKey(alarm.key())) {
+                    ends(alarm, problem, alarms.endOf(alarm, now));
+                } else if (problem.isOver()) {
+                    problems.put(alarm.key(), problem.goesOn(problem.event()));
+                }
+            });
+        }
+        waitFrom(now);
+        return waiting.nextReady(now);
+    }
+
+    private void raise(WaitingAlarms.Seen seen) {
+        Alarm alarm = seen.alarm();
+        Problem known = problems.get(alarm.key());
+        Event event = alarm.asEvent();
+        if (known != null) {
+            problems.put(alarm.key(), known.goesOn(event).of(alarm));
+        } else if (rules.isTold(event)) {
+            problems.put(alarm.key(), Problem.open(event, seen.since()).of(alarm));
+            waitingSince = waitingSince.filter(seen.since()::isAfter).or(() -> Optional.of(seen.since()));
+        }
+    }
+
+    private void ends(Alarm alarm, Problem problem, Optional<Problem.End> end) {
+        if (problem.told().isEmpty()) {
+            problems.remove(alarm.key());
+            end.filter(how -> alarm.isOutage() && !how.forgotten())
+                    .ifPresent(how -> brief(alarm.key(), problem.over(how.at(), Optional.empty()), how.at()));
+        } else if (end.isPresent()
+                && (!problem.isOver() || problem.isForgotten() != end.get().forgotten())) {
+            Problem.End how = end.get();
+            problems.put(
+                    alarm.key(),
+                    how.forgotten() ? problem.forgotten(how.at(), how.reason()) : problem.over(how.at(), how.reason()));
+        }
+    }
+
+    /** Returns true if the key's service is down, as the receiver knows or is about to learn. */
+    private boolean isDown(ProblemKey subject) {
+        Problem outage = problems.get(ProblemKey.ofOutage(subject.service()));
+        return outage != null && !outage.isOver();
+    }
+
+    private boolean endsLater(ProblemKey subject, Problem problem) {
+        return problem.isOver() && isDown(subject);
+    }
+
+    /** Returns true if a site or node is down, and the receiver has not been told. */
+    public boolean hasNewOutage() {
+        return problems.values().stream().anyMatch(Problem::isNewOutage);
+    }
+
+    private boolean takesOnlyOutages(Instant now) {
+        return hasNewOutage() && allowance.next(now, rules.pace().mostPerHour()).isAfter(now);
+    }
+
     /** Records that a number of events were dropped before they reached the tracker. */
     public void missed(long events, Instant at) {
         missed += events;
@@ -106,7 +174,9 @@ public final class ProblemTracker {
      * @param listed tests whether a service, one of its backends, a rendered file or a receiver is still configured
      */
     public void retain(Predicate<Listed> listed, Instant at) {
-        List<ProblemKey> gone = problems.keySet().stream()
+        List<ProblemKey> gone = problems.entrySet().stream()
+                .filter(one -> one.getValue().alarm().isEmpty())
+                .map(Map.Entry::getKey)
                 .filter(subject -> subject.isListed() && !listed.test(new Listed(subject.service(), subject.backend())))
                 .toList();
         gone.forEach(subject -> closes(subject, at, Optional.of("no longer listed")));
@@ -169,7 +239,7 @@ public final class ProblemTracker {
 
     private void brief(ProblemKey subject, Problem over, Instant at) {
         briefs.values().removeIf(brief -> brief.isForgotten(at));
-        if (briefs.containsKey(subject) || briefs.size() < MOST_NEWS) {
+        if (!isDown(subject) && (briefs.containsKey(subject) || briefs.size() < MOST_NEWS)) {
             briefs.merge(subject, new Counted(over, 1), Counted::again);
         }
     }
@@ -182,7 +252,8 @@ public final class ProblemTracker {
     private boolean isWorthAMessage() {
         return missed > 0
                 || !news.isEmpty()
-                || problems.values().stream().anyMatch(Problem::isUntold)
+                || problems.entrySet().stream()
+                        .anyMatch(one -> one.getValue().isUntold() && !endsLater(one.getKey(), one.getValue()))
                 || briefs.values().stream().anyMatch(brief -> brief.times() >= BRIEF_TIMES_TO_TELL);
     }
 
@@ -194,7 +265,9 @@ public final class ProblemTracker {
         return Stream.concat(waitingSince.map(since -> grouped(since, now)).stream(), repetition().stream())
                 .min(Instant::compareTo)
                 .map(at -> at.isBefore(now) ? now : at)
-                .map(at -> later(at, allowance.next(now, rules.pace().mostPerHour())));
+                .map(at -> hasNewOutage()
+                        ? at
+                        : later(at, allowance.next(now, rules.pace().mostPerHour())));
     }
 
     /** Returns when the grouping wait ends. If the clock was put back since it began, it ends at once. */
@@ -219,14 +292,25 @@ public final class ProblemTracker {
 
     /** Returns the message to send now. It counts as delivered only once {@link #told} is called. */
     public Message message(Instant now) {
+        int open = (int)
+                problems.values().stream().filter(problem -> !problem.isOver()).count();
+        if (takesOnlyOutages(now)) {
+            List<MessageLine> outages = problems.values().stream()
+                    .filter(Problem::isNewOutage)
+                    .map(problem -> problem.item(MessageLine.Kind.BAD, 1))
+                    .toList();
+            return new Message(node, now, outages, open, 0, Optional.empty(), false);
+        }
         List<MessageLine> items = new ArrayList<>();
-        problems.values().forEach(problem -> item(problem, now).ifPresent(items::add));
+        problems.forEach((subject, problem) -> {
+            if (!endsLater(subject, problem)) {
+                item(problem, now).ifPresent(items::add);
+            }
+        });
         news.values().forEach(counted -> items.add(counted.item(MessageLine.Kind.NEWS)));
         briefs.values().stream()
                 .filter(brief -> !brief.isForgotten(now))
                 .forEach(brief -> items.add(brief.item(MessageLine.Kind.BRIEF)));
-        int open = (int)
-                problems.values().stream().filter(problem -> !problem.isOver()).count();
         return new Message(node, now, items, open, missed, heldBack(now), false);
     }
 
@@ -254,7 +338,12 @@ public final class ProblemTracker {
     /** Records that the message was delivered. */
     public void told(Message message) {
         Instant now = message.at();
-        problems.values().removeIf(Problem::isOver);
+        if (takesOnlyOutages(now)) {
+            problems.replaceAll((_, problem) -> problem.isNewOutage() ? problem.toldAt(now) : problem);
+            waitFrom(now);
+            return;
+        }
+        problems.entrySet().removeIf(one -> one.getValue().isOver() && !isDown(one.getKey()));
         problems.replaceAll((subject, problem) -> item(problem, now).isPresent() ? problem.toldAt(now) : problem);
         news.clear();
         briefs.clear();

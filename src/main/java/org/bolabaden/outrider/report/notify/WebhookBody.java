@@ -45,6 +45,10 @@ public final class WebhookBody {
         out.put("reason", item.reason()).put("since", item.since().toString());
         item.lasted().ifPresent(lasted -> out.put("lasted_s", lasted.toMillis() / 1e3));
         out.put("times", item.times());
+        item.alarm().ifPresent(alarm -> {
+            out.put("title", alarm.title()).put("cause", alarm.cause().kind()).put("remedy", alarm.remedy());
+            alarm.cause().about().node().ifPresent(node -> out.put("node", node));
+        });
     }
 
     /** Returns the value of {@code X-Outrider-Signature} for a body: {@code sha256=} and the HMAC in hexadecimal. */

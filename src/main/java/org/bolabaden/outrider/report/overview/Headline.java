@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.cause.Condition;
+import org.bolabaden.outrider.support.observe.NameList;
 
 /** The one sentence at the top of the overview. It says first of all what visitors experience. */
 record Headline(Condition condition, String text) {
@@ -21,7 +22,10 @@ record Headline(Condition condition, String text) {
         }
         List<String> down = named(services, Condition.DOWN);
         if (!down.isEmpty()) {
-            return new Headline(Condition.DOWN, are(words, down) + " down" + because(causes, down));
+            return new Headline(
+                    Condition.DOWN,
+                    are(words, down) + " down: "
+                            + NameList.of(down.stream().sorted().toList()) + because(causes, down));
         }
         // Entries with the condition WELL are only notes, so they are skipped when the headline is chosen.
         Optional<Cause> worst = causes.stream()

@@ -1,10 +1,12 @@
 package org.bolabaden.outrider.report.stages;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import org.bolabaden.outrider.config.registry.Stage;
+import org.bolabaden.outrider.report.overview.CrashLoops;
 import org.bolabaden.outrider.report.overview.LatestOverview;
 import org.bolabaden.outrider.report.overview.Overview;
 import org.bolabaden.outrider.support.observe.Event;
@@ -30,6 +32,8 @@ public final class OverviewStage implements Stage {
     private final LatestOverview published;
     private final Worker worker;
     private final AtomicBoolean news = new AtomicBoolean();
+    // Guarded by this object's lock.
+    private CrashLoops loops = CrashLoops.NONE;
     private volatile Deadline stale = Deadline.after(OLDEST);
 
     /** Creates the stage, which asks for the other stages only once it has started. */
@@ -74,7 +78,9 @@ public final class OverviewStage implements Stage {
     public synchronized Overview judge() {
         stale = Deadline.after(OLDEST);
         Stages all = stages.get();
-        return published.publish(all.history().dated(new PresentFacts(all).overview()));
+        Overview present = new PresentFacts(all).overview();
+        loops = loops.after(present, Instant.now());
+        return published.publish(all.history().dated(loops.addedTo(present)));
     }
 
     @Override

@@ -83,7 +83,7 @@ class OverviewTest {
     void aNameThatHasNotEvenBecomeAServiceIsDown() {
         Overview overview = of(List.of(fails("blog", VisitorStep.OWNER_ROUTER, true)), site("www", on("a", Status.UP)));
 
-        assertThat(overview.headline()).isEqualTo("1 site is down");
+        assertThat(overview.headline()).isEqualTo("1 site is down: blog");
         assertThat(overview.isOk()).isFalse();
         assertThat(overview.causes()).extracting(Cause::title).containsExactly("blog has no owner_router");
     }
@@ -151,7 +151,7 @@ class OverviewTest {
 
         Overview overview = of(Contact.ANSWERS, List.of(outage), site("www", on("a", Status.UP)));
 
-        assertThat(overview.headline()).isEqualTo("1 site is down");
+        assertThat(overview.headline()).isEqualTo("1 site is down: www");
         assertThat(overview.services()).containsEntry("www", Condition.DOWN);
         assertThat(overview.causes()).containsExactly(outage);
     }
@@ -175,7 +175,7 @@ class OverviewTest {
                 site("wiki", untrusted("b")),
                 site("shop", on("b", Status.DOWN)));
 
-        assertThat(overview.headline()).isEqualTo("3 sites are down");
+        assertThat(overview.headline()).isEqualTo("3 sites are down: shop, wiki and www");
         assertThat(overview.causes())
                 .extracting(Cause::sentence)
                 .containsExactly(
@@ -196,7 +196,7 @@ class OverviewTest {
                         Optional.empty(),
                         Optional.empty()));
 
-        assertThat(overview.headline()).isEqualTo("2 sites are down");
+        assertThat(overview.headline()).isEqualTo("2 sites are down: db and shop");
         assertThat(overview.causes())
                 .extracting(Cause::sentence)
                 .containsExactly("db is down: no healthy backend, and with it 1 site");

@@ -20,6 +20,7 @@ import org.bolabaden.outrider.config.registry.yaml.Located;
 import org.bolabaden.outrider.config.registry.yaml.MappingSchema;
 import org.bolabaden.outrider.config.registry.yaml.NearestName;
 import org.bolabaden.outrider.config.registry.yaml.Schema;
+import org.bolabaden.outrider.support.observe.AlarmType;
 import org.bolabaden.outrider.support.observe.Event.Level;
 import org.bolabaden.outrider.support.observe.EventNames;
 import org.bolabaden.outrider.support.observe.QuotableText;
@@ -83,7 +84,7 @@ final class NotifySchema {
             "most_per_hour",
             Scalars.wholeNumber("a number of messages", 1, 1_000),
             Pace.DEFAULT.mostPerHour(),
-            "The most messages in an hour. More are put together into one.");
+            "The most messages in an hour. More are put together into one. A site or node that is down never waits.");
 
     private static final MappingSchema<Located<Receiver>> RECEIVER = MappingSchema.checked(
                     "a mapping such as {ntfy: {url: \"https://ntfy.sh/TOPIC\"}}",
@@ -129,10 +130,13 @@ final class NotifySchema {
      * unnoticed.
      */
     private static Optional<String> event(Located<String> name, DecodeContext where) {
-        if (EventNames.ALL.contains(name.value())) {
+        List<String> known = Stream.concat(
+                        EventNames.ALL.stream(), Stream.of(AlarmType.values()).map(AlarmType::word))
+                .toList();
+        if (known.contains(name.value())) {
             return Optional.of(name.value());
         }
-        String remedy = NearestName.of(name.value(), EventNames.ALL)
+        String remedy = NearestName.of(name.value(), known)
                 .map(near -> "did you mean '" + near + "'?")
                 .orElse("expected one of those in docs/events.md, such as backend_down");
         where.problems().add(name, "there is no event " + QuotableText.name(name.value()) + ", " + remedy);

@@ -7,34 +7,64 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.NodeSettings;
 import org.bolabaden.outrider.config.registry.Receiver;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.Stage;
+import org.bolabaden.outrider.plan.Plan;
+import org.bolabaden.outrider.report.notify.Alarms;
 import org.bolabaden.outrider.report.notify.ProblemTracker;
+import org.bolabaden.outrider.report.overview.LatestOverview;
+import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventLog;
 import org.bolabaden.outrider.support.observe.RecordedEvent;
 
-/** The stage that notifies all receivers. It follows the event log, and the settings as they change. */
+/** The stage that notifies all receivers. It follows the verdict, the event log, and the settings as they change. */
 public final class Notifications implements Stage {
     private final String node;
     private final MessageSender sender;
     private final InstantSource clock;
     private final EventLog events;
     private final DeliveryCounts counts;
+    private final LatestOverview verdict;
+    private final Supplier<Plan> plan;
     private final Runnable unfollow;
     private volatile Map<String, ReceiverWorker> receiverWorkers = Map.of();
 
-    /** Subscribes to the event log. No receiver is notified before {@link #follow} is called. */
+    /** Subscribes to the verdict and the event log. No receiver is notified before {@link #follow} is called. */
     public Notifications(
-            String node, MessageSender sender, InstantSource clock, EventLog events, DeliveryCounts counts) {
+            String node,
+            MessageSender sender,
+            InstantSource clock,
+            EventLog events,
+            DeliveryCounts counts,
+            LatestOverview verdict,
+            Supplier<Plan> plan) {
         this.node = node;
         this.sender = sender;
         this.clock = clock;
         this.events = events;
         this.counts = counts;
+        this.verdict = verdict;
+        this.plan = plan;
         this.unfollow = events.witness(this::heard);
+        verdict.follow(_ -> receiverWorkers.values().forEach(ReceiverWorker::verdictChanged));
+    }
+
+    private Optional<Alarms> alarms() {
+        Set<String> muted = plan.get().services().values().stream()
+                .filter(service -> service.allMuted().isPresent())
+                .map(service -> service.service().name().value())
+                .collect(Collectors.toSet());
+        return verdict.get().map(overview -> new Alarms(overview, muted::contains));
+    }
+
+    /** Passes the receivers an event that is not for the log. */
+    public void tell(Event event) {
+        heard(new RecordedEvent(0, clock.instant(), event));
     }
 
     private void heard(RecordedEvent event) {
@@ -65,7 +95,7 @@ public final class Notifications implements Stage {
         ReceiverWorker known = receiverWorkers.get(receiver.name());
         if (known == null) {
             counts.begin(receiver.name());
-            return new ReceiverWorker(receiver, node, sender, clock, events, counts);
+            return new ReceiverWorker(receiver, node, sender, clock, events, counts, this::alarms);
         }
         if (!known.receiver().equals(receiver)) {
             known.change(receiver);

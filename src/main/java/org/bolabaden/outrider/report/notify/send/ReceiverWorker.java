@@ -9,7 +9,10 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Receiver;
+import org.bolabaden.outrider.report.notify.Alarms;
 import org.bolabaden.outrider.report.notify.Message;
 import org.bolabaden.outrider.report.notify.ProblemTracker;
 import org.bolabaden.outrider.report.notify.ReceiverRules;
@@ -27,6 +30,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class ReceiverWorker implements AutoCloseable {
     private static final Backoff RETRIES = new Backoff(Duration.ofSeconds(1), Duration.ofMinutes(5));
+    // After a power cut the network may come up later than Outrider, and an outage must not wait minutes for the next
+    // attempt.
+    private static final Duration LONGEST_PAUSE_IN_AN_OUTAGE = Duration.ofSeconds(15);
     // The queue must hold a mass failure of 1,000 backends, plus the events that arrive during a delivery of 30 s.
     private static final int QUEUE = 4_096;
     private static final Duration LONGEST_SLEEP = Duration.ofMinutes(1);
@@ -36,6 +42,7 @@ final class ReceiverWorker implements AutoCloseable {
     private final InstantSource clock;
     private final EventSink events;
     private final DeliveryCounts counts;
+    private final Supplier<Optional<Alarms>> alarms;
     private final ProblemTracker tracker;
     private final BlockingQueue<RecordedEvent> queue = new ArrayBlockingQueue<>(QUEUE);
     private final AtomicLong overflowed = new AtomicLong();
@@ -48,6 +55,7 @@ final class ReceiverWorker implements AutoCloseable {
     private int failures;
     private Optional<Delivery> undelivered = Optional.empty();
     private Instant notBefore = Instant.EPOCH;
+    private Instant outageNotBefore = Instant.EPOCH;
     private Instant failedAt = Instant.EPOCH;
     private Instant failingSince = Instant.EPOCH;
 
@@ -57,7 +65,9 @@ final class ReceiverWorker implements AutoCloseable {
             MessageSender sender,
             InstantSource clock,
             EventSink events,
-            DeliveryCounts counts) {
+            DeliveryCounts counts,
+            Supplier<Optional<Alarms>> alarms) {
+        this.alarms = alarms;
         this.receiver = receiver;
         this.followed = receiver;
         this.sender = sender;
@@ -104,14 +114,21 @@ final class ReceiverWorker implements AutoCloseable {
         worker.wake();
     }
 
+    /** Has the verdict read again, without blocking. */
+    void verdictChanged() {
+        worker.wake();
+    }
+
     private Duration turn() throws InterruptedException {
         applyUpdates();
         Instant now = clock.instant();
+        Optional<Instant> judgeAgain = alarms.get().flatMap(present -> tracker.judged(present, now));
         if (due(now).filter(at -> !at.isAfter(now)).isPresent()) {
             send(now);
         }
         Instant after = clock.instant();
-        return due(after)
+        return Stream.concat(due(after).stream(), judgeAgain.stream())
+                .min(Instant::compareTo)
                 .map(at -> Duration.between(after, at))
                 .filter(wait -> wait.compareTo(LONGEST_SLEEP) < 0)
                 .orElse(LONGEST_SLEEP);
@@ -119,8 +136,12 @@ final class ReceiverWorker implements AutoCloseable {
 
     private Optional<Instant> due(Instant now) {
         // If the clock was put back, the pause before a retry ends instead of growing.
-        Instant next = now.isBefore(failedAt) ? now : notBefore;
+        Instant next = now.isBefore(failedAt) ? now : nextAttempt();
         return tracker.due(now).map(at -> at.isBefore(next) ? next : at);
+    }
+
+    private Instant nextAttempt() {
+        return tracker.hasNewOutage() && outageNotBefore.isBefore(notBefore) ? outageNotBefore : notBefore;
     }
 
     /** Applies the events and the configuration changes that have arrived since the last turn. */
@@ -175,6 +196,9 @@ final class ReceiverWorker implements AutoCloseable {
                 failures++;
                 failedAt = clock.instant();
                 notBefore = failedAt.plus(pauseAfter(failed));
+                outageNotBefore = failedAt.plus(failed.retryAfter()
+                        .filter(asked -> asked.compareTo(LONGEST_PAUSE_IN_AN_OUTAGE) > 0)
+                        .orElse(LONGEST_PAUSE_IN_AN_OUTAGE));
                 if (!failed.limited()) {
                     failing(failed.words() + "; it is tried again, and what there is to tell is kept", now);
                 }
@@ -184,6 +208,7 @@ final class ReceiverWorker implements AutoCloseable {
 
     private void markDelivered(Message message) {
         tracker.told(message);
+        notBefore = Instant.EPOCH;
         undelivered = Optional.empty();
         failures = 0;
     }

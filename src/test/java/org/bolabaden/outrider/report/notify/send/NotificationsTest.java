@@ -6,11 +6,15 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.vertx.core.Vertx;
+import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -18,12 +22,15 @@ import java.util.Set;
 import org.bolabaden.outrider.config.registry.Receiver;
 import org.bolabaden.outrider.config.registry.Receiver.Pace;
 import org.bolabaden.outrider.config.registry.Receiver.Selection;
+import org.bolabaden.outrider.plan.Plan;
+import org.bolabaden.outrider.report.overview.LatestOverview;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventJson;
 import org.bolabaden.outrider.support.observe.EventLog;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** From the event log to receivers that work, fail and hang. */
 @Tag("slow")
@@ -41,8 +48,14 @@ class NotificationsTest {
     private final EventLog events =
             new EventLog(new EventJson("node1"), Clock.systemUTC(), new PrintStream(OutputStream.nullOutputStream()));
     private final SimpleMeterRegistry meters = new SimpleMeterRegistry();
-    private final Notifications notifications =
-            new Notifications("node1", new MessageSender(vertx), Clock.systemUTC(), events, new DeliveryCounts(meters));
+    private final Notifications notifications = new Notifications(
+            "node1",
+            new MessageSender(vertx),
+            Clock.systemUTC(),
+            events,
+            new DeliveryCounts(meters),
+            new LatestOverview(),
+            () -> Plan.EMPTY);
 
     @AfterEach
     void stop() {
@@ -84,6 +97,20 @@ class NotificationsTest {
 
     private static Event down(String backend) {
         return Event.warn("backend_down").service("web").backend(backend).reason("refused");
+    }
+
+    @Test
+    void aStopLeavesNothingThatTheNextStartTakesForAPowerCut(@TempDir Path state) throws IOException {
+        Files.writeString(state.resolve("running.json"), "{\"format\": 1, \"boot\": \"an earlier one\"}");
+        List<Event> told = new ArrayList<>();
+
+        for (int start = 0; start < 2; start++) {
+            try (UncleanStop stage = new UncleanStop(state, told::add)) {
+                stage.start();
+            }
+        }
+
+        assertThat(told).singleElement().asString().contains("power cut");
     }
 
     private static Event up(String backend) {

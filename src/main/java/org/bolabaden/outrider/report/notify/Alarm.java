@@ -1,0 +1,95 @@
+package org.bolabaden.outrider.report.notify;
+
+import java.time.Duration;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.report.overview.CrashLoops;
+import org.bolabaden.outrider.report.overview.DegradingFault;
+import org.bolabaden.outrider.support.cause.Cause;
+import org.bolabaden.outrider.support.cause.Condition;
+import org.bolabaden.outrider.support.cause.StepFault;
+import org.bolabaden.outrider.support.observe.AlarmType;
+import org.bolabaden.outrider.support.observe.Event;
+import org.bolabaden.outrider.support.observe.PrintableText;
+
+/**
+ * One part of the verdict that a message reports at its beginning and at its end.
+ *
+ * @param subject the node, the service, or the key of the cause
+ * @param cause what the verdict says about it
+ */
+public record Alarm(AlarmType type, String subject, Cause cause) {
+    // The backends of a dying node fall one after the other, and a container that is replaced is away for a moment.
+    private static final Duration PATIENCE = Duration.ofSeconds(5);
+    private static final Duration FOR_A_RESTART = Duration.ofSeconds(20);
+    private static final Duration FOR_AN_ORDER = Duration.ofSeconds(30);
+    private static final int LONGEST_TEXT = 600;
+
+    // A dead host without backends shows only by its silent Outrider.
+    private static final String SILENT = "sidecar";
+    private static final Set<String> OF_A_NODE = Set.of("node", "proxy", "isolation", SILENT);
+    // With these kinds of cause some clients fail, although the service does not count as down.
+    private static final Set<String> CLIENTS_FAIL = Set.of(
+            CrashLoops.KIND, "replica", "failing", "visit", "held_port", "taken_port", DegradingFault.SOCKET.word());
+
+    /** Returns the level of a cause in messages and metrics: {@code error} if clients fail or a node is down. */
+    static Event.Level level(Cause cause) {
+        return cause.condition() == Condition.DOWN || downNode(cause).isPresent() || CLIENTS_FAIL.contains(cause.kind())
+                ? Event.Level.ERROR
+                : Event.Level.WARN;
+    }
+
+    /** Returns the node that the cause calls down. */
+    static Optional<String> downNode(Cause cause) {
+        return OF_A_NODE.contains(cause.kind()) ? cause.about().node() : Optional.empty();
+    }
+
+    ProblemKey key() {
+        return new ProblemKey(type.word(), service(), Optional.of(subject));
+    }
+
+    Optional<String> service() {
+        return type == AlarmType.SITE_DOWN
+                ? Optional.of(subject)
+                : cause.about().service();
+    }
+
+    /** Returns true for a site or a node that is down. */
+    boolean isOutage() {
+        return type == AlarmType.SITE_DOWN || type == AlarmType.NODE_DOWN;
+    }
+
+    /** Returns how long the verdict must have had it before any receiver is told. */
+    Duration patience() {
+        if (cause.subject().startsWith(StepFault.AWAITED)) {
+            return FOR_AN_ORDER;
+        }
+        return cause.kind().equals(SILENT) ? FOR_A_RESTART : PATIENCE;
+    }
+
+    String title() {
+        return PrintableText.line(type == AlarmType.SITE_DOWN ? subject + " is down" : cause.title(), LONGEST_TEXT);
+    }
+
+    String remedy() {
+        return PrintableText.line(cause.next(), LONGEST_TEXT);
+    }
+
+    /** Returns it with the fields by which receivers select, and which a webhook gets. */
+    Event asEvent() {
+        String reason = Stream.of(cause.title().equals(title()) ? cause.effect() : cause.title(), cause.why())
+                .filter(part -> !part.isEmpty())
+                .collect(Collectors.joining(": "));
+        return new Event(
+                isOutage() ? Event.Level.ERROR : level(cause),
+                type.word(),
+                service(),
+                isOutage() ? Optional.empty() : cause.about().backend(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.of(reason),
+                Optional.empty());
+    }
+}

@@ -1,0 +1,117 @@
+package org.bolabaden.outrider.report.notify;
+
+import java.time.Instant;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import org.bolabaden.outrider.report.overview.CrashLoops;
+import org.bolabaden.outrider.report.overview.NotReadyCauses;
+import org.bolabaden.outrider.report.overview.Overview;
+import org.bolabaden.outrider.support.cause.Cause;
+import org.bolabaden.outrider.support.cause.Condition;
+import org.bolabaden.outrider.support.observe.AlarmType;
+
+/**
+ * The verdict as receivers get it: one {@link Alarm} for each service that is down, each node that is down, and each other cause. An
+ * outage belongs to its service or node, so it stays one problem while its cause changes. Immutable and pure.
+ */
+public final class Alarms {
+    private final Overview verdict;
+    private final Map<ProblemKey, Alarm> raised = new LinkedHashMap<>();
+    private final Set<String> downServices = new HashSet<>();
+    private final Set<String> downNodes = new HashSet<>();
+    private final Set<String> causes = new HashSet<>();
+
+    // Otherwise an unknown service passes its checks, and only its proxy cannot be read.
+    private final boolean blind;
+
+    /** @param muted tells whether a drain, a maintenance window or a dependency mutes a service */
+    public Alarms(Overview verdict, Predicate<String> muted) {
+        this.verdict = verdict;
+        this.blind = verdict.causes().stream()
+                .anyMatch(cause -> cause.kind().equals("isolation")
+                        || (NotReadyCauses.includes(cause) && cause.condition() == Condition.UNKNOWN));
+        List<Cause> bad = verdict.causes().stream()
+                .filter(cause -> cause.condition().isBad())
+                .toList();
+        for (Cause cause : bad) {
+            causes.add(cause.key());
+            cause.down().forEach(service -> raiseSite(service, cause));
+            if (cause.kind().equals(CrashLoops.KIND)) {
+                raiseSite(cause.subject(), cause);
+            }
+        }
+        verdict.services().forEach((service, condition) -> {
+            if (condition == Condition.DOWN && !downServices.contains(service)) {
+                raiseSite(service, unexplained(service));
+            }
+        });
+        bad.forEach(this::raiseOwn);
+        raised.values().removeIf(alarm -> alarm.service().filter(muted).isPresent());
+    }
+
+    private static Cause unexplained(String service) {
+        return Cause.ofOutage(
+                "service",
+                service,
+                service + " is down",
+                "",
+                "'outrider explain " + service + "' says more.",
+                Instant.EPOCH,
+                List.of(service));
+    }
+
+    private void raiseSite(String service, Cause cause) {
+        downServices.add(service);
+        raise(new Alarm(AlarmType.SITE_DOWN, service, cause));
+    }
+
+    /** Raises the cause's own alarm, unless it concerns one service whose outage is reported. */
+    private void raiseOwn(Cause cause) {
+        Optional<String> node = Alarm.downNode(cause);
+        if (node.isPresent()) {
+            downNodes.add(node.get());
+            raise(new Alarm(AlarmType.NODE_DOWN, node.get(), cause));
+        } else if (cause.about().service().filter(downServices::contains).isEmpty()) {
+            raise(new Alarm(AlarmType.FAULT, cause.key(), cause));
+        }
+    }
+
+    private void raise(Alarm alarm) {
+        raised.putIfAbsent(alarm.key(), alarm);
+    }
+
+    Map<ProblemKey, Alarm> raised() {
+        return Collections.unmodifiableMap(raised);
+    }
+
+    /** Returns how an alarm that is no longer raised has ended. It is empty if something worse hides it, or if this node cannot tell. */
+    Optional<Problem.End> endOf(Alarm alarm, Instant now) {
+        Optional<String> node = alarm.type() == AlarmType.SITE_DOWN
+                ? Optional.empty()
+                : alarm.cause().about().node();
+        if (alarm.service().filter(downServices::contains).isPresent()
+                || node.filter(downNodes::contains).isPresent()) {
+            return Optional.empty();
+        }
+        Optional<Problem.End> recovered = Optional.of(new Problem.End(now, Optional.of(""), false));
+        if (!alarm.isOutage()) {
+            return causes.contains(alarm.subject()) ? Optional.empty() : recovered;
+        }
+        Condition condition =
+                (alarm.type() == AlarmType.SITE_DOWN ? verdict.services() : verdict.nodes()).get(alarm.subject());
+        if (condition == null) {
+            return Optional.of(new Problem.End(now, Optional.of("it is no longer listed"), true));
+        }
+        return switch (condition) {
+            case UNKNOWN -> blind ? Optional.empty() : recovered;
+            case PLANNED -> Optional.of(new Problem.End(now, Optional.of("it is out as planned"), true));
+            case WELL, TROUBLE, DOWN -> recovered;
+        };
+    }
+}

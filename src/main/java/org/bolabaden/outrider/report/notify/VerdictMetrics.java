@@ -1,0 +1,46 @@
+package org.bolabaden.outrider.report.notify;
+
+import io.micrometer.core.instrument.Tags;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.bolabaden.outrider.report.overview.LatestOverview;
+import org.bolabaden.outrider.report.overview.Overview;
+import org.bolabaden.outrider.support.cause.Cause;
+import org.bolabaden.outrider.support.observe.AlarmType;
+import org.bolabaden.outrider.support.observe.SampledMeters;
+
+/** The verdict as gauges, with the levels that messages have. Nothing has a series while all is well. */
+public final class VerdictMetrics {
+    private VerdictMetrics() {}
+
+    public static void register(LatestOverview verdict, SampledMeters meters) {
+        meters.gauges(
+                "outrider.service.down",
+                "1 while the status calls the service down, or it keeps going down.",
+                () -> verdict.get().map(VerdictMetrics::down).orElse(Map.of()));
+        meters.gauges(
+                "outrider.causes",
+                "Causes that the status lists as faults.",
+                () -> verdict.get().map(VerdictMetrics::causes).orElse(Map.of()));
+    }
+
+    private static Map<Tags, Integer> down(Overview verdict) {
+        Alarms alarms = new Alarms(verdict, _ -> false);
+        return alarms.raised().values().stream()
+                .filter(alarm -> alarm.type() == AlarmType.SITE_DOWN)
+                .collect(Collectors.toMap(alarm -> Tags.of("service", alarm.subject()), _ -> 1));
+    }
+
+    private static Map<Tags, Long> causes(Overview verdict) {
+        return verdict.causes().stream()
+                .filter(cause -> cause.condition().isBad())
+                .collect(Collectors.groupingBy(VerdictMetrics::labels, Collectors.counting()));
+    }
+
+    private static Tags labels(Cause cause) {
+        return Tags.of("kind", cause.kind())
+                .and("level", Alarm.level(cause).word())
+                .and("service", cause.about().service().orElse(""))
+                .and("node", cause.about().node().orElse(""));
+    }
+}

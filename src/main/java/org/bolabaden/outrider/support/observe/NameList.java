@@ -1,0 +1,25 @@
+package org.bolabaden.outrider.support.observe;
+
+import java.util.List;
+
+/** Words a list of names for a title. */
+public final class NameList {
+    private static final int MOST_NAMED = 3;
+
+    private NameList() {}
+
+    /** Returns {@code a}, {@code a and b}, {@code a, b and c}, or {@code a, b, c and 2 more}. */
+    public static String of(List<String> names) {
+        if (names.size() <= 1) {
+            return String.join("", names);
+        }
+        int named = Math.min(MOST_NAMED, names.size() - 1);
+        return String.join(", ", names.subList(0, named)) + " and "
+                + (names.size() > MOST_NAMED ? names.size() - MOST_NAMED + " more" : names.getLast());
+    }
+
+    /** Returns the names followed by {@code is} or {@code are}. */
+    public static String are(List<String> names) {
+        return of(names) + (names.size() == 1 ? " is" : " are");
+    }
+}

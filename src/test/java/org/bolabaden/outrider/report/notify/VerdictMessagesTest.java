@@ -1,0 +1,235 @@
+package org.bolabaden.outrider.report.notify;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.bolabaden.outrider.health.replicas.ReplicaWatch;
+import org.bolabaden.outrider.health.verdicts.Verdict;
+import org.bolabaden.outrider.report.overview.CrashLoops;
+import org.bolabaden.outrider.report.overview.Facts;
+import org.bolabaden.outrider.report.overview.Overview;
+import org.bolabaden.outrider.support.cause.Cause;
+import org.bolabaden.outrider.support.observe.Event;
+import org.junit.jupiter.api.Test;
+
+/** From a sequence of verdicts to what a receiver gets. */
+class VerdictMessagesTest {
+    private final List<Message> sent = new ArrayList<>();
+    private Heard heard = new Heard(Heard.rules(Event.Level.ERROR, Set.of(), Set.of()));
+    private CrashLoops loops = CrashLoops.NONE;
+    private final List<String> headlines = new ArrayList<>();
+    private Set<String> muted = Set.of();
+
+    private static Facts.OfService site(String name, String node, boolean up) {
+        Facts.OfBackend backend = new Facts.OfBackend(
+                node + ":80",
+                node,
+                up ? Verdict.Status.UP : Verdict.Status.DOWN,
+                up,
+                false,
+                false,
+                Heard.START,
+                "refused");
+        return new Facts.OfService(name, true, List.of(backend), List.of(), Optional.empty(), Optional.empty());
+    }
+
+    private static Overview verdict(Facts.Contact birch, List<Cause> noted, Facts.OfService... services) {
+        return Overview.of(new Facts(
+                Heard.START,
+                List.of(
+                        new Facts.OfNode("alder", Facts.Contact.ANSWERS, Heard.START, "", Map.of(), false),
+                        new Facts.OfNode("birch", birch, Heard.START, "timeout", Map.of(), false)),
+                List.of(services),
+                List.of(),
+                Optional.empty(),
+                noted));
+    }
+
+    private static Overview wiki(boolean up, Cause... noted) {
+        return verdict(Facts.Contact.ANSWERS, List.of(noted), site("wiki", "alder", up));
+    }
+
+    private void lasts(int seconds, Overview verdict) {
+        for (int second = 0; second < seconds; second++) {
+            loops = loops.after(verdict, heard.now());
+            Overview published = loops.addedTo(verdict);
+            headlines.add(published.headline());
+            var _ = heard.digest().judged(new Alarms(published, muted::contains), heard.now());
+            heard.told().ifPresent(sent::add);
+            heard.after(1);
+        }
+    }
+
+    private List<String> titles() {
+        return sent.stream()
+                .map(MessageText::title)
+                .map(title -> title.replace("node1: ", ""))
+                .toList();
+    }
+
+    @Test
+    void anOutageIsOneProblemWhileItsCauseChanges() {
+        lasts(11, wiki(false));
+        assertThat(MessageText.lines(sent.getFirst()).getFirst())
+                .startsWith("✖ wiki is down: no healthy backend: alder:80: refused → Look at");
+
+        lasts(
+                29,
+                wiki(
+                        false,
+                        Cause.ofOutage(
+                                "gone", "wiki", "wiki is down", "exited", "Start it.", Heard.START, List.of("wiki"))));
+        lasts(60, wiki(true));
+
+        assertThat(titles()).containsExactly("wiki is down", "wiki is back, after 40 s");
+    }
+
+    @Test
+    void aDeadNodeIsOneMessageThatNamesItsSites() {
+        lasts(30, verdict(Facts.Contact.SILENT, List.of(), site("shop", "birch", false), site("wiki", "birch", false)));
+        lasts(30, verdict(Facts.Contact.ANSWERS, List.of(), site("shop", "birch", true), site("wiki", "birch", true)));
+
+        assertThat(titles())
+                .containsExactly(
+                        "shop and wiki are down; birch is down",
+                        "shop and wiki are back, after 30 s; birch is back, after 30 s");
+    }
+
+    @Test
+    void aSilentNodeWithoutBackendsIsReportedButARestartOfItsOutriderIsNot() {
+        Overview silent = verdict(Facts.Contact.SILENT, List.of(), site("wiki", "alder", true));
+        lasts(15, silent);
+        lasts(60, wiki(true));
+        assertThat(sent).isEmpty();
+
+        lasts(21, silent);
+        assertThat(titles()).containsExactly("Outrider on birch does not answer");
+    }
+
+    @Test
+    void aCauseOfAnyKindHasABeginningAndAnEnd() {
+        heard = new Heard(Heard.rules());
+        lasts(20, wiki(true, Cause.ofConfiguration("unheard_of", "", "the disk is slow", "why", "next", Heard.START)));
+        lasts(20, wiki(true));
+
+        assertThat(titles()).containsExactly("the disk is slow", "over, after 20 s: the disk is slow");
+    }
+
+    @Test
+    void theLevelErrorHasTheFaultsByWhichClientsFail() {
+        lasts(
+                20,
+                wiki(
+                        true,
+                        Cause.ofConfiguration("dns", "", "a record is stale", "", "", Heard.START),
+                        Cause.ofService(ReplicaWatch.KIND, "wiki", "writes go to a replica", "", "", Heard.START)));
+
+        assertThat(sent.getFirst().items()).hasSize(1);
+        assertThat(titles()).containsExactly("writes go to a replica");
+    }
+
+    @Test
+    void aFaultIsNotOverBecauseItsServiceIsDownNow() {
+        heard = new Heard(Heard.rules());
+        lasts(20, wiki(true, Cause.ofService("crashed", "wiki", "a copy has failed", "", "", Heard.START)));
+        lasts(60, wiki(false));
+
+        assertThat(sent)
+                .flatExtracting(Message::items)
+                .extracting(MessageLine::kind)
+                .containsExactly(MessageLine.Kind.BAD, MessageLine.Kind.BAD);
+    }
+
+    @Test
+    void quickUpdatesSendNothing() {
+        for (int update = 0; update < 10; update++) {
+            lasts(3, wiki(false));
+            lasts(60, wiki(true));
+        }
+
+        assertThat(sent).isEmpty();
+    }
+
+    @Test
+    void aCrashLoopHasOneHeadlineAndOneMessageAtEachEnd() {
+        heard = new Heard(Heard.rules());
+        for (int crash = 0; crash < 30; crash++) {
+            heard.hears(Heard.down("wiki", "alder:80"));
+            lasts(3, wiki(false));
+            heard.hears(Heard.up("wiki", "alder:80"));
+            lasts(4, wiki(true));
+        }
+        assertThat(headlines.subList(14, headlines.size())).containsOnly("wiki keeps going down");
+        assertThat(sent).singleElement().satisfies(only -> assertThat(only.at()).isBefore(Heard.START.plusSeconds(30)));
+
+        lasts(60, wiki(true));
+        assertThat(titles())
+                .hasSize(2)
+                .startsWith("wiki is down")
+                .last()
+                .asString()
+                .startsWith("wiki is back");
+        assertThat(headlines.getLast()).isEqualTo("All is well");
+    }
+
+    @Test
+    void anOutageDoesNotWaitForTheLimitAndCannotFloodTheReceiver() {
+        for (int lesser = 0; lesser < 12; lesser++) {
+            heard.hears(Event.error("primary_lost_data"));
+            lasts(11, wiki(true));
+        }
+        sent.clear();
+
+        lasts(11, wiki(false));
+        assertThat(titles()).containsExactly("wiki is down");
+
+        for (int again = 0; again < 60; again++) {
+            lasts(40, wiki(true));
+            lasts(20, wiki(false));
+        }
+        assertThat(sent).hasSizeLessThanOrEqualTo(21);
+    }
+
+    @Test
+    void aMutedOutageIsReportedWhenItOutlastsItsWindow() {
+        muted = Set.of("wiki");
+        lasts(60, wiki(false));
+        assertThat(sent).isEmpty();
+
+        muted = Set.of();
+        lasts(11, wiki(false));
+        assertThat(titles()).containsExactly("wiki is down");
+    }
+
+    @Test
+    void aSiteThatIsRemovedHasNotRecovered() {
+        lasts(20, wiki(false));
+        lasts(20, verdict(Facts.Contact.ANSWERS, List.of()));
+
+        assertThat(titles()).containsExactly("wiki is down", "forgotten, after 20 s: wiki is down");
+    }
+
+    @Test
+    void aReceiverThatSelectsEventsGetsNothingElse() {
+        heard = new Heard(Heard.rules(Event.Level.WARN, Set.of("backend_down"), Set.of()));
+        lasts(60, wiki(false));
+
+        assertThat(sent).isEmpty();
+    }
+
+    @Test
+    void theTextLeavesOutTheEventsOfAnOutageAndTheWebhookKeepsThem() {
+        heard = new Heard(Heard.rules()).hears(Heard.down("wiki", "alder:80"));
+        lasts(11, wiki(false));
+
+        assertThat(MessageText.lines(sent.getFirst())).hasSize(1);
+        assertThat(WebhookBody.of(sent.getFirst())).contains("site_down", "backend_down");
+        assertThat(AlertmanagerBody.of(sent.getFirst(), Duration.ZERO))
+                .contains("outrider_site_down", "outrider_backend");
+    }
+}
