@@ -25,7 +25,7 @@ services:
   traefik:
     <<: *service
     profiles: [edge]
-    image: docker.io/library/traefik:v3.7.18
+    image: docker.io/library/traefik:v3.7.20
     # On the host's network Traefik binds the public ports itself, and logs the clients' real addresses.
     network_mode: host
     read_only: true
@@ -54,7 +54,7 @@ services:
     <<: *service
     profiles: [edge]
     # Keep this version equal to the HAProxy in Outrider's image, which validates the configuration for this container.
-    image: docker.io/library/haproxy:3.2.26
+    image: docker.io/library/haproxy:3.2.30
     network_mode: host
     read_only: true
     # The image's own user. Its sockets are given to its group, which outrider is in.
@@ -83,7 +83,7 @@ services:
     build:
       context: ..
       dockerfile: src/main/docker/Dockerfile.edge
-      args: {OUTRIDER: "outrider:0.3.0", HAPROXY: "3.2.26"}
+      args: {OUTRIDER: "outrider:0.3.0", HAPROXY: "3.2.30"}
     # Outrider checks backends on the host's loopback too, and peers reach it at NODE_ADDRESS.
     network_mode: host
     read_only: true
@@ -109,7 +109,7 @@ services:
   docker-filter:
     <<: *service
     profiles: [discovery]
-    image: docker.io/library/haproxy:3.2.26
+    image: docker.io/library/haproxy:3.2.30
     network_mode: none
     read_only: true
     # The filter runs as root to open Docker's socket. Traefik opens the filter's socket as root, and Outrider by the group 65532.
@@ -170,7 +170,7 @@ services:
   prometheus:
     <<: *service
     profiles: [observability]
-    image: docker.io/prom/prometheus:v3.13.5
+    image: docker.io/prom/prometheus:v3.16.0
     network_mode: host
     read_only: true
     user: "65534:65534"
@@ -229,7 +229,7 @@ services:
   grafana:
     <<: *service
     profiles: [observability]
-    image: docker.io/grafana/grafana:12.4.15
+    image: docker.io/grafana/grafana:12.4.16
     network_mode: host
     user: "472:472"
     environment:

@@ -16,7 +16,7 @@ x-service: &service
 services:
   haproxy:
     <<: *service
-    image: docker.io/library/haproxy:3.2.26
+    image: docker.io/library/haproxy:3.2.30
     # HAProxy starts as root, so that it may bind ports such as 80, and serves as the user of haproxy.cfg. Its sockets get the group 99.
     user: "0:99"
     cap_add: [NET_BIND_SERVICE, SETUID, SETGID, KILL]

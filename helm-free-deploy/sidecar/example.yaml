@@ -49,7 +49,7 @@ services:
   sentinel3: {<<: *sentinel, command: [redis-sentinel, "26393", *watch]}
 
   prometheus:
-    image: docker.io/prom/prometheus:v3.13.5
+    image: docker.io/prom/prometheus:v3.16.0
     network_mode: host
     command: [--config.file=/etc/prometheus/prometheus.yml, --storage.tsdb.path=/tmp/data, "--web.listen-address=127.0.0.1:9099"]
     volumes: ["./prometheus.yml:/etc/prometheus/prometheus.yml:ro"]

@@ -7,7 +7,7 @@ x-application: &application
 
 services:
   traefik:
-    image: traefik:v3.7.18
+    image: traefik:v3.7.20
     ports: ["443:443"]
     volumes:
       - ./dynamic:/dynamic:ro
@@ -27,7 +27,7 @@ services:
 
   # Added for Outrider.
   haproxy:
-    image: haproxy:3.2.26
+    image: haproxy:3.2.30
     restart: always
     network_mode: host
     command: [haproxy, -W, -S, /run/haproxy/master.sock, -f, /etc/haproxy/haproxy.cfg]

@@ -12,7 +12,7 @@ networks:
 
 services:
   proxy:
-    image: traefik:v3.7.18
+    image: traefik:v3.7.20
     container_name: proxy
     user: "${PROXY_USER:-0:0}"
     networks: [web, control]

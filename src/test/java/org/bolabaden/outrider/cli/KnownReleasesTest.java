@@ -17,15 +17,15 @@ class KnownReleasesTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            HAProxy | 3.2.14           | ' (CVE-2026-33555)' | 3.2.15
-            HAProxy | 3.2.14-a1b2c3d   | ' (CVE-2026-33555)' | 3.2.15
-            HAProxy | 3.1.9            | ' (CVE-2026-33555)' | 3.2.15
+            HAProxy | 3.2.26           | ' (CVE-2026-158614)' | 3.2.30
+            HAProxy | 3.2.26-a1b2c3d   | ' (CVE-2026-158614)' | 3.2.30
+            HAProxy | 3.1.9            | ' (CVE-2026-33555)' | 3.2.30
             HAProxy | 2.6.12-1+deb12u2 | ' (CVE-2026-33555)' | 2.6.12-1+deb12u4
             HAProxy | 2.6.12-1         | ' (CVE-2026-33555)' | 2.6.12-1+deb12u4
             Redis   | 7.4.9            | ' (CVE-2026-81934)' | 7.4.11
             Redis   | 8.8.0            | ' (CVE-2026-81934)' | 8.8.2
-            Traefik | 3.6.25           | ' (CVE-2026-88009)' | 3.7.18
-            Traefik | 3.7.13           | ''                  | 3.7.18
+            Traefik | 3.6.25           | ' (CVE-2026-88009)' | 3.7.20
+            Traefik | 3.7.18           | ' (CVE-2026-147639)' | 3.7.20
             """)
     void anUnsafeReleaseIsNamedWithTheOneToTake(String program, String running, String advisory, String fixed) {
         assertThat(releases.doubt(program, running))
@@ -41,14 +41,14 @@ class KnownReleasesTest {
 
     @ParameterizedTest
     @CsvSource({
-        "HAProxy,3.2.26",
-        "HAProxy,3.2.26-a1b2c3d",
+        "HAProxy,3.2.30",
+        "HAProxy,3.2.30-a1b2c3d",
         "HAProxy,2.6.12-1+deb12u4",
         "HAProxy,2.6.12-1+deb12u10",
         "HAProxy,2.8.5-1ubuntu3.4",
         "HAProxy,3.5-dev5",
         "HAProxy,9.0.0",
-        "Traefik,3.7.18",
+        "Traefik,3.7.20",
         "Traefik,dev"
     })
     void nothingIsSaidOfOneThatIsNotListed(String program, String running) {

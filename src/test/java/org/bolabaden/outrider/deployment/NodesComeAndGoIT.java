@@ -50,7 +50,7 @@ class NodesComeAndGoIT {
                 """);
 
         assertThat(first.sh("/run/checkout/helm-free-deploy/upgrade.sh"))
-                .contains("stays in service", "replace haproxy outrider traefik", "is up to date");
+                .contains("stays in service", "replace docker-filter haproxy outrider traefik", "is up to date");
         first.sh("rm -r /run/checkout /run/home/helm-free-deploy");
 
         assertThat(whatNamesTheNodes(first).getLast())

@@ -17,7 +17,7 @@ final class ComposeServices {
         return YamlFile.parse(config().replace("@NODE@", node).replace("@NODE_ADDRESS@", address));
     }
 
-    /** The line of a service's image, such as 3.7 for traefik:v3.7.18. */
+    /** The line of a service's image, such as 3.7 for traefik:v3.7.20. */
     static String line(ObjectNode service) {
         return service.path("image").asText().replaceFirst(".*:v?(\\d+\\.\\d+).*", "$1");
     }

@@ -30,7 +30,7 @@ final class DescribedTraefik {
                 .forEach(inspected.putArray("Args")::add);
         inspected.withObject("/State").put("StartedAt", STARTED.toString());
         inspected.withObject("/NetworkSettings/Networks/stack_default").put("Gateway", "10.70.0.1");
-        image("traefik:v3.7.18").network("stack_default");
+        image("traefik:v3.7.20").network("stack_default");
         label("com.docker.compose.project", "stack").label("com.docker.compose.service", "proxy");
         label(LacksText.COMPOSE_FILES, "/srv/stack/compose.yaml");
     }

@@ -22,6 +22,15 @@ record Checkout(Path directory) {
         give(Debian.cache().resolve("released").resolve(release).resolve("quarkus-app"));
     }
 
+    /** Gives the host's images the tags that this checkout pins. */
+    void nameImages(DockerHost host) {
+        host.sh("""
+                for image in $(sed -En 's,^ *image: (.*/(traefik|haproxy|redis):.*),\\1,p' %s/helm-free-deploy/compose.yaml); do
+                    name=${image##*/}; docker tag "stand-in/${name%%%%:*}" "$image"
+                done
+                """.formatted(directory));
+    }
+
     /** Returns to the commit and build under test, as {@code git pull} and a build would. */
     void pull() {
         git("reset", "-q", "--hard");

@@ -106,11 +106,10 @@ final class Nodes implements Cluster, AutoCloseable {
     List<DockerHost> installRelease(String commit) {
         checkout.goBackTo(commit);
         while (nodes.size() < COUNT) {
-            another().sh("""
+            DockerHost host = another();
+            checkout.nameImages(host);
+            host.sh("""
                     cd %s
-                    for image in $(sed -En 's/^ *image: (.*\\/(traefik|haproxy|redis):.*)/\\1/p' helm-free-deploy/compose.yaml); do
-                        name=${image##*/}; docker tag "stand-in/${name%%%%:*}" "$image"
-                    done
                     sed 's/^NODE=.*/NODE=%s/; s/^NODE_ADDRESS=.*/NODE_ADDRESS=%s/; s/^#NODES=/NODES=/; s/^PROFILES=.*/PROFILES="edge redis"/' \\
                         helm-free-deploy/node.env.example >/etc/bolabaden/node.env
                     OUTRIDER_BUILD=jvm CF_DNS_API_TOKEN=%s PEERS_TOKEN=the-token-of-all-three-nodes REDIS_PASSWORD=of-redis helm-free-deploy/bootstrap.sh

@@ -112,7 +112,7 @@ final class TraefikHosts implements Cluster, AutoCloseable {
                   options: {clients: {clientAuth: {caFiles: [/client.pem], clientAuthType: RequireAndVerifyClientCert}}}
                 END
                 docker run -d --name traefik --restart always --network host -v /etc/traefik:/etc/traefik -v %1$s:/client.pem:ro \\
-                    -e CF_DNS_API_TOKEN=%3$s -v /run/docker.sock:/var/run/docker.sock:ro traefik:v3.7.18
+                    -e CF_DNS_API_TOKEN=%3$s -v /run/docker.sock:/var/run/docker.sock:ro traefik:v3.7.20
                 """.formatted(file("client.pem"), PublicDns.ADDRESS, CloudflareStandIn.TOKEN, file("client.key")));
     }
 
