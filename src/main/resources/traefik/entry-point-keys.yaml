@@ -1,4 +1,4 @@
-# An entry point of Traefik 3.0 to 3.7, as its API shows it. The form is that of keys.yaml.
+# An entry point of Traefik 3.0 to 3.8, as its API shows it. The form is that of keys.yaml.
 address: text
 asDefault, reusePort, allowACMEByPass: truth
 transport:
@@ -8,7 +8,7 @@ transport:
   keepAliveMaxRequests: whole
 proxyProtocol?: {insecure: truth, trustedIPs: texts}
 forwardedHeaders?:
-  insecure, notAppendXForwardedFor: truth
+  insecure, notAppendXForwardedFor, addXForwardedSchemeHeaders: truth
   trustedIPs, connection: texts
 http?:
   redirections:

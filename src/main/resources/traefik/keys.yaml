@@ -200,6 +200,7 @@ http:
       since 3.7:
         minVersion, maxVersion: text
         cipherSuites: texts
+      since 3.7.22: {curvePreferences: texts}
       since 3.8: {peerCertSANs: &peerNames [{type: text, value: text}]}
 
 tcp:
@@ -243,6 +244,7 @@ tcp:
         rootCAs: texts
         certificates: *certificates
         spiffe?: *spiffe
+        since 3.7.22: {minVersion: text, maxVersion: text, cipherSuites: texts, curvePreferences: texts}
         since 3.8: {peerCertSANs: *peerNames}
       since 3.5.2: {proxyProtocol?: *proxyProtocol}
 
