@@ -32,7 +32,8 @@ class ContainerIT {
     private static final String BASE = "docker.io/library/debian:bookworm-slim";
     private static final String IMAGE =
             "localhost/outrider-it:" + ProcessHandle.current().pid();
-    private static final long MOST_BYTES = 85_000_000;
+    // The C library, its loader and zlib.
+    private static final long MOST_BYTES_BESIDE_THE_EXECUTABLE = 4_000_000;
     // Without waiting for the interval of two seconds. How fast it is otherwise, bench/run measures.
     private static final Duration LATEST_FIRST_CHECK = Duration.ofMillis(1500);
     private static boolean broughtBase;
@@ -103,7 +104,7 @@ class ContainerIT {
         long bytes = Long.parseLong(inspect(IMAGE, "{{.Size}}"));
         System.out.println("ContainerIT: image of " + bytes / 1_000_000.0 + " MB");
 
-        assertThat(bytes).isLessThan(MOST_BYTES);
+        assertThat(bytes - Debian.executable().toFile().length()).isLessThan(MOST_BYTES_BESIDE_THE_EXECUTABLE);
         assertThat(inspect(IMAGE, "{{.Config.User}}")).isEqualTo("65532:65532");
         assertThat(
                         inspect(
