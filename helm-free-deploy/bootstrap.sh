@@ -186,7 +186,9 @@ check_features
 if [ $ONLY_CHECK = no ]; then know_shared_secrets $INPUT; fi
 say "node ${SETTINGS[NODE]} at ${SETTINGS[NODE_ADDRESS]}, one of $(node_count), profiles ${SETTINGS[PROFILES]}"
 advise_on_public_addresses
-command -v openssl >/dev/null || die "no program openssl, which makes Traefik's default certificate: sudo apt install openssl"
+for part in openssl tar diff; do
+    command -v $part >/dev/null || die "no program $part: install the package ${part/diff/diffutils} with apt or dnf"
+done
 if [ -z "$ROOT" ]; then
     if [ $ONLY_CHECK = no ]; then check_sources; fi
     look

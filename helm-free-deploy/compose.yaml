@@ -18,7 +18,8 @@ x-service: &service
   # Not unless-stopped: after any signal sent through Docker, even for a reload, a container counts as stopped by hand.
   restart: always
   logging: *logging
-  security_opt: ["no-new-privileges:true"]
+  # SELinux would keep the containers from their mounts and from each other's sockets. A mount's option z does not open a socket.
+  security_opt: ["no-new-privileges:true", "label=disable"]
   cap_drop: [ALL]
 
 services:

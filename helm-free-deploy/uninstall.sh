@@ -70,6 +70,7 @@ remove_files() {
     # Earlier releases put this link into the checkout.
     if [ "$(readlink "$HERE/.env")" = "$ETC/.env" ]; then rm "$HERE/.env"; fi
     remove_settings
+    if [ "$(readlink "$COMMAND_LINK")" = "$COMMAND" ]; then rm "$COMMAND_LINK"; fi
     for file in "$SYSCTL_FILE" "$COMMAND"; do
         if is_marked "$file"; then rm "$file"; fi
     done

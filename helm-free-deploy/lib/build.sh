@@ -35,13 +35,13 @@ compile() { # KIND DIRECTORY
     docker cp "$BUILD_CONTAINER:/code/target/${OUTPUT_OF[$1]}" "$2/"
 }
 
-# An executable from another machine may be of another version, or need a newer C library than the image has.
+# An executable may need a newer C library than the image has. One from another machine may also be of another version.
 check_executable() {
     local said image version
     image=$(base_image) version=${image##*:}
-    said=$(docker run --rm --network none --label traefik.enable=false "$image" version 2>&1) || true
-    if [[ $said != "outrider $version "* ]]; then
-        warn "$OUTRIDER_EXECUTABLE is not Outrider $version, or does not run in the image. Asked for its version, it said: ${said:-nothing}"
+    if ! said=$(docker run --rm --network none --label traefik.enable=false "$image" version 2>&1) ||
+        [[ -n ${OUTRIDER_EXECUTABLE:-} && $said != "outrider $version "* ]]; then
+        warn "${OUTRIDER_EXECUTABLE:-the executable} is not Outrider $version, or does not run in the image. Asked for its version, it said: ${said:-nothing}"
         return 1
     fi
 }
@@ -63,5 +63,5 @@ build_base_image() (
     # Outrider's user has to read the jars, whatever root's umask is.
     chmod -R a+rX "$context/target" &&
         DOCKER_BUILDKIT=1 docker build -f "$(dockerfile_of "$kind")" --target prebuilt -t "$(base_image)" "$context" || exit
-    if [ -n "${OUTRIDER_EXECUTABLE:-}" ]; then check_executable; fi
+    if [ "$kind" = native ]; then check_executable; fi
 )

@@ -33,6 +33,8 @@ spell_version() { # VERSION
     echo "${number:-an earlier release}${time:+ (${commit:0:7} of $(date -u -d "@$time" '+%F %R'))}"
 }
 
+is_at_least() { [ "$(printf '%s\n' "$1" "${2#v}" | sort -V | head -n 1)" = "$1" ]; } # OLDEST VERSION
+
 # Two versions of the same number are told apart by the times of their commits. An unknown version is neither older nor newer.
 is_older() { # VERSION OTHER
     local number time other_number other_time
@@ -42,7 +44,7 @@ is_older() { # VERSION OTHER
     if [ "$number" = "$other_number" ]; then
         [ -n "$time" ] && [ -n "$other_time" ] && [ "$time" -lt "$other_time" ]
     else
-        [ "$(printf '%s\n' "$number" "$other_number" | sort -V | head -n 1)" = "$number" ]
+        is_at_least "$number" "$other_number"
     fi
 }
 

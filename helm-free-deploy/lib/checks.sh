@@ -32,19 +32,24 @@ packages_or() { # URL PACKAGE...
     echo "Docker's own packages have it: $url"
 }
 
-is_at_least() { # OLDEST VERSION
-    [ "$(printf '%s\n' "$1" "${2#v}" | sort -V | head -n 1)" = "$1" ]
-}
-
 # Succeeds if this run has to build Outrider's image. A host that `outrider node add` checks has no sources: its image will come along.
 builds_here() { has_sources && runs_outrider && ! is_published && ! is_built; }
 
 check_docker() {
-    local url=https://docs.docker.com/engine/install/ engine compose
+    local url=https://docs.docker.com/engine/install/ engine compose traits
+    traits=$(docker info -f '{{.DockerRootDir}} {{.SecurityOptions}}' 2>/dev/null) || true
     if ! command -v docker >/dev/null; then
         fail "Docker is not installed" "$url, or do without: docs/install.md#without-docker"
     elif ! engine=$(docker version -f '{{.Server.Version}}' 2>/dev/null); then
-        fail "Docker's daemon does not answer" "sudo systemctl enable --now docker, and run this as root"
+        fail "Docker's daemon does not answer" "sudo systemctl enable --now docker, and run this as root; a rootless Docker cannot run a node"
+    elif [[ $traits == /var/snap/* || $(command -v docker) == */snap/bin/docker ]]; then
+        fail "Docker is the snap, which may not read ${SETTINGS[BOLABADEN_ETC]}" \
+            "save its volumes, which 'sudo snap remove docker' deletes, and take Docker's own packages: $url"
+    elif [[ $traits == *rootless* ]]; then
+        fail "Docker is rootless, so its containers get neither the host's network nor its users" \
+            "sudo systemctl enable --now docker, and run this without DOCKER_HOST and in Docker's default context"
+    elif [[ $traits == *name=userns* && ! -e $(own_override) ]]; then
+        fail "Docker has userns-remap, so its containers do not get the host's network" "take that key out of /etc/docker/daemon.json"
     elif ! compose=$(docker compose version --short 2>/dev/null); then
         fail "Docker has no compose plugin" "$(packages_or "$url" docker-compose-plugin docker-compose-v2)"
     elif ! is_at_least $OLDEST_COMPOSE "$compose"; then

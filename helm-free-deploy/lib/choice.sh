@@ -18,14 +18,6 @@ node_serves() { [ "$(property bolabaden-outrider-1 '{{.State.Running}}')" = true
 # The MB that a build leaves alone: for Docker's own work, and on a node that serves also for a burst of visitors.
 memory_reserve() { if node_serves; then echo 200; else echo 50; fi; }
 
-# Prints the builds that the settings allow, the best first.
-candidate_builds() {
-    local kind
-    for kind in $(allowed_kinds); do
-        if [ -n "$(ready_build "$kind")" ]; then echo "ready_$kind"; else echo "compile_$kind"; fi
-    done
-}
-
 # Prints what the build lacks, and nothing if it fits. Swap may stand in for a third of the JVM build's memory. The native build gets
 # none, because it goes through its gigabytes again and again.
 lack_of() { # BUILD MEMORY SWAP DISK
@@ -39,15 +31,16 @@ lack_of() { # BUILD MEMORY SWAP DISK
 }
 
 # Sets CHOSEN, once in a run. Fails with the remedy if no build fits.
-choose_build() {
-    local memory swap disk build lack='' reasons=''
+choose_build() { # KINDS, THE BEST FIRST
+    local memory swap disk kind build lack='' reasons=''
     if [ -n "$CHOSEN" ]; then return; fi
     if [ "$(property "$BUILD_CONTAINER" '{{.State.Running}}')" = true ]; then
         fail "another build of Outrider runs on this host" "wait for its end, or: sudo docker rm -f $BUILD_CONTAINER"
         return 1
     fi
     memory=$(available_memory) swap=$(available_swap) disk=$(available_disk)
-    for build in $(candidate_builds); do
+    for kind in $1; do
+        if [ -n "$(ready_build "$kind")" ]; then build=ready_$kind; else build=compile_$kind; fi
         lack=$(lack_of "$build" "$memory" "$swap" "$disk")
         if [ -z "$lack" ]; then
             # A quarter more than the need, where the host has it, keeps the compiler's files cached.
@@ -55,7 +48,7 @@ choose_build() {
             say_choice "$memory" "$reasons"
             return
         fi
-        reasons+="${reasons:+; }${TITLE_OF_BUILD[${build#*_}]} $lack"
+        reasons+="${reasons:+; }${TITLE_OF_BUILD[$kind]} $lack"
     done
     fail "Outrider's image cannot be built here: $reasons" "$(remedy_for "$build" "$lack")"
     return 1
@@ -114,6 +107,6 @@ check_node_memory() {
 
 check_capacity() {
     if ! runs_outrider; then return; fi
-    if builds_here; then choose_build || return 0; fi
+    if builds_here; then choose_build "$(allowed_kinds)" || return 0; fi
     check_node_memory
 }

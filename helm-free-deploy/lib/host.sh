@@ -2,6 +2,7 @@
 # Files outside the node's own directories: a kernel setting and the command `outrider`. Sourced by bootstrap.sh and uninstall.sh.
 
 COMMAND=/usr/local/bin/outrider
+COMMAND_LINK=/usr/bin/outrider
 SYSCTL_FILE=/etc/sysctl.d/60-outrider.conf
 
 # Prints the name of the sysctl that lets the proxies and other containers bind the private address before it is up. That address may come
@@ -39,4 +40,16 @@ make_command() {
         return
     fi
     fill outrider/command.in | put 0755 0:0 "$COMMAND"
+    if ! sudo_misses_command || [ "$(readlink "$ROOT$COMMAND_LINK")" = $COMMAND ]; then return; fi
+    if exists "$ROOT$COMMAND_LINK" || [ ! -w "$ROOT${COMMAND_LINK%/*}" ]; then
+        warn "sudo does not look in ${COMMAND%/*}: add that to secure_path by visudo, or type sudo $COMMAND"
+    else
+        changed "$ROOT$COMMAND_LINK"
+        if writing; then ln -s $COMMAND "$ROOT$COMMAND_LINK"; fi
+    fi
+}
+
+# On RHEL and its kin, sudo's path lacks /usr/local/bin.
+sudo_misses_command() {
+    { cat "$ROOT"{,/usr}/etc/sudoers{,.d/*} 2>/dev/null || true; } | grep -E '^[^#]*secure_path\s*=' | grep -vF "${COMMAND%/*}" >/dev/null
 }

@@ -102,14 +102,52 @@ how_to_get_image() {
     fi
 }
 
+PULL_REMEDY="let Docker reach that registry; if its limit of pulls is used up: sudo docker login. Then run this again"
+
+pull_missing() { # IMAGES
+    local image
+    for image in $1; do
+        has_image "$image" || docker pull "$image" || step_failed "the image $image cannot be pulled" "$PULL_REMEDY"
+    done
+}
+
+# Prints the pinned images that the node runs or the CHOSEN build needs. The native compiler's is left out, since the node can do without it.
+needed_images() {
+    compose config --images | grep -xFf <(sed -n 's/^ *image: \(docker\.io.*\)/\1/p' "$HERE/compose.yaml") || true
+    if is_beside; then haproxy_image; fi
+    sed -n 's/^FROM \(docker\.io[^ ]*\).*/\1/p' "$(dockerfile_of "${CHOSEN#*_}")"
+}
+
+# Makes the base image by the best of these builds that fits. If the native one fails, it goes on with the JVM build where that is allowed.
+build_best() { # KINDS
+    local exit=0
+    choose_build "$1" || return
+    pull_missing "$(needed_images)"
+    build_base_image || exit=$?
+    if [[ $exit == @(0|130) || $CHOSEN == *_jvm ]]; then return $exit; fi
+    [[ $1 == *jvm ]] || step_failed "the native build failed" "mend that, or give --build jvm${OUTRIDER_EXECUTABLE:+ in place of --executable}"
+    warn "the native build failed, see above, so this node gets the JVM build, which takes about $((NODE_MEMORY[jvm] - NODE_MEMORY[native])) MB" \
+        "more. To change later: sudo outrider upgrade --build native, or --executable FILE (docs/image.md)"
+    CHOSEN=''
+    build_best jvm
+}
+
+# Compose comes first, because it follows compose.override.yaml. Its newer releases refuse a buildx before 0.17.
+build_edge_image() {
+    if compose build outrider; then return; fi
+    if is_at_least 0.17 "$(docker buildx version | cut -d ' ' -f 2)"; then return 1; fi
+    say "this buildx is too old for Compose, so docker build makes the image"
+    DOCKER_BUILDKIT=1 docker build -t "$(edge_image)" - <"$(dockerfile_of edge)"
+}
+
 # Pulls or builds Outrider's image. A build gets its label last, so that an interrupted build does not count as complete.
 build_images() {
-    local published=${SETTINGS[OUTRIDER_IMAGE]}
     if is_published; then
-        { has_image "$published" || docker pull "$published"; } && docker tag "$published" "$(edge_image)"
+        pull_missing "${SETTINGS[OUTRIDER_IMAGE]}"
+        docker tag "${SETTINGS[OUTRIDER_IMAGE]}" "$(edge_image)"
         return
     fi
     SOURCES=$(sources)
-    choose_build && build_base_image && compose build outrider &&
+    build_best "$(allowed_kinds)" && build_edge_image &&
         echo "FROM $(edge_image)" | DOCKER_BUILDKIT=1 docker build --label "$SOURCES_LABEL=$(label_of "${CHOSEN#*_}")" -t "$(edge_image)" -
 }

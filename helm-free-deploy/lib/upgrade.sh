@@ -74,7 +74,7 @@ take_out() {
 # A published image says its version only once it is pulled.
 check_image_version() { # IMAGE
     local format='{{index .Config.Labels "org.opencontainers.image.version"}}'
-    if ! has_image "$1"; then docker pull "$1"; fi
+    pull_missing "$1"
     refuse_downgrade "$NODE" "$(property bolabaden-outrider-1 "$format")" "$(property "$1" "$format")"
 }
 
@@ -86,7 +86,9 @@ upgrade_this_node() { # OPTION OF bootstrap.sh...
     "$HERE/bootstrap.sh" --dry-run --no-input "$@" || exit=$?
     if [ $exit -gt 1 ] || { [ $exit -eq 1 ] && [ "$DRY" = no ]; }; then exit $exit; fi
     if is_published && [ "$DRY" = no ]; then check_image_version "${SETTINGS[OUTRIDER_IMAGE]}"; fi
-    if has_bundled_containers; then run "docker compose pull" compose pull --policy missing --ignore-buildable; fi
+    if has_bundled_containers; then
+        run "docker compose pull" compose pull --policy missing --ignore-buildable || step_failed "an image cannot be pulled" "$PULL_REMEDY"
+    fi
     if runs_outrider && ! is_built; then run "docker $(if is_published; then echo pull; else echo build; fi), of Outrider" build_images; fi
     take_out
     run "$HERE/bootstrap.sh --no-input" "$HERE/bootstrap.sh" --no-input "$@"

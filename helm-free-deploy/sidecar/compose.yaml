@@ -10,7 +10,8 @@ x-service: &service
   restart: always
   read_only: true
   cap_drop: [ALL]
-  security_opt: ["no-new-privileges:true"]
+  # SELinux would keep the containers from their mounts and from each other's sockets.
+  security_opt: ["no-new-privileges:true", "label=disable"]
   logging: {driver: json-file, options: {max-size: 10m, max-file: "5"}}
 
 services:

@@ -52,7 +52,7 @@ services:
     image: docker.io/prom/prometheus:v3.16.0
     network_mode: host
     command: [--config.file=/etc/prometheus/prometheus.yml, --storage.tsdb.path=/tmp/data, "--web.listen-address=127.0.0.1:9099"]
-    volumes: ["./prometheus.yml:/etc/prometheus/prometheus.yml:ro"]
+    volumes: ["./prometheus.yml:/etc/prometheus/prometheus.yml:ro,z"]
 
 volumes:
   example:

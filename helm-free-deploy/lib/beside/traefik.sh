@@ -15,7 +15,7 @@ run_check() { # OPTION...
     for node in ${SETTINGS[NODES]}; do addresses+=,${node#*=}; done
     if [ -n "${SETTINGS[TRAEFIK_CONTAINER]}" ] && [[ " $*" != *' --container'* ]]; then named=(--container "${SETTINGS[TRAEFIK_CONTAINER]}"); fi
     docker run --rm --pull never --network host --user 0:0 --cap-drop ALL --read-only --tmpfs /tmp --no-healthcheck \
-        --label traefik.enable=false -v /var/run/docker.sock:/var/run/docker.sock:ro "$(edge_image)" \
+        --security-opt label=disable --label traefik.enable=false -v /var/run/docker.sock:/var/run/docker.sock:ro "$(edge_image)" \
         check-traefik --nodes "$addresses" --directory "$(beside_home)/routes" "${named[@]}" "$@" </dev/null
 }
 

@@ -84,7 +84,7 @@ class ComposeTest {
     void eachHasNoRightThatItDoesNotNeed() {
         services.forEach((name, service) -> {
             assertThat((List<?>) service.get("cap_drop")).as(name).isEqualTo(List.of("ALL"));
-            assertThat((List<?>) service.get("security_opt")).as(name).isEqualTo(List.of("no-new-privileges:true"));
+            assertThat((List<?>) service.get("security_opt")).as(name).isEqualTo(List.of("no-new-privileges:true", "label=disable"));
             assertThat(service).as(name).doesNotContainKeys("privileged", "ports", "pid", "devices");
         });
     }

@@ -204,8 +204,12 @@ final class ContainerScript {
         words.add(service.has("group_add") ? "--groups=" + String.join(",", texts("group_add")) : "--clear-groups");
         words.addAll(List.of("--inh-caps=-all", "--bounding-set=-all" + capabilities));
         for (String option : texts("security_opt")) {
-            require(option.equals("no-new-privileges:true"), option);
-            words.add("--no-new-privs");
+            if (option.equals("no-new-privileges:true")) {
+                words.add("--no-new-privs");
+            } else {
+                // These programs get no label of SELinux in any case.
+                require(option.equals("label=disable"), option);
+            }
         }
         return words;
     }
