@@ -11,7 +11,7 @@
 #   --name NAME                this node's name; default: the host's name in that domain
 #   --address ADDRESS          the private address at which other nodes reach it; default: the only one that it has
 #   --public-address ADDRESS   for its DNS record, where CF_DNS_API_TOKEN is set; default: asked of two echo services
-#   --profiles "edge redis"    what runs here: edge, redis, observability; default: edge
+#   --profiles "edge redis"    what runs here: edge, redis, observability or logs; default: edge
 #   --beside                   keep the Traefik that runs on this host: docs/own-traefik.md; the default on a new host that has one
 #   --container NAME           that Traefik's container, where several run
 #   --image NAME               a published image of outrider-edge, in place of a build

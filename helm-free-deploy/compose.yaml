@@ -4,7 +4,8 @@
 #   edge           traefik (HTTP and TLS), haproxy (TCP), outrider
 #   discovery      docker-filter, by which traefik and outrider see the containers; bootstrap.sh adds it for DISCOVERY=yes
 #   redis          one redis and one sentinel of a set of three or more nodes
-#   observability  prometheus, loki, alloy, grafana; alloy on each node, the others on one or two
+#   observability  prometheus, loki, alloy, grafana; on one node or two
+#   logs           alloy alone, which sends this node's logs to LOKI_URL; on the other nodes
 #
 # Configuration is below BOLABADEN_ETC and data below BOLABADEN_STATE; bootstrap.sh creates both. Mount directories, not single files: the
 # mount of a file keeps showing the old content after the file is replaced by a rename.
@@ -206,7 +207,7 @@ services:
 
   alloy:
     <<: *service
-    profiles: [observability]
+    profiles: [observability, logs]
     image: docker.io/grafana/alloy:v1.19.2
     network_mode: host
     # Alloy needs Docker's socket to name the container of each log line. That socket gives control of the host: see docs/security.md.

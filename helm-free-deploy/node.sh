@@ -7,7 +7,7 @@
 #       --name NAME                the node's name; default: the host's name in the fleet's domain
 #       --address ADDRESS          its private address; default: the one by which the host reaches this node
 #       --public-address ADDRESS   for its DNS record; default: asked of two echo services
-#       --profiles "edge redis"    what runs there; default: as here, without observability
+#       --profiles "edge redis"    what runs there; default: as here, with logs in place of observability
 #       --container NAME           with the profile beside: the container of the host's Traefik, where several run
 #       --anyway                   upgrade a node that cannot be drained, although that stops a container which serves
 #       --downgrade                go on if the node has a newer version than this one

@@ -73,6 +73,7 @@ check_visitors_ports() { # RULES 4|6 MANAGER
 check_nodes_ports() {
     local ports=9180 address=${SETTINGS[NODE_ADDRESS]} version=4
     if has_profile redis; then ports+=",6379,6380,26379"; fi
+    if has_profile observability && logs_go_to "$address"; then ports+=,3100; fi
     if [[ $address == *:* ]]; then version=6; fi
     if [ -n "$(closed_by "$(firewall_rules $version)" $version 9180 "$address")" ]; then
         ok "the firewall keeps strangers from $address; it has to let the other nodes reach TCP $ports there"

@@ -37,7 +37,8 @@ is_used() { # NAME
     if is_dedicated "$STATE"; then return; fi
     case $1 in
         redis | sentinel) has_profile redis || is_marked "$STATE/$1/$1.conf" ;;
-        prometheus | loki | alloy | grafana) has_profile observability ;;
+        prometheus | loki | grafana) has_profile observability ;;
+        alloy) ships_logs ;;
     esac
 }
 

@@ -59,7 +59,7 @@ explain() { # KEY
         NODES) echo "all nodes, as NAME=ADDRESS separated by blanks" ;;
         DOMAIN) echo "the domain of the services" ;;
         ACME_EMAIL) echo "your mail address for the certificate authority, whose terms you accept with it" ;;
-        PROFILES) echo "what runs here: edge or beside, redis, observability" ;;
+        PROFILES) echo "what runs here: edge or beside, redis, observability or logs" ;;
         CERTIFICATES) echo "outrider or traefik" ;;
         DISCOVERY) echo "yes or no" ;;
         REGISTRY) echo "peers or own" ;;
@@ -79,7 +79,7 @@ pattern_of() { # KEY
         NODE_ADDRESS | REDIS_PRIMARY) echo '^[0-9A-Fa-f.:]+$' ;;
         NODES) echo '^[A-Za-z0-9.-]+=[0-9A-Fa-f.:]+( [A-Za-z0-9.-]+=[0-9A-Fa-f.:]+)*$' ;;
         ACME_EMAIL) echo '^[^@[:space:]"]+@[^@[:space:]"]+$' ;;
-        PROFILES) echo '^(edge|beside|redis|observability)( (edge|beside|redis|observability))*$' ;;
+        PROFILES) echo '^(edge|beside|redis|observability|logs)( (edge|beside|redis|observability|logs))*$' ;;
         DOCKER_ADDRESS) echo '^(none|[0-9]{1,3}(\.[0-9]{1,3}){3})$' ;;
         TRAEFIK_CONTAINER) echo '^([A-Za-z0-9][A-Za-z0-9._-]*)?$' ;;
         CERTIFICATES) echo '^(outrider|traefik)$' ;;
@@ -147,6 +147,8 @@ settle() { # FILE INPUT
 
 has_profile() { [[ " ${SETTINGS[PROFILES]} " == *" $1 "* ]]; }
 
+ships_logs() { has_profile observability || has_profile logs; }
+
 node_count() { wc -w <<<"${SETTINGS[NODES]}"; }
 
 # Formats an address for ADDRESS:PORT: an IPv6 address gets brackets.
@@ -155,10 +157,9 @@ before_port() { # ADDRESS
 }
 
 # Loki has no login, so it listens on the loopback unless LOKI_URL names this node's address.
-loki_address() {
-    local own=${SETTINGS[NODE_ADDRESS]}
-    if [[ ${SETTINGS[LOKI_URL]} == "http://$(before_port "$own"):3100/"* ]]; then echo "$own"; else echo 127.0.0.1; fi
-}
+loki_address() { if logs_go_to "${SETTINGS[NODE_ADDRESS]}"; then echo "${SETTINGS[NODE_ADDRESS]}"; else echo 127.0.0.1; fi; }
+
+logs_go_to() { [[ ${SETTINGS[LOKI_URL]} == "http://$(before_port "$1"):3100/"* ]]; } # ADDRESS
 
 loki_host() { before_port "$(loki_address)"; }
 

@@ -8,7 +8,7 @@ declare -A NEW=()
 # Decides the new node's settings. An option wins over the host's node.env, which wins over the values detected on the host.
 settle_new_node() { # TARGET
     local key member
-    NEW[NODE]=$(node_name "${HOST[name]}") NEW[NODE_ADDRESS]=${HOST[address]} NEW[PROFILES]=$(words "${SETTINGS[PROFILES]/observability/}")
+    NEW[NODE]=$(node_name "${HOST[name]}") NEW[NODE_ADDRESS]=${HOST[address]} NEW[PROFILES]=${SETTINGS[PROFILES]/observability/logs}
     for key in NODE NODE_ADDRESS PROFILES; do NEW[$key]=${HOST[$key]:-${NEW[$key]}}; done
     for key in "${!WISHED[@]}"; do NEW[$key]=${WISHED[$key]}; done
     NEW[NODE]=${NEW[NODE],,}
@@ -46,6 +46,29 @@ inherit() {
     fi
 }
 
+# Sends a new shipper to where this node's logs go. A Loki on this node's loopback moves to the private address for that, by way of GIVEN.
+settle_logs() {
+    if [[ ${NEW[PROFILES]} != *logs* || ${HOST[PROFILES]:-} == *logs* ]]; then return; fi
+    if logs_go_to 127.0.0.1 && has_profile observability && ! is_public_address "${SETTINGS[NODE_ADDRESS]}"; then
+        SETTINGS[LOKI_URL]=${SETTINGS[LOKI_URL]/127.0.0.1/$(before_port "${SETTINGS[NODE_ADDRESS]}")}
+        GIVEN[LOKI_URL]=${SETTINGS[LOKI_URL]}
+    elif logs_go_to 127.0.0.1; then
+        warn "${NEW[NODE]} sends no logs, because this node knows no Loki at a private address: see LOKI_URL in docs/monitoring.md"
+        NEW[PROFILES]=$(words "${NEW[PROFILES]//logs/}")
+        return
+    fi
+    NEW[LOKI_URL]=${SETTINGS[LOKI_URL]}
+}
+
+check_way_to_loki() { # TARGET
+    local member why
+    for member in $MEMBERS; do
+        if [[ ${NEW[PROFILES]} == *logs* ]] && logs_go_to "${member#*=}" && why=$(call_on "$1" why_unreachable "${member#*=}" 3100 </dev/null | grep .); then
+            warn "the logs of ${NEW[NODE]} do not reach Loki at ${member#*=}: $why. Let the firewall of ${member%%=*} pass TCP 3100 from the nodes"
+        fi
+    done
+}
+
 # The new node's settings as options of bootstrap.sh.
 NEW_OPTIONS=()
 make_new_options() {
@@ -70,6 +93,7 @@ say_how_to_add() { # IMAGES HOW IT STARTS
     if [ -n "$1" ]; then step "bring the images $(words "$1")"; fi
     if ! has_same_processor; then step "its processor is ${HOST[processor]}: there, $(how_to_get_image)"; fi
     step "write it into the registry, and bring it the registry and the fleet's secrets"
+    if [ -n "${GIVEN[LOKI_URL]:-}" ]; then step "have Loki, which has no login, take its logs at $(loki_host):3100"; fi
     step "$2"
     step "$(if is_beside; then echo "make it known"; else echo "have Traefik trust it"; fi) on $(words "$(members_but "${NEW[NODE]}" | sed 's/=.*//')")"
 }
@@ -117,6 +141,7 @@ add_node() { # TARGET
     meet_host "$1"
     settle_new_node "$1"
     if [ -z "${HOST[NODE]:-}" ]; then inherit; elif is_published; then NEW[OUTRIDER_IMAGE]=${SETTINGS[OUTRIDER_IMAGE]}; fi
+    settle_logs
     make_new_options
     reach_members "${NEW[NODE]}"
     check_new_host "$1"
@@ -125,10 +150,12 @@ add_node() { # TARGET
     if [ "$DRY" = yes ]; then return; fi
 
     prepare_host "$1" "$images"
+    if [ -n "${GIVEN[LOKI_URL]:-}" ]; then WRITE=yes make_node_env; fi
     readarray -t others < <(members_but "${NEW[NODE]}")
     begin_syncs "--await=+${NEW[NODE]}" "${others[@]}"
     start_new_node "$1" &>"$WORK/start" || start_failed
     await_new_node "$1"
+    check_way_to_loki "$1"
     say "${NEW[NODE]} is a node, one of $(wc -w <<<"${NEW[NODES]}")"
     if [ "${NEW[DNS]:-}" = none ]; then say "visitors come to it once ${SETTINGS[DOMAIN]} and *.${SETTINGS[DOMAIN]} have its public address in DNS"; fi
     pass_on_traefik_reports "${others[@]}"

@@ -98,11 +98,12 @@ images_to_bring() { # TARGET PROFILES
     if ! has_same_processor; then return; fi
     if [[ " $2 " != *" edge "* ]]; then programs=haproxy; fi
     if [[ " $2 " == *" redis "* ]]; then programs+='|redis'; fi
+    if [[ " $2 " == *" logs "* ]]; then programs+='|grafana/alloy'; fi
     if [ "$(on "$1" docker image inspect -f "$BUILD_FORMAT" "$(own_image)" 2>/dev/null)" != "$(property "$(own_image)" "$BUILD_FORMAT")" ]; then
         own_image
     fi
     there=$(on "$1" docker images --format '{{.Repository}}:{{.Tag}}') || return
-    sed -En "s,^ *image: docker.io/library/(($programs):.*),\1,p" "$HERE/compose.yaml" | sort -u | while read -r image; do
+    sed -En "s,^ *image: docker.io/(library/)?(($programs):.*),\2,p" "$HERE/compose.yaml" | sort -u | while read -r image; do
         if has_image "$image" && ! grep -qxF "$image" <<<"$there"; then echo "$image"; fi
     done
 } </dev/null

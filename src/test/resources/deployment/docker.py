@@ -153,6 +153,8 @@ def compose(words):
         os.execv(real[0], real + words)
     elif words[0] == "up":
         compose_up(real, words)
+    elif words[:3] == ["exec", "-T", "prometheus"]:
+        pass  # No program runs there that could reload.
     elif words[0] == "exec":
         docker("exec", [f"bolabaden-{words[2]}-1"] + words[3:])
     elif words[0] != "pull":

@@ -52,9 +52,9 @@ class ComposeTest {
         assertThat(of("discovery")).containsExactly("docker-filter");
         assertThat(of("redis")).containsExactlyInAnyOrder("redis", "sentinel");
         assertThat(of("observability")).containsExactlyInAnyOrder("prometheus", "loki", "alloy", "grafana");
-        assertThat(services.values())
-                .allSatisfy(
-                        service -> assertThat((List<?>) service.get("profiles")).hasSize(1));
+        assertThat(of("logs")).containsExactly("alloy");
+        services.forEach((name, service) ->
+                assertThat((List<?>) service.get("profiles")).hasSize(name.equals("alloy") ? 2 : 1));
     }
 
     private Set<String> of(String profile) {

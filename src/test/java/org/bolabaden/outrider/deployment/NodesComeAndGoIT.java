@@ -77,6 +77,7 @@ class NodesComeAndGoIT {
 
     private static void aHostJoins(Host first, Host second) {
         first.sh("echo fleets-secret >/etc/bolabaden/secrets/registry/password");
+        first.sh("sed -i 's/^PROFILES=.*/PROFILES=\"edge observability\"/' /etc/bolabaden/node.env");
 
         assertThat(first.sh(ADD_SECOND)).contains("bring the images", "node2.example.org is a node, one of 2");
 
@@ -84,6 +85,14 @@ class NodesComeAndGoIT {
                 "cd /etc/bolabaden/secrets; cat peers_token registry/password; stat -c '%a %u:%g' . peers_token";
         assertThat(second.sh(secrets)).isEqualTo(first.sh(secrets));
         assertKnown("10.99.0.12", first, second);
+        assertWatched("10.99.0.12", second, first);
+    }
+
+    private static void assertWatched(String address, Host host, Host first) {
+        assertThat(first.sh("cd /etc/bolabaden; cat prometheus/outrider-targets.yml loki/loki.yaml"))
+                .contains(address + ":9180", "http_listen_address: \"10.99.0.11\"");
+        assertThat(host.sh("docker inspect -f '{{.service}}' bolabaden-alloy-1")).contains("http://10.99.0.11:3100/");
+        assertThat(host.sh("docker ps -a --format '{{.Names}}'")).doesNotContain("loki");
     }
 
     private static void anInterruptedAddIsFinishedByTheNext(Host first, Host second, Host third) {
@@ -101,6 +110,7 @@ class NodesComeAndGoIT {
 
         assertThat(first.sh(ADD_THIRD)).contains("node3.example.org is a node, one of 3");
         assertKnown("10.99.0.13", first, second, third);
+        assertWatched("10.99.0.13", third, first);
     }
 
     private static void aLivingNodeIsRemovedAndUninstalled(Host first, Host second, Host third) {
