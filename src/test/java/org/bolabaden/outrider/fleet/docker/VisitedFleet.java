@@ -47,6 +47,7 @@ final class VisitedFleet implements AutoCloseable {
         for (int number = 1; number <= 3; number++) {
             nodes.add(hosts.up(number));
         }
+        nodes.forEach(checkout::nameImages);
         hosts.internet().publish(nodes);
         List<String> steps = Guide.section(TUTORIAL, "Make the fleet").steps();
         type(node(1), steps.getFirst() + " --profiles 'edge redis' " + options);
