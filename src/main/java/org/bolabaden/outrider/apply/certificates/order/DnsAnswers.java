@@ -23,8 +23,9 @@ final class DnsAnswers implements ChallengeAnswers {
      * How the records are awaited at the public name servers.
      *
      * @param hurried whether a site is without a certificate meanwhile, and the authority has not yet missed such a record
+     * @param refusals how many orders in a row may have failed for a missing record
      */
-    record Waiting(TextPropagation propagation, boolean hurried) {}
+    record Waiting(TextPropagation propagation, boolean hurried, int refusals) {}
 
     /**
      * Prepares the answers without calling the provider.
@@ -68,7 +69,7 @@ final class DnsAnswers implements ChallengeAnswers {
     @Override
     public void awaitVisible() throws InterruptedException {
         if (!added.isEmpty()) {
-            lacking = waiting.propagation().await(texts.zone(), added, waiting.hurried());
+            lacking = waiting.propagation().await(texts.zone(), added, waiting.hurried(), waiting.refusals());
         }
     }
 

@@ -13,23 +13,28 @@ import org.bolabaden.outrider.support.time.Deadline;
  * Waits until the public name servers of a zone have new TXT records. They are queried directly, so that no resolver caches that a record
  * was missing. What they answer is advice only, since this node may be shown an inner view of the zone.
  *
+ * <p>One address may stand for many servers, and the authority asks from other places than this node. No query shows whether those
+ * servers lag, so they get a margin of time.
+ *
  * @param port the port at which they answer
  * @param longest how long a server may lag behind
  * @param blind how long to wait in a hurry if no server shows the records to this node
+ * @param margins how long to wait after the records were seen: at first, after one refusal, and so on
  */
-public record TextPropagation(int port, Duration longest, Duration blind) {
-    public static final TextPropagation PUBLIC = new TextPropagation(53, Duration.ofMinutes(2), Duration.ofSeconds(20));
+public record TextPropagation(int port, Duration longest, Duration blind, List<Duration> margins) {
+    public static final TextPropagation PUBLIC = new TextPropagation(53, Duration.ofMinutes(2), Duration.ofSeconds(20), List.of(Duration.ofSeconds(10), Duration.ofSeconds(30), Duration.ofMinutes(2)));
 
     private static final Duration PAUSE = Duration.ofSeconds(1);
     private static final int MOST_SERVERS = 13;
 
     /**
-     * Waits until every server that answers has all the records, or the time is over.
+     * Waits until every server that answers has all the records, or the time is over, and then for the margin.
      *
      * @param hurried whether to wait only briefly if no server shows them
+     * @param refusals how many orders in a row may have failed for a missing record
      * @return the servers that answer and still lack a record
      */
-    public List<String> await(ZoneTexts zone, List<ZoneTexts.Text> texts, boolean hurried) throws InterruptedException {
+    public List<String> await(ZoneTexts zone, List<ZoneTexts.Text> texts, boolean hurried, int refusals) throws InterruptedException {
         Deadline end = Deadline.after(longest);
         Deadline endIfUnseen = hurried ? Deadline.after(blind) : end;
         List<String> lacking = new ArrayList<>(zone.nameServers(texts.getFirst().name()).stream()
@@ -40,6 +45,9 @@ public record TextPropagation(int port, Duration longest, Duration blind) {
         while (seen ? !lacking.isEmpty() && !end.hasPassed() : !endIfUnseen.hasPassed()) {
             Thread.sleep(PAUSE);
             seen |= dropThoseThatHave(texts, lacking);
+        }
+        if (seen) {
+            Thread.sleep(margins.get(Math.clamp(refusals, 0, margins.size() - 1)));
         }
         return List.copyOf(lacking);
     }

@@ -433,6 +433,26 @@ class OrderStageTest {
     }
 
     @Test
+    void afterARefusalTheAuthoritysNameServerGetsLongerToCatchUp() throws Exception {
+        String challenge = "_acme-challenge.example.org";
+        Path far = Files.createDirectory(directory.resolve("far"));
+        NamedServer lagging = new NamedServer(far);
+        pebble = new PebbleServer(far, lagging.port(), httpPort);
+        started.addAll(List.of(lagging, pebble));
+        pebble.start();
+        OrderingNode node = withDns("alder");
+        node.margins = List.of(Duration.ZERO, Duration.ofSeconds(10));
+        assertThat(awaitFailure(node.start())).contains("the authority refused");
+        eventually(() -> assertThat(named.texts(challenge)).isEmpty());
+
+        node.orders().renew(Optional.of("*.example.org"));
+        await().during(Duration.ofSeconds(2)).until(() -> named.texts(challenge).size() >= 2);
+        lagging.add(named.texts(challenge).stream().map(text -> challenge + " TXT \"" + text + "\"").toArray(String[]::new));
+
+        awaitCertificate(node);
+    }
+
+    @Test
     void whereOneKindOfChallengeCannotWorkTheOtherIsTried() throws Exception {
         pebble.start();
         named.add("_acme-challenge.lab.example.org CNAME elsewhere.example.net.", "nas.lab.example.org A 127.0.0.1");
