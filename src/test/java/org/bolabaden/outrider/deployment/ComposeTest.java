@@ -53,8 +53,8 @@ class ComposeTest {
         assertThat(of("redis")).containsExactlyInAnyOrder("redis", "sentinel");
         assertThat(of("observability")).containsExactlyInAnyOrder("prometheus", "loki", "alloy", "grafana");
         assertThat(of("logs")).containsExactly("alloy");
-        services.forEach((name, service) ->
-                assertThat((List<?>) service.get("profiles")).hasSize(name.equals("alloy") ? 2 : 1));
+        services.forEach(
+                (name, service) -> assertThat((List<?>) service.get("profiles")).hasSize(name.equals("alloy") ? 2 : 1));
     }
 
     private Set<String> of(String profile) {
@@ -84,7 +84,9 @@ class ComposeTest {
     void eachHasNoRightThatItDoesNotNeed() {
         services.forEach((name, service) -> {
             assertThat((List<?>) service.get("cap_drop")).as(name).isEqualTo(List.of("ALL"));
-            assertThat((List<?>) service.get("security_opt")).as(name).isEqualTo(List.of("no-new-privileges:true", "label=disable"));
+            assertThat((List<?>) service.get("security_opt"))
+                    .as(name)
+                    .isEqualTo(List.of("no-new-privileges:true", "label=disable"));
             assertThat(service).as(name).doesNotContainKeys("privileged", "ports", "pid", "devices");
         });
     }

@@ -91,7 +91,8 @@ class NodesComeAndGoIT {
     private static void assertWatched(String address, Host host, Host first) {
         assertThat(first.sh("cd /etc/bolabaden; cat prometheus/outrider-targets.yml loki/loki.yaml"))
                 .contains(address + ":9180", "http_listen_address: \"10.99.0.11\"");
-        assertThat(host.sh("docker inspect -f '{{.service}}' bolabaden-alloy-1")).contains("http://10.99.0.11:3100/");
+        assertThat(host.sh("docker inspect -f '{{.service}}' bolabaden-alloy-1"))
+                .contains("http://10.99.0.11:3100/");
         assertThat(host.sh("docker ps -a --format '{{.Names}}'")).doesNotContain("loki");
     }
 

@@ -28,6 +28,7 @@ class OtherHostsTest {
             TMPDIR=/run draft_compose_env
             must "no image" build_images
             """;
+
     private static final String OLD_PROCESSOR = """
             start*) if grep ^create ../calls | tail -n 1 | grep -q ubi9; then echo 'no x86-64-v2' >&2; exit 127; fi ;;
             """;
@@ -44,13 +45,23 @@ class OtherHostsTest {
         Debian.needRoot();
         Path resources = Path.of("src/test/resources/deployment").toAbsolutePath();
         return Bootstrapped.script(
-                List.of("unshare", "--mount", "--net", "bash", resources + "/small-host.sh", directory.toString(),
+                List.of(
+                        "unshare",
+                        "--mount",
+                        "--net",
+                        "bash",
+                        resources + "/small-host.sh",
+                        directory.toString(),
                         "exec bash '" + resources + "/other-host.sh' \"$SCRIPT\""),
                 Map.of(
-                        "AVAILABLE", "7000",
-                        "COMPOSE", Debian.cache().resolve("compose/docker-compose").toString(),
-                        "DIFFERS", "case $* in " + answers + " esac",
-                        "SCRIPT", script));
+                        "AVAILABLE",
+                        "7000",
+                        "COMPOSE",
+                        Debian.cache().resolve("compose/docker-compose").toString(),
+                        "DIFFERS",
+                        "case $* in " + answers + " esac",
+                        "SCRIPT",
+                        script));
     }
 
     private String calls() {
@@ -68,8 +79,13 @@ class OtherHostsTest {
 
         assertThat(ended.exit()).as(ended.said()).isZero();
         assertThat(ended.said())
-                .containsSubsequence("taking the native build", "no x86-64-v2", "outrider upgrade --build native",
-                        "taking the JVM build", "where to look", "Outrider is gone");
+                .containsSubsequence(
+                        "taking the native build",
+                        "no x86-64-v2",
+                        "outrider upgrade --build native",
+                        "taking the JVM build",
+                        "where to look",
+                        "Outrider is gone");
         assertThat(calls()).containsSubsequence("Dockerfile.jvm", "build -t outrider-edge:", "sources=jvm-", " up -d");
     }
 
@@ -103,7 +119,9 @@ class OtherHostsTest {
         Ended ended = on("pull*/" + image + ":*) exit 1 ;;", BUILD);
 
         assertThat(ended.exit()).as(ended.said()).isOne();
-        assertThat(ended.said()).containsPattern(image + ":\\S+ cannot be pulled").contains("docker login");
+        assertThat(ended.said())
+                .containsPattern(image + ":\\S+ cannot be pulled")
+                .contains("docker login");
         assertThat(calls()).doesNotContain("create");
     }
 

@@ -57,12 +57,22 @@ class WithoutTheNativeCompiler {
             DockerHost first = hosts.up(1);
             hosts.internet().publish(List.of(first));
             Path jvmBuild = Path.of(System.getProperty("outrider.build.directory", "target"), "quarkus-app");
-            reader.type(first, STAND_INS + MUCH_MEMORY + "rm -r target/*; cp -r '%s' target".formatted(jvmBuild.toAbsolutePath()));
+            reader.type(
+                    first,
+                    STAND_INS + MUCH_MEMORY + "rm -r target/*; cp -r '%s' target".formatted(jvmBuild.toAbsolutePath()));
 
-            assertThat(reader.type(first, "PATH=/run/old-buildx:$PATH sudo helm-free-deploy/bootstrap.sh --domain example.org"
-                    + " --email admin@example.org --build auto --profiles 'edge observability' 2>&1"))
-                    .containsSubsequence("taking the native build", "x86-64-v2", "taking the JVM build", "docker build makes", "where to look");
-            first.sh("docker run -d -l traefik.enable=true -l 'traefik.http.routers.wiki.rule=Host(`wiki.example.org`)' --expose 80 nginx:1.29");
+            assertThat(reader.type(
+                            first,
+                            "PATH=/run/old-buildx:$PATH sudo helm-free-deploy/bootstrap.sh --domain example.org"
+                                    + " --email admin@example.org --build auto --profiles 'edge observability' 2>&1"))
+                    .containsSubsequence(
+                            "taking the native build",
+                            "x86-64-v2",
+                            "taking the JVM build",
+                            "docker build makes",
+                            "where to look");
+            first.sh(
+                    "docker run -d -l traefik.enable=true -l 'traefik.http.routers.wiki.rule=Host(`wiki.example.org`)' --expose 80 nginx:1.29");
             awaitWords(() -> hosts.get(first, "wiki.example.org"), "200 served by");
 
             DockerHost second = hosts.up(2);
@@ -71,13 +81,17 @@ class WithoutTheNativeCompiler {
                     .as("the stand-in for Loki has no port")
                     .contains("do not reach Loki at 10.8.0.1");
 
-            awaitWords(() -> first.run("curl -s 127.0.0.1:9090/api/v1/query -d query=outrider_build_info").said(),
+            awaitWords(
+                    () -> first.run("curl -s 127.0.0.1:9090/api/v1/query -d query=outrider_build_info")
+                            .said(),
                     "\"instance\":\"node2.example.org\"");
             for (DockerHost host : List.of(first, second)) {
-                assertThat(host.sh("docker exec bolabaden-alloy-1 printenv NODE LOKI_URL").lines())
+                assertThat(host.sh("docker exec bolabaden-alloy-1 printenv NODE LOKI_URL")
+                                .lines())
                         .containsExactly(host.name(), "http://10.8.0.1:3100/loki/api/v1/push");
             }
-            assertThat(first.sh("docker exec bolabaden-loki-1 cat /etc/loki/loki.yaml")).contains("http_listen_address: \"10.8.0.1\"");
+            assertThat(first.sh("docker exec bolabaden-loki-1 cat /etc/loki/loki.yaml"))
+                    .contains("http_listen_address: \"10.8.0.1\"");
             assertThat(second.sh("docker ps --format '{{.Names}}'")).doesNotContain("loki", "grafana", "prometheus");
         }
     }

@@ -36,7 +36,8 @@ record OrderAttempt(NameSet names, OrderDesk desk, FleetCertificates fleet, Orde
             boolean missing = held().filter(
                             one -> !one.facts().isExpired(desk.watch().now()))
                     .isEmpty();
-            int refusals = refusal.map(last -> refusedByDns ? last.count() : last.count() - 1).orElse(0);
+            int refusals = refusal.map(last -> refusedByDns ? last.count() : last.count() - 1)
+                    .orElse(0);
             DnsAnswers.Waiting waiting = new DnsAnswers.Waiting(propagation, missing && refusals <= 0, refusals);
             kinds.add(new DnsAnswers(names, texts.get(), waiting, http.map(HttpAnswers::test)));
         }

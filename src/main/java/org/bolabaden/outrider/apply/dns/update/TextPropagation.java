@@ -22,7 +22,11 @@ import org.bolabaden.outrider.support.time.Deadline;
  * @param margins how long to wait after the records were seen: at first, after one refusal, and so on
  */
 public record TextPropagation(int port, Duration longest, Duration blind, List<Duration> margins) {
-    public static final TextPropagation PUBLIC = new TextPropagation(53, Duration.ofMinutes(2), Duration.ofSeconds(20), List.of(Duration.ofSeconds(10), Duration.ofSeconds(30), Duration.ofMinutes(2)));
+    public static final TextPropagation PUBLIC = new TextPropagation(
+            53,
+            Duration.ofMinutes(2),
+            Duration.ofSeconds(20),
+            List.of(Duration.ofSeconds(10), Duration.ofSeconds(30), Duration.ofMinutes(2)));
 
     private static final Duration PAUSE = Duration.ofSeconds(1);
     private static final int MOST_SERVERS = 13;
@@ -34,7 +38,8 @@ public record TextPropagation(int port, Duration longest, Duration blind, List<D
      * @param refusals how many orders in a row may have failed for a missing record
      * @return the servers that answer and still lack a record
      */
-    public List<String> await(ZoneTexts zone, List<ZoneTexts.Text> texts, boolean hurried, int refusals) throws InterruptedException {
+    public List<String> await(ZoneTexts zone, List<ZoneTexts.Text> texts, boolean hurried, int refusals)
+            throws InterruptedException {
         Deadline end = Deadline.after(longest);
         Deadline endIfUnseen = hurried ? Deadline.after(blind) : end;
         List<String> lacking = new ArrayList<>(zone.nameServers(texts.getFirst().name()).stream()

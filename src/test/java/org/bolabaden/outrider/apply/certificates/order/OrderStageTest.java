@@ -447,7 +447,9 @@ class OrderStageTest {
 
         node.orders().renew(Optional.of("*.example.org"));
         await().during(Duration.ofSeconds(2)).until(() -> named.texts(challenge).size() >= 2);
-        lagging.add(named.texts(challenge).stream().map(text -> challenge + " TXT \"" + text + "\"").toArray(String[]::new));
+        lagging.add(named.texts(challenge).stream()
+                .map(text -> challenge + " TXT \"" + text + "\"")
+                .toArray(String[]::new));
 
         awaitCertificate(node);
     }

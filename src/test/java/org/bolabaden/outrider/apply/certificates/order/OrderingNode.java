@@ -48,6 +48,7 @@ final class OrderingNode implements AutoCloseable, CertificatePeers {
     Duration patience = Duration.ofSeconds(2);
     /** How long a first order waits for a TXT record that no name server shows. */
     Duration blind = Duration.ZERO;
+
     List<Duration> margins = List.of(Duration.ZERO);
 
     Optional<TraefikConfig> traefik = Optional.empty();

@@ -104,14 +104,18 @@ class ZoneTextsTest {
     void aPublicServerThatLagsBehindIsWaitedForAndThenNamed() throws Exception {
         try (NamedServer primary = new NamedServer(directory.resolve("primary"));
                 NamedServer lagging = new NamedServer(directory.resolve("lagging"))) {
-            TextPropagation propagation =
-                    new TextPropagation(lagging.port(), Duration.ofMillis(500), Duration.ofMinutes(10), List.of(Duration.ofMillis(700)));
+            TextPropagation propagation = new TextPropagation(
+                    lagging.port(), Duration.ofMillis(500), Duration.ofMinutes(10), List.of(Duration.ofMillis(700)));
             zoneAt(primary).add(OURS);
-            assertThat(propagation.await(zoneAt(primary), List.of(OURS), false, 0)).containsExactly("127.0.0.1");
+            assertThat(propagation.await(zoneAt(primary), List.of(OURS), false, 0))
+                    .containsExactly("127.0.0.1");
             zoneAt(lagging).add(OURS);
             long began = System.nanoTime();
-            assertThat(propagation.await(zoneAt(primary), List.of(OURS), true, 0)).isEmpty();
-            assertThat(Duration.ofNanos(System.nanoTime() - began)).as("the margin for servers that this node does not reach").isGreaterThanOrEqualTo(Duration.ofMillis(700));
+            assertThat(propagation.await(zoneAt(primary), List.of(OURS), true, 0))
+                    .isEmpty();
+            assertThat(Duration.ofNanos(System.nanoTime() - began))
+                    .as("the margin for servers that this node does not reach")
+                    .isGreaterThanOrEqualTo(Duration.ofMillis(700));
         }
     }
 
