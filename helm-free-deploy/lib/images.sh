@@ -126,8 +126,8 @@ build_best() { # KINDS
     build_base_image || exit=$?
     if [[ $exit == @(0|130) || $CHOSEN == *_jvm ]]; then return $exit; fi
     [[ $1 == *jvm ]] || step_failed "the native build failed" "mend that, or give --build jvm${OUTRIDER_EXECUTABLE:+ in place of --executable}"
-    warn "the native build failed, see above, so this node gets the JVM build, which takes about $((NODE_MEMORY[jvm] - NODE_MEMORY[native])) MB" \
-        "more. To change later: sudo outrider upgrade --build native, or --executable FILE (docs/image.md)"
+    warn "the native build failed, see above, so this node gets the JVM build, which takes more memory." \
+        "To change later: sudo outrider upgrade --build native, or --executable FILE (docs/image.md)"
     CHOSEN=''
     build_best jvm
 }

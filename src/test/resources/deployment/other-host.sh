@@ -19,7 +19,7 @@ cat >/run/bin/docker <<END
 echo "\$*" >>"$work/calls"
 $DIFFERS
 case \$* in
-    compose*\ config\ * | 'compose version'* | version* | buildx* | info* | *inspect* | *' node keys') exec "$work/bin/docker" "\$@" ;;
+    compose*\ config\ * | 'compose version'* | 'version -f'* | buildx* | info* | *inspect* | *' node keys') exec "$work/bin/docker" "\$@" ;;
     'cp - '* | build*\ -) cat >/dev/null ;;
 esac
 END
