@@ -27,12 +27,17 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.Stage;
 import org.bolabaden.outrider.fleet.routing.FleetFacts;
 import org.bolabaden.outrider.fleet.routing.FleetRouting;
 import org.bolabaden.outrider.fleet.routing.RoutingMemory;
 import org.bolabaden.outrider.fleet.routing.RoutingStage;
 import org.bolabaden.outrider.plan.PlanInput;
 import org.bolabaden.outrider.plan.Planner;
+import org.bolabaden.outrider.report.overview.NodeState;
+import org.bolabaden.outrider.report.overview.Overview;
+import org.bolabaden.outrider.report.overview.VisitorSteps;
+import org.bolabaden.outrider.support.cause.CauseSource;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
@@ -156,6 +161,23 @@ class ArchitectureTest {
 
         assertThat(CallGraph.chains(routing, isTo(EFFECTS))).isEmpty();
         assertThat(CallGraph.chains(plan, isTo(EFFECTS))).isEmpty();
+    }
+
+    @Test
+    void theVerdictReadsOnlyItsState() {
+        JavaMethod verdict = CLASSES.get(Overview.class).getMethod("of", NodeState.class);
+        Predicate<JavaAccess<?>> live = access -> access.getTargetOwner().isAssignableTo(Stage.class)
+                || access.getTargetOwner().isAssignableTo(CauseSource.class)
+                || access.getTarget()
+                        .getFullName()
+                        .matches(".*[.](report[.]stages|java[.]util[.]concurrent|EdgeBudget|LatestPlan)[.].*");
+
+        assertThat(Stream.concat(Stream.of(verdict), CLASSES.get(VisitorSteps.class).getCodeUnits().stream())
+                        .flatMap(start -> CallGraph.chains(start, live.or(isTo(EFFECTS))).stream()))
+                .isEmpty();
+        assertThat(verdict.getAccessesToSelf())
+                .extracting(call -> call.getOriginOwner().getSimpleName())
+                .containsOnly("OverviewStage");
     }
 
     /** The stage around the decision does save files, several calls deep. */

@@ -1,6 +1,7 @@
 package org.bolabaden.outrider.cli;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -59,14 +60,20 @@ record ShortStatus(StatusJson.Status status, List<Service> services) {
 
     private void printWell(Terminal terminal) {
         Set<String> blamed = blamed();
-        long well = services.stream()
+        Set<String> unverified = new HashSet<>(status.unverified().orElse(List.of()));
+        List<Service> healthy = services.stream()
                 .filter(service -> !StatusTable.hasTrouble(service) && !blamed.contains(service.name()))
                 .filter(service -> status.isolation().isEmpty()
                         || service.backends().stream().allMatch(Backend::local))
-                .count();
+                .toList();
+        long unseen =
+                healthy.stream().map(Service::name).filter(unverified::contains).count();
+        long well = healthy.size() - unseen;
         if (well > 0) {
-            terminal.say(terminal.good("✓ " + well + (well == 1 ? " service is" : " services are") + " well") + "; "
-                    + ALL + " lists every backend");
+            terminal.say(terminal.good("✓ " + are(well) + " well") + (unseen > 0 ? ", " + unseen + " not verified" : "")
+                    + "; " + ALL + " lists every backend");
+        } else if (unseen > 0) {
+            terminal.say("? " + are(unseen) + " not verified; " + ALL + " lists every backend");
         } else if (!services.isEmpty()) {
             terminal.say(terminal.faint(ALL + " lists every backend"));
         }
@@ -82,5 +89,9 @@ record ShortStatus(StatusJson.Status status, List<Service> services) {
 
     private static Stream<String> named(Cause cause) {
         return Stream.concat(cause.down().stream(), cause.about().service().stream());
+    }
+
+    private static String are(long services) {
+        return services + (services == 1 ? " service is" : " services are");
     }
 }

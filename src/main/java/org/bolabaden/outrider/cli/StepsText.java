@@ -1,7 +1,7 @@
 package org.bolabaden.outrider.cli;
 
 import org.bolabaden.outrider.report.api.NameJson;
-import org.bolabaden.outrider.report.stages.StepResult;
+import org.bolabaden.outrider.report.overview.StepResult;
 import org.bolabaden.outrider.support.cause.VisitorStep;
 
 /** Prints the steps that a visitor of a name takes, each with its result. */

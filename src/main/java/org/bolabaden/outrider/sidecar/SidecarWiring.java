@@ -17,6 +17,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.apply.certificates.order.OrderStage;
 import org.bolabaden.outrider.apply.haproxy.EarlierRelease;
+import org.bolabaden.outrider.apply.haproxy.HaproxyFrontends;
 import org.bolabaden.outrider.apply.haproxy.HaproxyStage;
 import org.bolabaden.outrider.config.distribution.editions.EditionStage;
 import org.bolabaden.outrider.config.registry.BackendId;
@@ -41,6 +42,7 @@ import org.bolabaden.outrider.plan.PlannerThread;
 import org.bolabaden.outrider.report.frontdoor.BackendCertificates;
 import org.bolabaden.outrider.report.frontdoor.FrontDoorStage;
 import org.bolabaden.outrider.report.frontdoor.NameLookups;
+import org.bolabaden.outrider.report.frontdoor.WayWatch;
 import org.bolabaden.outrider.report.history.HistoryStage;
 import org.bolabaden.outrider.report.notify.send.DeliveryCounts;
 import org.bolabaden.outrider.report.notify.send.MessageSender;
@@ -48,6 +50,7 @@ import org.bolabaden.outrider.report.notify.send.Notifications;
 import org.bolabaden.outrider.report.notify.send.UncleanStop;
 import org.bolabaden.outrider.report.otlp.OtlpExport;
 import org.bolabaden.outrider.report.overview.LatestOverview;
+import org.bolabaden.outrider.report.stages.FailingParts;
 import org.bolabaden.outrider.report.stages.OperatorActions;
 import org.bolabaden.outrider.report.stages.OverviewStage;
 import org.bolabaden.outrider.report.stages.Stages;
@@ -97,6 +100,7 @@ class SidecarWiring {
                 node, new MessageSender(vertx), clock, events, new DeliveryCounts(meters), published, planned::plan);
         notifications.follow(settings.receivers());
         running = new RunningStages(this::stages, notifications);
+        running.addAll(List.of(new FailingParts(events, running::heartbeats)));
         Optional<OtlpExport> otlp =
                 OtlpExport.start(settings, version, events, new OtlpExport.Series(prometheus, this::series), clock);
         boolean upgraded = EarlierRelease.ranHere(settings.stateDir());
@@ -150,7 +154,7 @@ class SidecarWiring {
                 requests(configuration, checks, proxies),
                 new UnrenderedServices(),
                 outliers(configuration.poller(), checks, proxies, planned, planner::replan, events),
-                frontDoor(context, configuration, proxies, certificates, planned),
+                frontDoor(context, configuration, proxies, certificates, planned, verdict),
                 new HistoryStage(
                         settings.stateDir(),
                         node,
@@ -266,7 +270,8 @@ class SidecarWiring {
             ConfigurationStages configuration,
             ProxyStages proxies,
             CertificateStages certificates,
-            LatestPlan planned) {
+            LatestPlan planned,
+            OverviewStage verdict) {
         RoutingStage discovery = configuration.discovery();
         WorkerExecutor resolving = context.vertx().createSharedWorkerExecutor("name-lookups", 2);
         return new FrontDoorStage(
@@ -286,6 +291,12 @@ class SidecarWiring {
                         backend -> checks.health().of(backend).flatMap(BackendHealth::last),
                         checks.engine()::probeOnce,
                         checks.engine()::doubt),
+                new WayWatch.Inputs(
+                        proxies.haproxy().map(stage -> new HaproxyFrontends(stage, context.settings())),
+                        proxies.traefikMetrics(),
+                        checks.counts(),
+                        verdict::judgeSoon,
+                        this::publishSoon),
                 context.events());
     }
 

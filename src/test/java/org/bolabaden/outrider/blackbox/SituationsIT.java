@@ -138,7 +138,8 @@ class SituationsIT {
     @Test
     void aSiteGoesDownAndARestartInTheMiddleForgetsNothing() throws IOException {
         hosts(3);
-        PageReader reader = start(site("www", 1, 2) + site("shop", 3), "").findsOnTop("well", "All is well");
+        PageReader reader = start(site("www", 1, 2) + site("shop", 3), "")
+                .findsOnTop("unknown", "All checks pass; 2 sites are not verified");
 
         hosts.get(2).kill();
 
@@ -172,7 +173,7 @@ class SituationsIT {
 
         hosts.get(2).start();
 
-        reader.awaits("All is well");
+        reader.awaits("All checks pass; 2 sites are not verified");
         await().atMost(Sidecar.PATIENCE)
                 .untilAsserted(() -> assertThat(
                                 outrider("incidents", "shop.example.org").out())
@@ -186,8 +187,8 @@ class SituationsIT {
         String sites = IntStream.range(0, 38)
                 .mapToObj(i -> site(SITES.get(i % 8) + (i < 8 ? "" : i / 8), i < 9 ? 2 : 1, 3 + i % 3))
                 .collect(Collectors.joining());
-        PageReader reader =
-                start(sites + site("forum", 2) + site("docs", 2), "").findsOnTop("well", "All is well");
+        PageReader reader = start(sites + site("forum", 2) + site("docs", 2), "")
+                .findsOnTop("unknown", "All checks pass; 40 sites are not verified");
         reader.page().setViewportSize(Chromium.PHONE, 800);
         reader.page()
                 .waitForCondition(
@@ -243,9 +244,7 @@ class SituationsIT {
                             site("www", 1, 2),
                             "traefik: {api: \"%s\"}%ntemplates: [{input: \"builtin:traefik-http\", output: %s}]%n"
                                     .formatted(
-                                            traefik.apiUrl(),
-                                            Files.createDirectory(directory.resolve("dynamic"))
-                                                    .resolve("traefik.yaml")))
+                                            traefik.apiUrl(), traefik.provided().resolve("outrider.yaml")))
                     .awaits("All is well");
         }
 
@@ -287,7 +286,7 @@ class SituationsIT {
         hosts(2);
         PageReader reader = start("", "").findsOnTop("unknown", "No services yet");
         nodes.getFirst().services(registry(site("www", 1) + site("shop", 1) + site("blog", 2)));
-        reader.awaits("All is well");
+        reader.awaits("All checks pass; 3 sites are not verified");
 
         nodes.getFirst().services("version: 1\nhttp: [\n");
         reader.findsOnTop("trouble", "All sites are up; an earlier registry runs")
@@ -305,7 +304,9 @@ class SituationsIT {
                 .mapToObj(i -> site("s" + i, 1, 2, 3, 4, 5))
                 .collect(Collectors.joining());
 
-        start(sites, "health_checks: {timeout: 2s}\n").reads("#count", "200").findsOnTop("well", "All is well");
+        start(sites, "health_checks: {timeout: 2s}\n")
+                .reads("#count", "200")
+                .findsOnTop("unknown", "All checks pass; 200 sites are not verified");
     }
 
     @Test
@@ -327,7 +328,7 @@ class SituationsIT {
                 "socat",
                 "TCP-LISTEN:" + port + ",bind=127.0.0.1,fork,reuseaddr",
                 "UNIX-CONNECT:state/api.sock"));
-        PageReader reader = PageReader.at(chromium, port, "").awaits("All is well");
+        PageReader reader = PageReader.at(chromium, port, "").awaits("All checks pass; site is not verified");
 
         network.unplug("node1");
 

@@ -49,6 +49,8 @@ class SocketMistakesIT {
             restartWith("stats socket " + socket + " mode 600 level " + level);
             String next = awaitCause("below level admin", "has level " + level);
             assertThat(next).contains("mode 600");
+            assertThat(sidecar.get("/api/v1/status").json().at("/unverified/0").asText())
+                    .isEqualTo("shop");
             assertThat(sidecar.get("/api/v1/status").json().at("/haproxy/steered"))
                     .isEmpty();
             assertThat(Artefact.runIn(directory, "drain", "shop").err()).contains("cannot use HAProxy's socket");
@@ -83,7 +85,7 @@ class SocketMistakesIT {
         String next = awaitCause(closed, "owner 0, group 0");
         Artefact.Ended status = Artefact.runIn(directory, "status");
         assertThat(status.exit()).isOne();
-        assertThat(status.out()).contains(next).doesNotContain("get nothing", "is down", "not answered yet");
+        assertThat(status.out()).contains(next).doesNotContain("get nothing", "is down", "not answered yet", "is well");
         writeTheLineOf(next);
     }
 

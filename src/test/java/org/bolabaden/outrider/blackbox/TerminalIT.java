@@ -63,7 +63,7 @@ class TerminalIT {
         await().atMost(Sidecar.PATIENCE)
                 .untilAsserted(
                         () -> assertThat(Artefact.runIn(directory, "status").out())
-                                .contains("its first check failed", "31 services are well"));
+                                .contains("its first check failed", "31 services are not verified"));
     }
 
     /** A command on a pseudo terminal of 14 lines of 70 columns. */
@@ -154,7 +154,7 @@ class TerminalIT {
             assertThat(brief.allLines())
                     .startsWith("✕ 1 site is down: zz-gone.example.org")
                     .hasSizeLessThan(14)
-                    .anyMatch(line -> line.contains("services are well"))
+                    .anyMatch(line -> line.contains("services are not verified"))
                     .allMatch(line -> line.length() <= 70);
             assertThat(all.allLines()).contains("more-29.example.org").allMatch(line -> line.length() <= 70);
         }

@@ -34,11 +34,17 @@ class InstalledFleetIT {
             assertThat(Files.readString(Path.of("/proc/self/mounts"))).doesNotContain(directory.toString());
 
             assertMistakesAreNamedAndMended(fleet);
+            new WrongAnswers(fleet, owner, other).assertNoneIsWell();
 
             owner.docker().stop("shop");
             await().atMost(Daemon.PATIENCE)
                     .pollInSameThread()
                     .until(() -> stranger.ask(owner, SHOP).status() != 200);
+
+            owner.installed().program("docker-filter").kill();
+            Reports.eventually(
+                    () -> assertThat(Reports.overview(owner).path("causes").toString())
+                            .contains("Docker does not answer"));
         }
     }
 

@@ -17,6 +17,7 @@ import javax.net.ssl.SSLParameters;
 import javax.net.ssl.TrustManager;
 import org.bolabaden.outrider.support.names.HostName;
 import org.bolabaden.outrider.support.tls.AnyCertificate;
+import org.bolabaden.outrider.support.tls.BrowserNames;
 import org.bolabaden.outrider.support.tls.CheckTls;
 import org.bolabaden.outrider.support.tls.HostRoots;
 import org.bolabaden.outrider.support.tls.PemFiles;
@@ -37,7 +38,12 @@ final class TlsContexts {
     private final Supplier<SSLContext> system;
     private final Map<Needed, Loaded> loaded = new ConcurrentHashMap<>();
 
-    private record Needed(Optional<Path> authorities, Optional<CheckTls.Credentials> credentials, boolean verified) {}
+    /** What a context is made of. It has the host name only if the JDK cannot verify that. */
+    private record Needed(
+            Optional<Path> authorities,
+            Optional<CheckTls.Credentials> credentials,
+            boolean verified,
+            Optional<String> host) {}
 
     private record Loaded(List<Stamp> stamps, SSLContext context) {}
 
@@ -60,7 +66,7 @@ final class TlsContexts {
         SSLEngine engine = of(peer).createSSLEngine(name, port);
         engine.setUseClientMode(true);
         SSLParameters parameters = engine.getSSLParameters();
-        if (peer.verified()) {
+        if (peer.verified() && unusualName(peer).isEmpty()) {
             parameters.setEndpointIdentificationAlgorithm("HTTPS");
         }
         if (!HostName.isAddress(name)) {
@@ -77,8 +83,8 @@ final class TlsContexts {
     }
 
     private SSLContext of(TlsPeer peer) {
-        Needed files = new Needed(peer.authorities(), peer.credentials(), peer.verified());
-        if (files.verified && files.authorities.isEmpty() && files.credentials.isEmpty()) {
+        Needed files = new Needed(peer.authorities(), peer.credentials(), peer.verified(), unusualName(peer));
+        if (files.verified && files.authorities.isEmpty() && files.credentials.isEmpty() && files.host.isEmpty()) {
             return system.get();
         }
         try {
@@ -104,11 +110,18 @@ final class TlsContexts {
         KeyManager[] keys = files.credentials.map(PemFiles::credentials).orElse(null);
         try {
             SSLContext context = SSLContext.getInstance("TLS");
-            context.init(keys, trust, null);
+            context.init(
+                    keys,
+                    files.host.map(host -> BrowserNames.verifying(host, trust)).orElse(trust),
+                    null);
             context.getClientSessionContext().setSessionTimeout(SESSION_SECONDS);
             return context;
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException("no TLS on this machine", e);
         }
+    }
+
+    private static Optional<String> unusualName(TlsPeer peer) {
+        return Optional.of(peer.name()).filter(name -> peer.verified() && name.contains("_"));
     }
 }

@@ -2,16 +2,20 @@ package org.bolabaden.outrider.report.api;
 
 import io.quarkus.runtime.annotations.RegisterForReflection;
 import jakarta.ws.rs.NotFoundException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import org.bolabaden.outrider.config.registry.Section;
 import org.bolabaden.outrider.fleet.routing.PassedService;
 import org.bolabaden.outrider.plan.ServicePlan;
-import org.bolabaden.outrider.report.stages.Destination;
+import org.bolabaden.outrider.report.frontdoor.NameLookups;
+import org.bolabaden.outrider.report.overview.Destination;
+import org.bolabaden.outrider.report.overview.ServiceHosts;
+import org.bolabaden.outrider.report.overview.StepResult;
+import org.bolabaden.outrider.report.overview.VisitorSteps;
+import org.bolabaden.outrider.report.stages.JudgedState;
 import org.bolabaden.outrider.report.stages.Stages;
-import org.bolabaden.outrider.report.stages.StepResult;
-import org.bolabaden.outrider.report.stages.VisitorSteps;
 
 /**
  * The steps that a visitor of one name takes at this node, as JSON. This is public API: change it only on purpose.
@@ -20,6 +24,8 @@ import org.bolabaden.outrider.report.stages.VisitorSteps;
  */
 @RegisterForReflection
 public record NameJson(String name, Optional<String> service, List<StepResult> steps) {
+
+    private static final Duration LOOKUP = Duration.ofMillis(700);
 
     /**
      * Follows a visitor of a host, a host with a path, or a service's first host.
@@ -30,31 +36,46 @@ public record NameJson(String name, Optional<String> service, List<StepResult> s
         String typed = asked.replaceFirst("^https?://", "")
                 .replaceFirst("[:/?#].*", "")
                 .toLowerCase(Locale.ROOT);
+        JudgedState judged = stages.verdict().judge();
         Optional<PassedService> passed = AskedService.passed(asked, stages);
         if (passed.isPresent()) {
-            return of(passed.get().copies().name().host(), Optional.of(Destination.of(passed.get())), stages);
+            return of(passed.get().copies().name().host(), Optional.of(Destination.of(passed.get())), judged, stages);
         }
         ServicePlan plan;
         try {
             plan = AskedService.find(asked, stages);
         } catch (NotFoundException noService) {
-            VisitorSteps steps = new VisitorSteps(stages, typed, Optional.empty());
+            VisitorSteps steps = new VisitorSteps(judged.state(), judged.overview(), typed, Optional.empty());
             if (!steps.isWanted()) {
                 throw noService;
             }
-            return new NameJson(typed, Optional.empty(), steps.all());
+            return new NameJson(typed, Optional.empty(), lookedUp(typed, steps, stages));
         }
         boolean isOneOfItsHosts = plan.service().section() == Section.HTTP
                 && plan.service().route().isEmpty()
                 && plan.service().hosts().stream().anyMatch(pattern -> pattern.takes(typed));
-        String host = (isOneOfItsHosts ? Optional.of(typed) : VisitorSteps.hostOf(plan.service()))
+        String host = (isOneOfItsHosts
+                        ? Optional.of(typed)
+                        : ServiceHosts.of(plan.service()).findFirst())
                 .orElseThrow(() ->
                         new NotFoundException("the service " + plan.service().name() + " has no host name"));
-        return of(host, Optional.of(Destination.of(plan, stages)), stages);
+        return of(host, Optional.of(Destination.of(plan, judged.state())), judged, stages);
     }
 
-    private static NameJson of(String host, Optional<Destination> to, Stages stages) throws InterruptedException {
+    private static NameJson of(String host, Optional<Destination> to, JudgedState judged, Stages stages)
+            throws InterruptedException {
         return new NameJson(
-                host, to.map(one -> one.service().name().value()), new VisitorSteps(stages, host, to).all());
+                host,
+                to.map(one -> one.service().name().value()),
+                lookedUp(host, new VisitorSteps(judged.state(), judged.overview(), host, to), stages));
+    }
+
+    private static List<StepResult> lookedUp(String host, VisitorSteps steps, Stages stages)
+            throws InterruptedException {
+        if (!steps.hasFullName()) {
+            return steps.all(List.of(), false);
+        }
+        NameLookups.Answer answer = stages.frontDoor().lookups().ask(host, LOOKUP);
+        return steps.all(answer.addresses(), answer.denied());
     }
 }

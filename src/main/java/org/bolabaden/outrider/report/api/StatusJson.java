@@ -33,6 +33,7 @@ public final class StatusJson {
      * @param discovery why this node's Traefik cannot be queried for its routes; absent if it can, or discovery is off
      * @param drains what is drained, without the sessions that are left: {@code /api/v1/drains} has them
      * @param overview the overall verdict and its causes, including those on other nodes
+     * @param unverified the names whose checks pass, and that the proxy was not seen to serve; absent: there is none
      */
     public record Status(
             String status,
@@ -50,7 +51,8 @@ public final class StatusJson {
             Optional<DnsJson.Summary> dns,
             Optional<String> discovery,
             List<ServiceJson.Backend> unhealthy,
-            Optional<OverviewJson> overview) {}
+            Optional<OverviewJson> overview,
+            Optional<List<String>> unverified) {}
 
     /**
      * The registry in force, and how it got to this node.
@@ -139,7 +141,8 @@ public final class StatusJson {
                 backends.stream()
                         .filter(backend -> !backend.up() && !isAbsent(backend))
                         .toList(),
-                Optional.of(OverviewJson.of(overview)));
+                Optional.of(OverviewJson.of(overview)),
+                Optional.of(overview.unverified()).filter(names -> !names.isEmpty()));
     }
 
     /** Returns whether the backend's node has no container for it now, which is not a fault. */

@@ -2,26 +2,24 @@ package org.bolabaden.outrider.report.frontdoor;
 
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
-import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
-import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 import javax.net.ssl.X509TrustManager;
 import org.bolabaden.outrider.support.cause.StepFault;
 import org.bolabaden.outrider.support.cause.VisitorStep;
 import org.bolabaden.outrider.support.names.HostName;
 import org.bolabaden.outrider.support.observe.PrintableText;
+import org.bolabaden.outrider.support.tls.BrowserNames;
 import org.bolabaden.outrider.support.tls.HostRoots;
 import org.bolabaden.outrider.support.tls.PemFiles;
 
 /** Judges the certificate that a proxy shows for a name as a browser does, and says how to mend a fault. */
 final class CertificateFaults {
-    private static final Integer DNS_NAME = 2;
+
     private static final int LONGEST_NAME = 120;
     private static final String BEHIND_A_CDN =
             " If a CDN or a tunnel hides it from visitors, set health_checks.front_door to {certificates: off}.";
@@ -46,7 +44,7 @@ final class CertificateFaults {
                     true));
         }
         X509Certificate leaf = shown.chain().getFirst();
-        if (!HostName.isAddress(host) && !covers(leaf, host)) {
+        if (!HostName.isAddress(host) && !BrowserNames.covers(leaf, host)) {
             return Optional.of(new StepFault(
                     VisitorStep.CERTIFICATE,
                     "wrong_certificate",
@@ -96,22 +94,6 @@ final class CertificateFaults {
 
     private static String quoted(String name) {
         return "'" + PrintableText.line(name, LONGEST_NAME) + "'";
-    }
-
-    /**
-     * Returns true if the certificate covers the host. As in browsers, the common name is ignored and * is one label.
-     */
-    private static boolean covers(X509Certificate leaf, String host) {
-        String wildcard = host.indexOf('.') < 0 ? "*" : "*" + host.substring(host.indexOf('.'));
-        try {
-            return Stream.ofNullable(leaf.getSubjectAlternativeNames())
-                    .flatMap(Collection::stream)
-                    .filter(name -> DNS_NAME.equals(name.getFirst()))
-                    .map(name -> String.valueOf(name.get(1)))
-                    .anyMatch(name -> name.equalsIgnoreCase(host) || name.equalsIgnoreCase(wildcard));
-        } catch (CertificateParsingException broken) {
-            return false;
-        }
     }
 
     /** Returns true if an authority of those files, or else of the system, has signed the chain. Reads the files. */

@@ -4,6 +4,7 @@ import io.micrometer.core.instrument.Tags;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -24,6 +25,7 @@ import org.bolabaden.outrider.fleet.certificates.PeerCertificates;
 import org.bolabaden.outrider.report.frontdoor.Handshakes.Target;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.observe.EventSink;
+import org.bolabaden.outrider.support.observe.LastResult;
 import org.bolabaden.outrider.support.observe.SampledMeters;
 import org.bolabaden.outrider.support.time.Deadline;
 import org.jspecify.annotations.Nullable;
@@ -39,6 +41,7 @@ public final class EdgeCertificates {
     private final FleetCertificates fleet;
     private final InstantSource clock;
     private final ProblemLog problems;
+    private final LastResult<Map<String, String>> descriptions = new LastResult<>();
     private final Deadline latestDecision = Deadline.after(GRACE.multipliedBy(2));
     private final Map<String, Deadline> graceEnds = new HashMap<>();
     private List<Target> doubtful = List.of();
@@ -161,9 +164,18 @@ public final class EdgeCertificates {
         return found.view().shown();
     }
 
-    /** Returns the certificate that the proxy last presented for the host; empty if it had none for it, or was not asked. */
-    public Optional<ShownCertificate> shownFor(String host) {
-        return Optional.ofNullable(found.view().answers().get(host)).flatMap(EdgeAnswer::shown);
+    /** Describes the certificate that the proxy last presented for each host. */
+    public Map<String, String> described() {
+        Map<String, EdgeAnswer> answers = found.view().answers();
+        return descriptions.of(List.of(answers), () -> {
+            Map<String, String> all = new HashMap<>();
+            answers.forEach((host, answer) -> answer.shown()
+                    .ifPresent(shown -> all.put(
+                            host,
+                            "for " + shown.names() + ", until "
+                                    + shown.notAfter().truncatedTo(ChronoUnit.SECONDS))));
+            return all;
+        });
     }
 
     /** Returns true if the proxy last answered for the host with a certificate for other names, or with none. */

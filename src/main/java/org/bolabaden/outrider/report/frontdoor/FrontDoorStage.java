@@ -18,6 +18,8 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.apply.render.OutputStatus;
 import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.FrontDoorRules;
+import org.bolabaden.outrider.config.registry.NodeSettings;
+import org.bolabaden.outrider.config.registry.Proxy;
 import org.bolabaden.outrider.config.registry.Stage;
 import org.bolabaden.outrider.fleet.traefik.TraefikPoller;
 import org.bolabaden.outrider.fleet.traefik.model.EntryPoint;
@@ -25,6 +27,7 @@ import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 import org.bolabaden.outrider.plan.PlanUpdate;
 import org.bolabaden.outrider.report.frontdoor.CertificateWatch.HttpsName;
 import org.bolabaden.outrider.report.overview.Facts;
+import org.bolabaden.outrider.report.overview.WayEvidence;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.cause.CauseSource;
 import org.bolabaden.outrider.support.cause.NameFault;
@@ -48,6 +51,7 @@ public final class FrontDoorStage implements Stage, CauseSource {
     private final EventSink events;
     private final Worker worker;
     private final RoutingWatch routing;
+    private final WayWatch ways;
     private final EdgeCertificates edge;
     private final Handshakes handshakes;
     private final CertificateWatch certificates;
@@ -76,7 +80,12 @@ public final class FrontDoorStage implements Stage, CauseSource {
     /** The host names and CA files derived from one plan, cached by the plan's number. */
     private record Named(long plan, List<ServedName> names, List<Path> authorities, Set<String> lookedUp) {}
 
-    public FrontDoorStage(Inputs inputs, EdgeCertificates edge, BackendCertificates.Inputs backends, EventSink events) {
+    public FrontDoorStage(
+            Inputs inputs,
+            EdgeCertificates edge,
+            BackendCertificates.Inputs backends,
+            WayWatch.Inputs visits,
+            EventSink events) {
         this.inputs = inputs;
         this.events = events;
         this.routing =
@@ -94,6 +103,7 @@ public final class FrontDoorStage implements Stage, CauseSource {
                 Duration.ZERO,
                 this::turn,
                 bug -> events.emit(Event.error("front_door_fault").reason(bug.toString())));
+        this.ways = new WayWatch(visits, inputs.traefik().budget(), worker::wake);
     }
 
     @Override
@@ -113,6 +123,10 @@ public final class FrontDoorStage implements Stage, CauseSource {
         Optional<FrontDoorRules> rules =
                 update.flatMap(one -> one.running().settings().healthChecks().frontDoor());
         publish(rules.isPresent() ? look(update.orElseThrow(), rules.get()) : lookWithoutNames());
+        update.ifPresent(now -> ways.look(
+                now,
+                inputs.traefik().running().filter(_ -> inputs.traefik().fault().isEmpty()),
+                routing.fates()));
         return handshakes.pause(PACE);
     }
 
@@ -131,6 +145,9 @@ public final class FrontDoorStage implements Stage, CauseSource {
         Optional<Path> file = liveFile();
         if (traefik.isPresent() && file.isPresent()) {
             found.putAll(routing.look(now.names(), traefik.get(), file.get()));
+        } else if (traefik.isPresent()) {
+            // The routers are still evidence, but the remedies for a built-in template's file would mislead.
+            routing.look(now.names(), traefik.get(), anyFile(update.running().settings()));
         }
         inputs.misrouted().accept(found.keySet().stream().map(ServedName::host).collect(Collectors.toSet()));
         List<HttpsName> names = rules.certificates() ? httpsNames(now, update.running(), traefik) : List.of();
@@ -160,6 +177,14 @@ public final class FrontDoorStage implements Stage, CauseSource {
                         output.state() == OutputStatus.State.LIVE || output.state() == OutputStatus.State.CHECKING)
                 .map(output -> output.template().output())
                 .findFirst();
+    }
+
+    private static Path anyFile(NodeSettings settings) {
+        return settings.templates().stream()
+                .filter(template -> Proxy.of(template) == Proxy.TRAEFIK)
+                .map(NodeSettings.Template::output)
+                .findFirst()
+                .orElse(settings.source());
     }
 
     /** Returns each name with each proxy that serves it over HTTPS; the same list while nothing has changed. */
@@ -217,15 +242,24 @@ public final class FrontDoorStage implements Stage, CauseSource {
         return reasons;
     }
 
-    /** Returns the faults that visitors meet in DNS and at this node's proxies. */
+    /** Returns the faults of the routers and certificates that this node's proxies have. */
     public List<NameFault> faults() {
-        return Stream.concat(inputs.lookups().faults().stream(), faults.stream())
-                .toList();
+        return faults;
     }
 
-    /** Returns true if Traefik was seen to give the service's requests to its router. */
-    public boolean routes(String service) {
-        return routing.routed().contains(service);
+    /** Returns the services whose requests Traefik was seen to give to their routers. */
+    public Set<String> routed() {
+        return routing.routed();
+    }
+
+    /** Returns what was seen of each way through this node's proxies. */
+    public List<WayEvidence> ways() {
+        return ways.evidence();
+    }
+
+    /** Returns the requests for this node's shared containers that fail. */
+    public List<NameFault> failedContainers() {
+        return ways.failedContainers();
     }
 
     /** Returns the addresses of this machine that a DNS record could have. */

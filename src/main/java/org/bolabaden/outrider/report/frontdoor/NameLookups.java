@@ -215,7 +215,7 @@ public final class NameLookups {
     }
 
     /** Returns a fault for each followed name that has repeatedly had no address. */
-    List<NameFault> faults() {
+    public List<NameFault> faults() {
         return missing()
                 .filter(followed::contains)
                 .filter(host ->

@@ -1,5 +1,6 @@
 package org.bolabaden.outrider.report.frontdoor;
 
+import java.net.URI;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -30,12 +31,17 @@ final class ProxyAddresses {
         if (!bound) {
             return Optional.empty();
         }
-        String bind = settings.haproxy().httpsBind().replaceFirst("^[a-z0-9]+@", "");
+        return Optional.of(ofBind(settings.haproxy().httpsBind()));
+    }
+
+    /** Returns where this machine reaches an address of a {@code bind} line. */
+    static Endpoint ofBind(String written) {
+        String bind = written.replaceFirst("^[a-z0-9]+@", "");
         int colon = bind.lastIndexOf(':');
         String host = bind.substring(0, colon).replaceAll("[\\[\\]]", "");
-        return Optional.of(new Endpoint(
+        return new Endpoint(
                 host.equals("::") ? "::1" : EVERY_ADDRESS.contains(host) ? "127.0.0.1" : host,
-                Integer.parseInt(bind.substring(colon + 1))));
+                Integer.parseInt(bind.substring(colon + 1)));
     }
 
     /** Returns, by the entry point's name, where Traefik takes HTTPS. An entry point without a known address is left out. */
@@ -63,6 +69,20 @@ final class ProxyAddresses {
                 .map(api -> everywhere ? Endpoint.of(api).host() : entryPoint.host())
                 .filter(host -> HostName.isValid(host) && entryPoint.port() > 0)
                 .map(host -> new Endpoint(host, entryPoint.port()));
+    }
+
+    /** Returns where Traefik takes requests at an entry point, with or without TLS. */
+    static Optional<Endpoint> ofEntrance(Configuration running, EntryPoint entryPoint, boolean tls) {
+        if (running.settings().discovery().isEmpty()) {
+            return ofEntryPoint(running, entryPoint);
+        }
+        URI edge = TraefikPoller.edge(running);
+        if (tls == "https".equals(edge.getScheme())) {
+            return Optional.of(Endpoint.of(edge));
+        }
+        return Optional.of(entryPoint.port())
+                .filter(port -> port > 0)
+                .map(port -> new Endpoint(Endpoint.of(edge).host(), port));
     }
 
     /** The files with the authorities that the user has named for the nodes' certificates. */

@@ -35,8 +35,26 @@ final class RouterTable {
 
     /** What becomes of a visitor's request. */
     sealed interface Fate {
-        /** A router for the request's host gets the request. */
-        record Routed(Entrance entrance) implements Fate {}
+        /**
+         * A router for the request's host gets the request.
+         *
+         * @param version changes with the definitions of the host's routers
+         * @param middlewares those of the user's that the routers name
+         */
+        record Routed(Entrance entrance, int version, List<String> middlewares) implements Fate {
+
+            private static Routed by(List<Router> routers, Entrance entrance) {
+                List<Router> there = routers.stream().filter(entrance::has).toList();
+                return new Routed(
+                        entrance,
+                        there.stream().map(Router::definition).toList().hashCode(),
+                        there.stream()
+                                .flatMap(router -> router.middlewares().stream())
+                                .filter(name -> !name.contains(":"))
+                                .distinct()
+                                .toList());
+            }
+        }
 
         /** A router that does not name the request's host takes the request first. */
         record Taken(Router by) implements Fate {}
@@ -123,7 +141,7 @@ final class RouterTable {
                         .max(Comparator.comparingInt(Router::priority))
                         .filter(router -> !router.isOwn() && !leadsTo(router, routers, name)))
                 .<Fate>map(Fate.Taken::new)
-                .orElse(new Fate.Routed(entrance));
+                .orElse(Fate.Routed.by(routers, entrance));
     }
 
     /**
@@ -146,7 +164,7 @@ final class RouterTable {
                 .filter(router -> leadsTo(router, List.of(), name))
                 .toList();
         return entrances(routers, name).stream()
-                .<Fate>map(Fate.Routed::new)
+                .<Fate>map(entrance -> Fate.Routed.by(routers, entrance))
                 .findFirst()
                 .orElse(new Fate.Unknown());
     }

@@ -17,6 +17,7 @@ import org.bolabaden.outrider.health.budget.EdgeBudget;
 import org.bolabaden.outrider.report.frontdoor.RouterTable.Fate;
 import org.bolabaden.outrider.support.cause.StepFault;
 import org.bolabaden.outrider.support.files.FileContent;
+import org.bolabaden.outrider.support.observe.LastResult;
 import org.bolabaden.outrider.support.time.Deadline;
 import org.jspecify.annotations.Nullable;
 
@@ -36,6 +37,7 @@ final class RoutingWatch {
 
     private final AllRouters source;
     private final EdgeBudget budget;
+    private final LastResult<Set<String>> routedServices = new LastResult<>();
     private List<ServedName> names = List.of();
     private @Nullable TraefikConfig traefik;
     private volatile Map<ServedName, Fate> fates = Map.of();
@@ -130,10 +132,13 @@ final class RoutingWatch {
 
     /** Returns the services whose requests Traefik gave to their routers at the last reading. Any thread may call this. */
     Set<String> routed() {
-        return fates.entrySet().stream()
-                .filter(one -> one.getValue() instanceof Fate.Routed)
-                .map(one -> one.getKey().service())
-                .collect(Collectors.toUnmodifiableSet());
+        Map<ServedName, Fate> now = fates;
+        return routedServices.of(
+                List.of(now),
+                () -> now.entrySet().stream()
+                        .filter(one -> one.getValue() instanceof Fate.Routed)
+                        .map(one -> one.getKey().service())
+                        .collect(Collectors.toUnmodifiableSet()));
     }
 
     /** Returns the entry point at which Traefik serves the host name over HTTPS; empty if it does not. */
@@ -142,5 +147,10 @@ final class RoutingWatch {
                         && routed.entrance().tls()
                 ? Optional.of(routed.entrance().entryPoint())
                 : Optional.empty();
+    }
+
+    /** Returns what Traefik did with each name at the last reading. */
+    Map<ServedName, Fate> fates() {
+        return fates;
     }
 }

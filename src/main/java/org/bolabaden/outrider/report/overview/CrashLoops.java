@@ -118,7 +118,8 @@ public final class CrashLoops {
                         .sorted(Comparator.comparing(Cause::condition))
                         .toList(),
                 services,
-                verdict.nodes());
+                verdict.nodes(),
+                verdict.unverified());
     }
 
     private static Condition atBestTrouble(Condition condition) {

@@ -30,7 +30,7 @@ public enum DegradingFault implements Worded {
     NOT_READY;
 
     /** Returns true if the cause is of one of these kinds. */
-    static boolean includes(Cause cause) {
+    public static boolean includes(Cause cause) {
         return Worded.of(values(), cause.kind()).isPresent();
     }
 }

@@ -14,16 +14,37 @@ import org.bolabaden.outrider.support.cause.Condition;
  *
  * @param headline the one sentence at the top
  * @param causes the worst first
+ * @param unverified the names whose checks pass, and that the proxy was not seen to serve
  */
 public record Overview(
         Condition condition,
         String headline,
         List<Cause> causes,
         Map<String, Condition> services,
-        Map<String, Condition> nodes) {
+        Map<String, Condition> nodes,
+        List<String> unverified) {
+
+    /** The kind of the notes that say what would verify a name. */
+    public static final String UNVERIFIED = "unverified";
+
     private static final Comparator<Cause> WORST_FIRST = Comparator.comparing(Cause::condition)
             .thenComparing(cause -> -cause.down().size())
             .thenComparing(cause -> cause.about().service().isPresent());
+
+    /** Creates an overview in which no name lacks evidence. */
+    public Overview(
+            Condition condition,
+            String headline,
+            List<Cause> causes,
+            Map<String, Condition> services,
+            Map<String, Condition> nodes) {
+        this(condition, headline, causes, services, nodes, List.of());
+    }
+
+    /** Returns the verdict on every name that anything asks for. Pure. */
+    public static Overview of(NodeState state) {
+        return new NodeVerdict(state).overview();
+    }
 
     /** Derives the causes from the symptoms, in a time proportional to the number of backends. */
     public static Overview of(Facts facts) {
@@ -48,6 +69,9 @@ public record Overview(
         facts.noted().forEach(cause -> cause.down().forEach(service -> conditions.replace(service, Condition.DOWN)));
         // A name that is wanted and has not even become a service is down too.
         ofNames.forEach(cause -> cause.down().forEach(name -> conditions.put(name, Condition.DOWN)));
+        facts.noted().stream()
+                .filter(cause -> cause.kind().equals(WayEvidence.KIND))
+                .forEach(cause -> cause.down().forEach(name -> conditions.put(name, Condition.DOWN)));
         Headline top = Headline.of(facts, words, causes, conditions);
         // The headline counts the services that are not ready by itself, so their causes are added after it.
         List<Cause> all = Stream.concat(causes.stream(), NotReadyCauses.ofServices(facts, words, conditions).stream())
@@ -66,6 +90,20 @@ public record Overview(
 
     /** Returns the overview with the change applied to each cause. */
     public Overview with(UnaryOperator<Cause> change) {
-        return new Overview(condition, headline, causes.stream().map(change).toList(), services, nodes);
+        return new Overview(condition, headline, causes.stream().map(change).toList(), services, nodes, unverified);
+    }
+
+    /** Returns the overview without its notes, and with the services as well that only lack evidence. */
+    public Overview byChecks() {
+        Map<String, Condition> checked = new LinkedHashMap<>(services);
+        unverified.forEach(name -> checked.replace(name, Condition.UNKNOWN, Condition.WELL));
+        return new Overview(
+                condition,
+                headline,
+                causes.stream()
+                        .filter(cause -> cause.condition() != Condition.WELL)
+                        .toList(),
+                checked,
+                nodes);
     }
 }

@@ -1,17 +1,14 @@
 package org.bolabaden.outrider.report.stages;
 
 import java.time.Instant;
-import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.BiConsumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Backend;
@@ -30,7 +27,10 @@ import org.bolabaden.outrider.plan.EventSilences;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.plan.ServicePlan;
 import org.bolabaden.outrider.report.overview.CheckFault;
+import org.bolabaden.outrider.report.overview.CheckFaults;
 import org.bolabaden.outrider.report.overview.Facts;
+import org.bolabaden.outrider.report.overview.ServiceHosts;
+import org.bolabaden.outrider.report.overview.WayEvidence;
 import org.bolabaden.outrider.support.cause.NameFault;
 import org.bolabaden.outrider.support.cause.StepFault;
 import org.bolabaden.outrider.support.cause.VisitorStep;
@@ -39,14 +39,12 @@ import org.jspecify.annotations.Nullable;
 /** Collects the steps that fail on the way to the wanted names, from this node's stages and from its peers' reports. It asks nothing. */
 final class NameFaults {
 
-    static final Set<FailureReason.Kind> NO_CONNECTION =
-            Set.of(FailureReason.Kind.REFUSED, FailureReason.Kind.CONNECT_TIMEOUT, FailureReason.Kind.UNREACHABLE);
-
     private final Stages stages;
     private final Plan plan;
     private final Map<BackendId, BackendHealth> health;
     private final EventSilences planned;
     private final NodeName self;
+    private final List<Facts.OfName> ofOwners;
     private @Nullable Map<String, List<Service>> servicesByHost;
 
     NameFaults(Stages stages, Plan plan, Map<BackendId, BackendHealth> health, EventSilences planned) {
@@ -55,29 +53,50 @@ final class NameFaults {
         this.health = health;
         this.planned = planned;
         this.self = stages.services().nameOf(stages.settings().node());
+        this.ofOwners = Stream.concat(
+                        ofOwner(self, OwnFaults.of(stages)),
+                        peers().flatMap(peer -> ofOwner(
+                                peer.node(), peer.view().map(NodeReport::faults).orElse(List.of()))))
+                .toList();
     }
 
-    /** Returns the host names of a service, without its patterns. */
-    static Stream<String> hosts(Service service) {
-        return service.route()
-                .map(route -> Stream.of(route.host()))
-                .orElseGet(() -> service.hosts().stream()
-                        .filter(host -> service.section() == Section.HTTP && !host.isWild())
-                        .map(host -> host.text().toLowerCase(Locale.ROOT)));
+    /** Returns what the own proxies and Docker's health checks were seen to hold against a name. */
+    List<Facts.OfName> seen() {
+        return Stream.concat(here(stages.frontDoor().faults().stream()), reported(OwnFaults.UNHEALTHY::equals))
+                .toList();
     }
 
-    List<Facts.OfName> all() {
+    /** Returns the requests that peers have sent to their own containers in vain. */
+    List<Facts.OfName> failedAtOwners() {
+        return reported(WayEvidence.KIND::equals)
+                .filter(name -> !name.node().equals(self.value()))
+                .toList();
+    }
+
+    /** Returns what the finders of this node and of its peers have worked out. */
+    List<Facts.OfName> found() {
+        return Stream.of(
+                        here(stages.frontDoor().lookups().faults().stream()),
+                        here(ofOrders()),
+                        reported(kind -> !kind.equals(OwnFaults.UNHEALTHY) && !kind.equals(WayEvidence.KIND)),
+                        peers().flatMap(this::ofPeer))
+                .flatMap(Function.identity())
+                .toList();
+    }
+
+    private Stream<Peer> peers() {
+        return stages.peers().fleet().members().stream().filter(Peer::up);
+    }
+
+    private Stream<Facts.OfName> reported(Predicate<String> kind) {
+        return ofOwners.stream().filter(name -> kind.test(name.fault().kind()));
+    }
+
+    private Stream<Facts.OfName> here(Stream<NameFault> faults) {
         Set<String> ended = plan.routing().gone().ended().values().stream()
                 .map(gone -> gone.name().host())
                 .collect(Collectors.toSet());
-        return Stream.of(
-                        atThisEdge().filter(fault -> !hasEnded(fault, ended)).map(fault -> at(self, fault)),
-                        ofOwner(self, stages.ownFaults()),
-                        stages.peers().fleet().members().stream()
-                                .filter(Peer::up)
-                                .flatMap(this::ofPeer))
-                .flatMap(Function.identity())
-                .toList();
+        return faults.filter(fault -> !hasEnded(fault, ended)).map(fault -> at(self, fault));
     }
 
     /** The proxies keep a removed or forgotten host for a while, but its certificate and its router are no longer wanted. */
@@ -86,18 +105,17 @@ final class NameFaults {
                 && plan.routing().names().forHost(fault.host()).isEmpty();
     }
 
-    private Stream<NameFault> atThisEdge() {
-        List<NameFault> seen = stages.frontDoor().faults();
-        Set<String> refused = new TreeSet<>();
-        seen.stream()
+    private Stream<NameFault> ofOrders() {
+        Map<String, NameFault> refused = new TreeMap<>();
+        stages.frontDoor().faults().stream()
                 .filter(name -> name.fault().step() == VisitorStep.CERTIFICATE)
-                .forEach(name -> refused.add(name.host()));
+                .forEach(name -> refused.put(name.host(), name));
         Set<String> failing = new TreeSet<>();
         health.forEach((backend, known) -> {
             if (failsByCertificate(known.verdict())) {
                 stages.services().service(backend.service()).stream()
                         .filter(service -> service.route().isPresent())
-                        .flatMap(NameFaults::hosts)
+                        .flatMap(ServiceHosts::of)
                         .forEach(failing::add);
             }
         });
@@ -106,19 +124,8 @@ final class NameFaults {
                         stages.edgeCertificates()::lacks,
                         () -> servicesByHost().keySet(),
                         stages.frontDoor().lookups()::strayAddresses)
-                .faults(refused, failing);
-        Set<String> told = ordered.stream().map(NameFault::host).collect(Collectors.toSet());
-        // The order says why the proxy has no good certificate, so its words take the place of the handshake's.
-        Map<String, NameFault> replaced = new HashMap<>();
-        List<NameFault> others = new ArrayList<>();
-        for (NameFault one : seen) {
-            if (one.fault().step() == VisitorStep.CERTIFICATE && told.contains(one.host())) {
-                replaced.put(one.host(), one);
-            } else {
-                others.add(one);
-            }
-        }
-        return Stream.concat(others.stream(), ordered.stream().map(one -> asGraveAs(one, replaced.get(one.host()))));
+                .faults(refused.keySet(), failing);
+        return ordered.stream().map(one -> asGraveAs(one, refused.get(one.host())));
     }
 
     private static NameFault asGraveAs(NameFault order, @Nullable NameFault handshake) {
@@ -146,8 +153,7 @@ final class NameFaults {
         return peer.view().stream()
                 .flatMap(report -> ofOwner(
                         peer.node(),
-                        Stream.of(report.faults().stream(), ofHop(peer, report), ofPorts(peer, report))
-                                .flatMap(Function.identity())
+                        Stream.concat(ofHop(peer, report), ofPorts(peer, report))
                                 .toList()));
     }
 
@@ -187,7 +193,7 @@ final class NameFaults {
                         .map(BackendHealth::verdict)
                         .filter(verdict -> verdict.status() == Verdict.Status.DOWN)
                         .flatMap(verdict -> verdict.evidence().lastFailure().stream())
-                        .filter(why -> NO_CONNECTION.contains(why.kind()))
+                        .filter(why -> CheckFaults.NO_CONNECTION.contains(why.kind()))
                         .map(why -> noConnection(name, why)));
     }
 
@@ -232,16 +238,7 @@ final class NameFaults {
     /** Computed only if a step fails. */
     private Map<String, List<Service>> servicesByHost() {
         if (servicesByHost == null) {
-            Map<String, List<Service>> all = new LinkedHashMap<>();
-            BiConsumer<String, Service> add = (host, service) ->
-                    all.computeIfAbsent(host, _ -> new ArrayList<>()).add(service);
-            plan.services()
-                    .values()
-                    .forEach(one -> hosts(one.service()).forEach(host -> add.accept(host, one.service())));
-            plan.routing()
-                    .passed()
-                    .forEach(one -> add.accept(one.copies().name().host(), one.service()));
-            servicesByHost = all;
+            servicesByHost = ServiceHosts.of(plan);
         }
         return servicesByHost;
     }

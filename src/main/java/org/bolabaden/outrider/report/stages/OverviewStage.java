@@ -1,13 +1,13 @@
 package org.bolabaden.outrider.report.stages;
 
 import java.time.Duration;
-import java.time.Instant;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import org.bolabaden.outrider.config.registry.Stage;
 import org.bolabaden.outrider.report.overview.CrashLoops;
 import org.bolabaden.outrider.report.overview.LatestOverview;
+import org.bolabaden.outrider.report.overview.NodeState;
 import org.bolabaden.outrider.report.overview.Overview;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventLog;
@@ -75,12 +75,13 @@ public final class OverviewStage implements Stage {
     }
 
     /** Judges the present state, and returns the verdict as it is published. */
-    public synchronized Overview judge() {
+    public synchronized JudgedState judge() {
         stale = Deadline.after(OLDEST);
         Stages all = stages.get();
-        Overview present = new PresentFacts(all).overview();
-        loops = loops.after(present, Instant.now());
-        return published.publish(all.history().dated(loops.addedTo(present)));
+        NodeState state = new StateReader(all).read();
+        Overview present = Overview.of(state);
+        loops = loops.after(present, state.now());
+        return new JudgedState(state, published.publish(all.history().dated(loops.addedTo(present))));
     }
 
     @Override

@@ -18,6 +18,7 @@ import org.bolabaden.outrider.health.probe.FailureReason;
 import org.bolabaden.outrider.health.probe.ProbeResult;
 import org.bolabaden.outrider.health.verdicts.BackendHealth;
 import org.bolabaden.outrider.health.verdicts.Verdict;
+import org.bolabaden.outrider.report.overview.CheckFaults;
 import org.bolabaden.outrider.support.cause.NameFault;
 import org.bolabaden.outrider.support.cause.StepFault;
 import org.bolabaden.outrider.support.cause.VisitorStep;
@@ -114,7 +115,7 @@ record PublishedPortFaults(List<Backend> backends, Map<BackendId, BackendHealth>
                         && !known.verdict().since().isAfter(since))
                 .flatMap(BackendHealth::last)
                 .flatMap(ProbeResult::failure)
-                .filter(why -> NameFaults.NO_CONNECTION.contains(why.kind()));
+                .filter(why -> CheckFaults.NO_CONNECTION.contains(why.kind()));
     }
 
     private static NameFault fault(Backend backend, StepFault fault) {

@@ -8,7 +8,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -57,7 +56,6 @@ import org.bolabaden.outrider.report.overview.Facts;
 import org.bolabaden.outrider.report.overview.Overview;
 import org.bolabaden.outrider.report.traffic.RequestCounter;
 import org.bolabaden.outrider.support.cause.CauseSource;
-import org.bolabaden.outrider.support.cause.NameFault;
 import org.bolabaden.outrider.support.observe.EventLog;
 import org.bolabaden.outrider.support.observe.Heartbeat;
 import org.bolabaden.outrider.support.observe.MetricsWriter;
@@ -190,12 +188,12 @@ public record Stages(
 
     /** Returns the present overview of nodes, services and causes. */
     public Overview overview() {
-        return verdict.judge();
+        return verdict.judge().overview();
     }
 
     /** Returns the present state as a sample for the history. */
     public HistoryStage.Sample sample() {
-        return new PresentFacts(this).sample();
+        return verdict.judge().sample();
     }
 
     /** The backends of all drains in force. */
@@ -235,21 +233,10 @@ public record Stages(
                 .missing(own.gone())
                 .at(frontDoor.ownAddresses())
                 .withHealthyRoutes(discovery.healthyRoutes().routes())
-                .withFaults(ownFaults())
+                .withFaults(OwnFaults.of(this))
                 .withInterfaces(peers.membership().ownAddresses())
                 .holding(certificates.report())
                 .publishing(editions.edition());
-    }
-
-    /** Returns why names that this node asks for have no working router or container here. */
-    List<NameFault> ownFaults() {
-        return Stream.of(
-                        discovery.labelFaults().stream(),
-                        containers.faults().stream(),
-                        PublishedPortFaults.of(this, health::snapshot)
-                                .atOtherAddress(discovery.containers(), Instant.now()))
-                .flatMap(Function.identity())
-                .toList();
     }
 
     /** Returns the fault of each of our own threads that has ended or is stuck, by the thread's name. */

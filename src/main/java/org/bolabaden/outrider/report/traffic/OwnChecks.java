@@ -1,5 +1,6 @@
 package org.bolabaden.outrider.report.traffic;
 
+import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -19,6 +20,8 @@ public final class OwnChecks {
 
     private final Supplier<Registry> registry;
     private final CheckNotices notices;
+    final OwnRequests atHaproxy = new OwnRequests();
+    final OwnRequests atTraefik = new OwnRequests();
     private final Map<ServiceName, Long> failures = new ConcurrentHashMap<>();
 
     public OwnChecks(Supplier<Registry> registry, CheckNotices notices) {
@@ -52,6 +55,18 @@ public final class OwnChecks {
                 : result.status() != Hops.ABSENT;
     }
 
+    /** Takes a request that went through one of this node's proxies, which has counted it like a visitor's. */
+    public void visited(Backend backend, boolean byHaproxy, int status, Duration took) {
+        CheckNotices.Checked check = new CheckNotices.Checked(backend.id().service(), status >= FIRST_ERROR);
+        if (!isDiscovered(backend)) {
+            (byHaproxy ? atHaproxy : atTraefik).add(backend.id().service(), check.failed());
+        } else if (backend.local()) {
+            notices.madeHere(check, took.toNanos() / 1e9);
+        } else {
+            notices.madeAt(backend.node(), check, took.toNanos() / 1e9);
+        }
+    }
+
     private boolean isDiscovered(Backend backend) {
         return registry.get()
                 .service(backend.id().service())
@@ -76,5 +91,7 @@ public final class OwnChecks {
 
     void keepOnly(Set<ServiceName> services) {
         failures.keySet().retainAll(services);
+        atHaproxy.forgetOld();
+        atTraefik.forgetOld();
     }
 }

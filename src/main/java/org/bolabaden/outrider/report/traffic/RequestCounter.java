@@ -82,12 +82,12 @@ public final class RequestCounter implements MetricsWriter.Source {
                 inputs.haproxy().map(HaproxyRequests::take).orElse(Map.of());
         haproxy.forEach((service, counted) -> {
             if (!counted.grown().equals(RequestCounts.NONE)) {
-                totals.merge(service, counted.grown(), RequestCounts::plus);
+                totals.merge(service, inputs.checks().atHaproxy.without(service, counted.grown()), RequestCounts::plus);
                 haproxyRests = Deadline.after(BUSY);
             }
         });
         ofTraefik(registry).forEach((service, grown) -> {
-            totals.merge(service, grown, RequestCounts::plus);
+            totals.merge(service, inputs.checks().atTraefik.without(service, grown), RequestCounts::plus);
             traefikRests = Deadline.after(BUSY);
         });
         totals.keySet().retainAll(registry.services().keySet());

@@ -2,6 +2,7 @@ package org.bolabaden.outrider.support.observe;
 
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * Shows whether a long-running thread is still working. The thread beats in each turn of its loop. If it has ended, or
@@ -9,6 +10,9 @@ import java.util.Optional;
  * live.
  */
 public final class Heartbeat {
+    private static final int FAILURES_THAT_LAST = 3;
+
+    private final AtomicInteger failedTurns = new AtomicInteger();
     private final Thread thread;
     private final long longestNanos;
     private volatile long last;
@@ -52,5 +56,15 @@ public final class Heartbeat {
                         : Optional.empty();
             }
         };
+    }
+
+    /** Records how a turn has ended. */
+    void ended(boolean failed) {
+        failedTurns.set(failed ? failedTurns.get() + 1 : 0);
+    }
+
+    /** Returns true if the thread's last turns have all ended with a bug. */
+    public boolean keepsFailing() {
+        return failedTurns.get() >= FAILURES_THAT_LAST;
     }
 }

@@ -86,12 +86,14 @@ public final class Worker implements AutoCloseable {
         try {
             Duration pause = turn.run();
             faultTold = false;
+            heartbeat.ended(false);
             return pause;
         } catch (RuntimeException | Error bug) {
             if (!faultTold) {
                 faultTold = true;
                 fault.accept(bug);
             }
+            heartbeat.ended(true);
             return afterFault;
         }
     }

@@ -38,6 +38,9 @@ public record RefusedRouters(
     private static final Pattern NO_SERVICE = Pattern.compile("service \"([^\"]*)\" does not exist");
     private static final Pattern NO_FILE = Pattern.compile("open (\\S+): (?:no such file|permission denied)");
     private static final Pattern NO_PLUGIN = Pattern.compile("unknown plugin type: (\\S+)");
+    private static final Pattern NO_TRANSPORT = Pattern.compile("transport not found (\\S+)");
+    private static final Pattern OLD_PATTERN =
+            Pattern.compile("(?i)(?:HostRegexp|Path|PathPrefix)\\(`[^`]*(?<!\\\\[px])\\{[a-z]\\w*+[:}]");
     private static final Pattern OF_THE_RULE = Pattern.compile("\\b(?:rule|matcher)\\b");
     private static final Pattern OTHER_MATCHER = Pattern.compile("(?i)\\b(?!host\\b|hostsni\\b)[a-z]++\\s*+\\(");
     private static final Pattern HOST =
@@ -69,7 +72,13 @@ public record RefusedRouters(
 
     /** Traefik serves a router that has one good entry point, and only warns of the others. */
     private static boolean isFaulty(Router router) {
-        return !router.enabled() || NO_ENTRY_POINT.matcher(router.errors()).find();
+        return !router.enabled() || NO_ENTRY_POINT.matcher(router.errors()).find() || hasOldPattern(router);
+    }
+
+    /** Traefik 3 loads such a rule without a word, and matches no request with that part of it. */
+    private static boolean hasOldPattern(Router router) {
+        return !router.definition().at("ruleSyntax").text().equals("v2")
+                && OLD_PATTERN.matcher(router.ruleText()).find();
     }
 
     private static List<String> names(Router router) {
@@ -92,6 +101,17 @@ public record RefusedRouters(
     }
 
     private StepFault fault(Router router, boolean outage) {
+        if (router.enabled() && hasOldPattern(router)) {
+            return new StepFault(
+                    VisitorStep.OWNER_ROUTER,
+                    "old_syntax",
+                    "a rule in the syntax of Traefik 2",
+                    "Traefik on " + self + " takes the braces in the rule of " + router.shortName() + " for plain text",
+                    RuleRepair.of(router.ruleText(), router.protocol())
+                            .map(rule -> set(router, "rule", rule))
+                            .orElseGet(() -> set(router, "ruleSyntax", "v2")),
+                    false);
+        }
         return new StepFault(
                 VisitorStep.OWNER_ROUTER,
                 "refused",
@@ -112,6 +132,11 @@ public record RefusedRouters(
                 .or(() -> named(NO_FILE, errors)
                         .map(file -> "Mount " + file + " into Traefik's container, which reads it. For a login you can"
                                 + " also write the users into the label, with the key 'users'."))
+                .or(() -> named(NO_TRANSPORT, errors)
+                        .map(RefusedRouters::withoutProvider)
+                        .map(name -> "Labels cannot define a serversTransport. Define " + name
+                                + " under serversTransports in a file of Traefik's dynamic directory, and call it "
+                                + name + "@file."))
                 .or(() -> named(NO_PLUGIN, errors)
                         .map(plugin -> "Add the plugin " + plugin
                                 + " to Traefik's static configuration, and restart Traefik."))
@@ -198,7 +223,7 @@ public record RefusedRouters(
                 + (unused.isEmpty() ? "." : ". No router leads to " + String.join(", ", unused) + ".");
     }
 
-    private static String ofRule(Router router) {
+    private String ofRule(Router router) {
         String rule = router.ruleText();
         if (EMPTY_PART.matcher(rule).find()) {
             return "Write the whole host name into " + place(router, "rule") + ". A variable in it may be unset.";
@@ -219,18 +244,21 @@ public record RefusedRouters(
                 hosts.stream().map(host -> matcher + "(`" + host + "`)").collect(Collectors.joining(" || ")));
     }
 
-    private static String set(Router router, String key, String value) {
+    private String set(Router router, String key, String value) {
         return isLabel(router)
                 ? "Set the label '" + label(router, key) + "=" + value + "'."
                 : "Set " + place(router, key) + " to '" + value + "'.";
     }
 
-    private static String place(Router router, String key) {
+    private String place(Router router, String key) {
         return isLabel(router) ? "the label " + label(router, key) : "the router's key '" + key + "'";
     }
 
-    private static String label(Router router, String key) {
-        return "traefik." + router.protocol().key() + ".routers." + withoutProvider(router.shortName()) + "." + key;
+    private String label(Router router, String key) {
+        String routers = "traefik." + router.protocol().key() + ".routers.";
+        // Routers that the user has named after their entry points look like Traefik's copies of one router.
+        String whole = routers + withoutProvider(router.name()) + ".";
+        return (labelled.apply(whole).isEmpty() ? routers + withoutProvider(router.shortName()) + "." : whole) + key;
     }
 
     private static boolean isLabel(Router router) {

@@ -71,6 +71,9 @@ public final class ApiAdapter {
             String name = router.at("name").text();
             return router.at("entryPoints").texts().stream()
                     .filter(entryPoint -> name.startsWith(entryPoint + "-"))
+                    // Traefik makes no copy for an entry point that it lacks.
+                    .filter(entryPoint ->
+                            !router.at("error").texts().contains("entryPoint \"" + entryPoint + "\" doesn't exist"))
                     .findFirst()
                     .map(entryPoint -> new Origin(
                             name.substring(entryPoint.length() + 1),

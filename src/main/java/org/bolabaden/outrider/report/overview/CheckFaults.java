@@ -1,13 +1,18 @@
-package org.bolabaden.outrider.report.stages;
+package org.bolabaden.outrider.report.overview;
 
 import java.util.Optional;
+import java.util.Set;
 import org.bolabaden.outrider.health.budget.EdgeBudget;
 import org.bolabaden.outrider.health.budget.EdgeSpeed;
 import org.bolabaden.outrider.health.probe.FailureReason;
-import org.bolabaden.outrider.report.overview.CheckFault;
 
 /** Recognises health checks that failed for a reason outside the checked backend. */
-final class CheckFaults {
+public final class CheckFaults {
+
+    /** The failures of a check that got no connection. */
+    public static final Set<FailureReason.Kind> NO_CONNECTION =
+            Set.of(FailureReason.Kind.REFUSED, FailureReason.Kind.CONNECT_TIMEOUT, FailureReason.Kind.UNREACHABLE);
+
     private CheckFaults() {}
 
     /**
@@ -16,7 +21,7 @@ final class CheckFaults {
      * @param node whether the backend's host is a node; any other host may be a container, whose name goes when it
      *     stops
      */
-    static Optional<CheckFault> of(FailureReason why, boolean node) {
+    public static Optional<CheckFault> of(FailureReason why, boolean node) {
         if (why.isOfOwnFile()) {
             return Optional.of(CheckFault.UNREADABLE_FILE);
         }
@@ -32,7 +37,7 @@ final class CheckFaults {
     }
 
     /** Returns the fault of a Traefik that explains why a check through it has timed out; empty if it does not. */
-    static Optional<CheckFault> ofEdge(FailureReason why, EdgeBudget edge) {
+    public static Optional<CheckFault> ofEdge(FailureReason why, EdgeBudget edge) {
         boolean inHandshake =
                 why.kind().equals(FailureReason.Kind.TLS) && why.detail().equals("timeout");
         if (!inHandshake && !why.kind().equals(FailureReason.Kind.RESPONSE_TIMEOUT)) {

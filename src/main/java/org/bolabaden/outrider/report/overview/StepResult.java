@@ -1,4 +1,4 @@
-package org.bolabaden.outrider.report.stages;
+package org.bolabaden.outrider.report.overview;
 
 import com.fasterxml.jackson.annotation.JsonValue;
 import io.quarkus.runtime.annotations.RegisterForReflection;

@@ -1,32 +1,25 @@
-package org.bolabaden.outrider.report.stages;
+package org.bolabaden.outrider.report.overview;
 
-import java.time.Duration;
-import java.time.temporal.ChronoUnit;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Backend;
-import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.fleet.certificates.NameSet;
 import org.bolabaden.outrider.fleet.discovery.hops.NodeHop;
 import org.bolabaden.outrider.health.probe.FailureReason;
-import org.bolabaden.outrider.report.frontdoor.NameLookups;
-import org.bolabaden.outrider.report.overview.Facts;
-import org.bolabaden.outrider.report.overview.Overview;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.cause.VisitorStep;
 
 /**
- * Follows a visitor who comes to this node, step by step. It reads the same faults and causes as the verdict, so the two cannot
- * disagree. Its only request is one lookup in DNS.
+ * Follows a visitor who comes to this node, step by step. It reads the state and its verdict, so the two cannot disagree. Pure.
  */
 public final class VisitorSteps {
 
-    private static final Duration LOOKUP = Duration.ofMillis(700);
     private static final String NOT_REACHED = "no request gets this far";
 
-    private final Stages stages;
+    private final NodeState state;
+    private final Optional<WayEvidence> way;
     private final String host;
     private final Optional<Destination> destination;
     private final List<Facts.OfName> faults;
@@ -37,18 +30,15 @@ public final class VisitorSteps {
      *
      * @param destination empty if the name has become no service
      */
-    public VisitorSteps(Stages stages, String host, Optional<Destination> destination) {
-        this.stages = stages;
+    public VisitorSteps(NodeState state, Overview overview, String host, Optional<Destination> destination) {
+        this.state = state;
         this.host = host;
         this.destination = destination;
-        this.overview = stages.overview();
-        this.faults =
-                new PresentFacts(stages).names().stream().filter(this::concerns).toList();
-    }
-
-    /** Returns the service's first host name; empty if it has none, or only patterns. */
-    public static Optional<String> hostOf(Service service) {
-        return NameFaults.hosts(service).findFirst();
+        this.overview = overview;
+        this.faults = state.faults().stream().filter(this::concerns).toList();
+        this.way = Optional.ofNullable(new NameEvidence(state, new ServiceFacts(state).all())
+                .all()
+                .get(destination.map(to -> to.service().name().value()).orElse(host)));
     }
 
     private boolean concerns(Facts.OfName fault) {
@@ -72,17 +62,37 @@ public final class VisitorSteps {
 
     /** Returns true if the name has a service or a fault, so that there are steps to tell. */
     public boolean isWanted() {
-        return destination.isPresent() || !faults.isEmpty();
+        return destination.isPresent() || !faults.isEmpty() || failedVisit().isPresent();
     }
 
-    /** Returns all steps in their order. Blocks for less than a second. */
-    public List<StepResult> all() throws InterruptedException {
-        List<StepResult> steps = new ArrayList<>();
-        for (VisitorStep step : VisitorStep.values()) {
-            Optional<StepResult> failed = failure(step);
-            steps.add(failed.isPresent() ? failed.get() : withoutFault(step));
-        }
-        return steps;
+    /** Returns true if DNS could know the name. */
+    public boolean hasFullName() {
+        return NameSet.isName(host) && host.contains(".") && !host.startsWith("*");
+    }
+
+    /**
+     * Returns all steps in their order.
+     *
+     * @param addresses what this node's resolver has for the name
+     * @param denied whether the resolver has said that the name has no address
+     */
+    public List<StepResult> all(List<String> addresses, boolean denied) {
+        return Stream.of(VisitorStep.values())
+                .map(step -> failure(step)
+                        .orElseGet(() -> step == VisitorStep.DNS ? dns(addresses, denied) : withoutFault(step)))
+                .toList();
+    }
+
+    private Optional<WayEvidence> failedVisit() {
+        return way.filter(seen -> overview.causes().stream()
+                .anyMatch(cause ->
+                        cause.kind().equals(WayEvidence.KIND) && cause.subject().equals(seen.name())));
+    }
+
+    private Optional<StepResult> unverified(VisitorStep step) {
+        return way.filter(seen -> seen.step() == step && overview.unverified().contains(seen.name()))
+                .map(seen -> StepResult.unknown(
+                        step, "not verified: " + seen.account() + (seen.next().isEmpty() ? "" : ". " + seen.next())));
     }
 
     private Optional<StepResult> failure(VisitorStep step) {
@@ -91,7 +101,11 @@ public final class VisitorSteps {
                 .filter(fault -> fault.step() == step)
                 .findFirst()
                 .map(fault -> StepResult.failed(step, fault.why(), fault.next()))
+                .or(() -> failedVisit()
+                        .filter(seen -> seen.step() == step)
+                        .map(seen -> StepResult.failed(step, seen.account(), seen.next())))
                 .or(() -> causeOfOutage()
+                        .filter(cause -> !cause.kind().equals(WayEvidence.KIND))
                         .filter(cause -> stepOf(cause) == step)
                         .map(cause -> StepResult.failed(
                                 step,
@@ -116,9 +130,9 @@ public final class VisitorSteps {
         };
     }
 
-    private StepResult withoutFault(VisitorStep step) throws InterruptedException {
-        if (step == VisitorStep.DNS) {
-            return dns();
+    private StepResult withoutFault(VisitorStep step) {
+        if (destination.isEmpty() && faults.isEmpty()) {
+            return StepResult.unknown(step, "the name stays on this node, which has no checks for it");
         }
         if (destination.isEmpty()) {
             return StepResult.unknown(
@@ -127,44 +141,42 @@ public final class VisitorSteps {
         Destination to = destination.get();
         return switch (step) {
             case CERTIFICATE -> certificate(to);
-            case ROUTER -> router(to);
+            case ROUTER -> unverified(step).orElseGet(() -> router(to));
             case HOP -> to.backend().map(backend -> hop(to, backend)).orElse(StepResult.unknown(step, NOT_REACHED));
             case OWNER_ROUTER -> ownerRouter(to);
-            case DNS, CONTAINER -> container(to);
+            case DNS, CONTAINER -> unverified(step).orElseGet(() -> container(to));
         };
     }
 
-    private StepResult dns() throws InterruptedException {
-        if (!NameSet.isName(host) || !host.contains(".") || host.startsWith("*")) {
+    private StepResult dns(List<String> addresses, boolean denied) {
+        if (!hasFullName()) {
             return StepResult.notNeeded(VisitorStep.DNS, host + " is no full host name");
         }
-        NameLookups.Answer answer = stages.frontDoor().lookups().ask(host, LOOKUP);
-        if (!answer.addresses().isEmpty()) {
-            return StepResult.passed(VisitorStep.DNS, "the name leads to " + String.join(", ", answer.addresses()));
+
+        if (!addresses.isEmpty()) {
+            return StepResult.passed(VisitorStep.DNS, "the name leads to " + String.join(", ", addresses));
         }
         return StepResult.unknown(
                 VisitorStep.DNS,
-                answer.denied()
-                        ? "this node's resolver has no address for the name"
-                        : "this node's resolver does not answer");
+                denied ? "this node's resolver has no address for the name" : "this node's resolver does not answer");
     }
 
     private StepResult certificate(Destination to) {
         if (to.isPassed()) {
             return StepResult.notNeeded(VisitorStep.CERTIFICATE, "the container's node shows its own");
         }
-        return stages.edgeCertificates()
-                .shownFor(host)
-                .map(shown -> StepResult.passed(
-                        VisitorStep.CERTIFICATE,
-                        "for " + shown.names() + ", until " + shown.notAfter().truncatedTo(ChronoUnit.SECONDS)))
+        return Optional.ofNullable(state.edge().certificates().get(host))
+                .map(shown -> StepResult.passed(VisitorStep.CERTIFICATE, shown))
                 .orElse(StepResult.unknown(VisitorStep.CERTIFICATE, "this node has seen none for the name"));
     }
 
     private StepResult router(Destination to) {
-        String self = stages.services().nameOf(stages.settings().node()).value();
-        if (to.isPassed() || stages.frontDoor().routes(to.service().name().value())) {
+        String self = state.self().name();
+        if (to.isPassed() || state.edge().routed().contains(to.service().name().value())) {
             return StepResult.passed(VisitorStep.ROUTER, "Traefik on " + self + " takes the request");
+        }
+        if (way.filter(seen -> seen.result().passes()).isPresent()) {
+            return StepResult.passed(VisitorStep.ROUTER, "the proxy on " + self + " takes the request");
         }
         return StepResult.unknown(
                 VisitorStep.ROUTER,
@@ -187,7 +199,7 @@ public final class VisitorSteps {
         }
         String how = to.isPassed()
                 ? "passed through"
-                : stages.discovery().status().hops().stream()
+                : state.edge().hops().stream()
                         .filter(hop -> hop.node().equals(backend.node()))
                         .min(Comparator.comparing(NodeHop::scheme))
                         .map(hop -> (hop.kind() == NodeHop.Kind.PROXY ? "by the PROXY hop" : "by headers")

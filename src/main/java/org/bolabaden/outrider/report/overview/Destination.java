@@ -1,4 +1,4 @@
-package org.bolabaden.outrider.report.stages;
+package org.bolabaden.outrider.report.overview;
 
 import java.util.Comparator;
 import java.util.Map;
@@ -16,7 +16,6 @@ import org.bolabaden.outrider.health.verdicts.Verdict;
 import org.bolabaden.outrider.plan.Proxies;
 import org.bolabaden.outrider.plan.ServerPlan;
 import org.bolabaden.outrider.plan.ServicePlan;
-import org.bolabaden.outrider.report.overview.CheckFault;
 import org.bolabaden.outrider.support.cause.VisitorStep;
 
 /**
@@ -28,10 +27,10 @@ public record Destination(
         Service service, Optional<Backend> backend, boolean serving, String state, Optional<FailureReason> failure) {
 
     /** Chooses the backend that serves, or else the first that is known to be down, or else the first. */
-    public static Destination of(ServicePlan plan, Stages stages) {
-        Proxies.Served served = stages.proxies().served(plan);
-        Function<ServerPlan, Optional<Verdict>> verdict =
-                server -> stages.health().of(server.backend().id()).map(BackendHealth::verdict);
+    public static Destination of(ServicePlan plan, NodeState node) {
+        Proxies.Served served = node.proxies().served(plan);
+        Function<ServerPlan, Optional<Verdict>> verdict = server ->
+                Optional.ofNullable(node.health().get(server.backend().id())).map(BackendHealth::verdict);
         Predicate<ServerPlan> down = server -> verdict.apply(server)
                 .filter(known -> known.status() == Verdict.Status.DOWN)
                 .isPresent();
@@ -82,7 +81,7 @@ public record Destination(
         }
         boolean remote = isRouted() && backend.filter(one -> !one.local()).isPresent();
         return remote
-                        && failure.filter(why -> NameFaults.NO_CONNECTION.contains(why.kind()))
+                        && failure.filter(why -> CheckFaults.NO_CONNECTION.contains(why.kind()))
                                 .isPresent()
                 ? VisitorStep.HOP
                 : VisitorStep.CONTAINER;

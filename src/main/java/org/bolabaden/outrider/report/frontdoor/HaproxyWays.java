@@ -1,0 +1,126 @@
+package org.bolabaden.outrider.report.frontdoor;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.apply.haproxy.HaproxyFrontends;
+import org.bolabaden.outrider.config.registry.HostPattern;
+import org.bolabaden.outrider.config.registry.NodeSettings;
+import org.bolabaden.outrider.config.registry.Proxy;
+import org.bolabaden.outrider.config.registry.Section;
+import org.bolabaden.outrider.config.registry.Service;
+import org.bolabaden.outrider.config.registry.Site;
+import org.bolabaden.outrider.report.overview.Facts;
+import org.bolabaden.outrider.report.overview.WayEvidence.Result;
+import org.bolabaden.outrider.support.names.Endpoint;
+
+/** Finds the ways of services through HAProxy: by the settings where a built-in template makes them, and else by its files. Pure. */
+record HaproxyWays(NodeSettings settings, HaproxyFrontends.Reading haproxy) {
+
+    /** Returns no way if HAProxy has no backend for the service. */
+    Stream<Way> of(VisitedService visited) {
+        Service service = visited.service();
+        String backend = haproxy.backends().get(service.name());
+        if (!service.ownBinds().isEmpty() && isRendered(service)) {
+            // The clients reach the local server itself, which has the port.
+            return Stream.of(Way.spared(Facts.HAPROXY, visited.name(), ""));
+        }
+        if (backend == null) {
+            return Stream.empty();
+        }
+        List<String> hosts = visited.hosts().toList();
+        if (isRendered(service) && backend.equals(visited.name())) {
+            return (hosts.isEmpty() ? Stream.of("") : hosts.stream())
+                    .map(host -> rendered(visited, host).countedAs(backend));
+        }
+        String host = service.section() == Section.TCP
+                ? ""
+                : HostPattern.sample(service.hosts().getFirst().text());
+        return Stream.of(handWritten(visited, host, backend)
+                .countedAs(backend)
+                .dependingOn(haproxy.worker())
+                .with(Way.Trait.HAND_WRITTEN, true)
+                .with(Way.Trait.UNSURE, true));
+    }
+
+    private boolean isRendered(Service service) {
+        return settings.templates().stream()
+                .anyMatch(template -> template.kind()
+                        .equals("builtin:haproxy-" + service.section().key()));
+    }
+
+    private static Way asking(VisitedService visited, OwnVisit visit) {
+        return visited.asking(Way.pending(Facts.HAPROXY, visited.name(), visit.host()), visit)
+                .passing(WayWords.of(List.of(), visited.addresses()));
+    }
+
+    private Way rendered(VisitedService visited, String host) {
+        boolean edited = settings.templates().stream()
+                .anyMatch(template -> Proxy.of(template) == Proxy.HAPROXY && !template.isBuiltin());
+        return (visited.service().section() == Section.TCP
+                        ? connection(visited.service())
+                        : request(host, visited.path()))
+                .map(visit -> asking(visited, visit).dependingOn(edited ? haproxy.worker() : 0))
+                .orElseGet(() -> Way.spared(Facts.HAPROXY, visited.name(), host));
+    }
+
+    /** HAProxy would close a bare connection to a port that is for certain clients, or that chooses its service by TLS. */
+    private Optional<OwnVisit> connection(Service service) {
+        Site site = service.site();
+        if (site.isGuarded()
+                || !service.hosts().isEmpty()
+                || site.entrance().certificate().isPresent()
+                || !site.entrance().proxies().isEmpty()) {
+            return Optional.empty();
+        }
+        return service.port().stream()
+                .mapToObj(port -> settings.haproxy().tcpBind().beforePort().getFirst() + ":" + port)
+                .findFirst()
+                .map(bind -> OwnVisit.connection(ProxyAddresses.ofBind(bind)));
+    }
+
+    private Optional<OwnVisit> request(String host, String path) {
+        if (host.isEmpty() || !settings.haproxy().proxies().isEmpty()) {
+            return Optional.empty();
+        }
+        Optional<Endpoint> secure = ProxyAddresses.ofHaproxy(settings);
+        return Optional.of(OwnVisit.request(
+                secure.orElseGet(() -> ProxyAddresses.ofBind(settings.haproxy().httpBind())),
+                secure.isPresent(),
+                host,
+                path));
+    }
+
+    private Way handWritten(VisitedService visited, String host, String backend) {
+        if (visited.serving().isEmpty()) {
+            return Way.pending(Facts.HAPROXY, visited.name(), host);
+        }
+        int port = visited.service().port().orElse(0);
+        return haproxy.leadingTo(backend).stream()
+                .max(Comparator.comparing(
+                                (HaproxyFrontends.Bind bind) -> bind.address().port() == port)
+                        .thenComparing(bind -> bind.tls() != host.isEmpty()))
+                .map(bind -> asking(
+                        visited,
+                        host.isEmpty()
+                                ? OwnVisit.connection(bind.address())
+                                : OwnVisit.request(bind.address(), bind.tls(), host, visited.path())))
+                .orElseGet(
+                        () -> haproxy.binds().isEmpty()
+                                ? Way.of(
+                                        Facts.HAPROXY,
+                                        visited.name(),
+                                        host,
+                                        Result.UNVERIFIED,
+                                        "no client has come yet, and Outrider does not know where HAProxy listens",
+                                        "Let Outrider read HAProxy's file, and name it in watcher.yaml, as in 'haproxy: {config: /etc/haproxy/haproxy.cfg}'.")
+                                : Way.of(
+                                        Facts.HAPROXY,
+                                        visited.name(),
+                                        host,
+                                        Result.UNVERIFIED,
+                                        "no client has come yet, and Outrider finds no port that leads to the backend",
+                                        "The next client verifies it. If there is no frontend for it, add one with 'default_backend' or 'use_backend' to haproxy.cfg."));
+    }
+}

@@ -1,0 +1,292 @@
+package org.bolabaden.outrider.report.frontdoor;
+
+import java.net.URI;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.Configuration;
+import org.bolabaden.outrider.config.registry.NodeName;
+import org.bolabaden.outrider.config.registry.RouteGuard;
+import org.bolabaden.outrider.fleet.routing.PassedService;
+import org.bolabaden.outrider.fleet.routing.PlannedRouting;
+import org.bolabaden.outrider.fleet.routing.WantedName;
+import org.bolabaden.outrider.fleet.traefik.model.ChainResolver;
+import org.bolabaden.outrider.fleet.traefik.model.KeyTree;
+import org.bolabaden.outrider.fleet.traefik.model.Middleware;
+import org.bolabaden.outrider.fleet.traefik.model.Passage;
+import org.bolabaden.outrider.fleet.traefik.model.Protocol;
+import org.bolabaden.outrider.fleet.traefik.model.Router;
+import org.bolabaden.outrider.fleet.traefik.model.Rule;
+import org.bolabaden.outrider.fleet.traefik.model.ServiceTree;
+import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
+import org.bolabaden.outrider.fleet.traefik.model.TraefikService;
+import org.bolabaden.outrider.report.frontdoor.RouterTable.Fate;
+import org.bolabaden.outrider.report.frontdoor.Way.Trait;
+import org.bolabaden.outrider.report.overview.Facts;
+import org.bolabaden.outrider.report.overview.WayEvidence.Result;
+import org.bolabaden.outrider.support.names.Endpoint;
+import org.bolabaden.outrider.support.names.HostName;
+import org.bolabaden.outrider.support.observe.PrintableText;
+
+/** Finds the ways through Traefik, from the routers that were read back from it. Pure. */
+final class TraefikWays {
+
+    private static final int HTTP = 80;
+    private static final int HTTPS = 443;
+    private static final int LONGEST = 300;
+
+    private final Configuration running;
+    private final TraefikConfig traefik;
+    private final ChainResolver chains;
+    private final List<Long> templates;
+    private final Map<List<String>, Fate> fates = new HashMap<>();
+    private final Map<String, List<Router>> byShortName;
+
+    /**
+     * Indexes what Traefik has.
+     *
+     * @param traefik its configuration apart from Outrider's
+     * @param templates the versions of the user's templates, whose services are not read back
+     */
+    TraefikWays(Configuration running, TraefikConfig traefik, Map<ServedName, Fate> read, List<Long> templates) {
+        this.running = running;
+        this.traefik = traefik;
+        this.chains = new ChainResolver(traefik);
+        this.templates = templates;
+        read.forEach((name, fate) -> fates.put(List.of(name.service(), name.host()), fate));
+        this.byShortName = Stream.concat(
+                        traefik.http().routers().values().stream(), traefik.tcp().routers().values().stream())
+                .sorted(Comparator.comparing(router -> router.tlsOptions().isEmpty()))
+                .collect(Collectors.groupingBy(Router::shortName));
+    }
+
+    Stream<Way> of(VisitedService visited) {
+        List<String> hosts = visited.hosts().toList();
+        return hosts.isEmpty()
+                ? Stream.of(Way.spared(Facts.TRAEFIK, visited.name(), ""))
+                : hosts.stream().map(host -> of(visited, host));
+    }
+
+    private Way of(VisitedService visited, String host) {
+        Way waiting = Way.pending(Facts.TRAEFIK, visited.name(), host);
+        Fate fate = fates.get(List.of(visited.name(), host));
+        if (fate == null || visited.serving().isEmpty()) {
+            return ownRouter(visited, host)
+                    .map(router -> through(waiting, router))
+                    .orElse(waiting);
+        }
+        if (!(fate instanceof Fate.Routed routed)) {
+            String why =
+                    switch (fate) {
+                        case Fate.Taken taken ->
+                            "Traefik gives the requests to the router "
+                                    + taken.by().shortName();
+                        case Fate.Disabled disabled ->
+                            "Traefik has disabled the router: "
+                                    + disabled.router().errors();
+                        default -> "Traefik has no router for " + host;
+                    };
+            return withoutRouter(visited.name(), host, why).with(Trait.UNSURE, !(fate instanceof Fate.Disabled));
+        }
+        boolean matches = visited.service()
+                .route()
+                .map(route -> takes(Rule.readOrGuess(route.rule()), host, visited.path()))
+                .orElse(true);
+        return request(routed.entrance(), host, visited.path())
+                .filter(_ -> matches)
+                .map(visit -> routed(visited.asking(waiting, visit), visited, routed))
+                .orElseGet(() -> Way.spared(Facts.TRAEFIK, visited.name(), host));
+    }
+
+    private static Way withoutRouter(String name, String host, String why) {
+        return Way.of(
+                Facts.TRAEFIK,
+                name,
+                host,
+                Result.FAILED,
+                PrintableText.line(why, LONGEST),
+                "Traefik's log says which file or router it cannot use.");
+    }
+
+    private static boolean takes(Rule rule, String host, String path) {
+        return rule.answer(host, path.split("\\?", 2)[0]) == Rule.Answer.YES;
+    }
+
+    private Optional<OwnVisit> request(RouterTable.Entrance entrance, String host, String path) {
+        return Optional.ofNullable(traefik.entryPoints().get(entrance.entryPoint()))
+                .flatMap(entryPoint -> ProxyAddresses.ofEntrance(running, entryPoint, entrance.tls()))
+                .map(address -> OwnVisit.request(address, entrance.tls(), host, path));
+    }
+
+    private Way routed(Way asking, VisitedService visited, Fate.Routed routed) {
+        Way way = asking.dependingOn(routed, traefik.entryPoints());
+        Optional<Router> own = ownRouter(visited, way.known().host())
+                .filter(_ -> visited.serving().getFirst().local());
+        if (own.isPresent()) {
+            return through(way, own.get()).with(Trait.OWN_CONTAINER, true);
+        }
+        List<Middleware> middlewares =
+                ChainResolver.flatten(Protocol.HTTP, traefik.http().middlewares(), routed.middlewares());
+        // Only the container's node knows whether a guard starts the container, and that node reports its own request.
+        boolean guarded = visited.service()
+                .route()
+                .filter(route -> route.guard() != RouteGuard.NONE)
+                .isPresent();
+        return way.dependingOn(settingsOf(middlewares), templates)
+                .with(Trait.MAY_WAKE, guarded)
+                .countedAs(VisitorCounts.ofService(visited.name()))
+                .passing(WayWords.of(middlewares, visited.addresses()));
+    }
+
+    private Optional<Router> ownRouter(VisitedService visited, String host) {
+        return visited.service().route().filter(_ -> visited.service().hasLocal()).stream()
+                .flatMap(route -> byShortName.getOrDefault(route.router(), List.of()).stream())
+                .filter(router -> router.protocol() == Protocol.HTTP
+                        && router.rule().filter(rule -> rule.mayTake(host)).isPresent())
+                .findFirst();
+    }
+
+    /** A definition also lists the routers that use the middleware, which are not on this way. */
+    private static List<KeyTree> settingsOf(List<Middleware> middlewares) {
+        return middlewares.stream().map(Middleware::settings).toList();
+    }
+
+    /** Adds what lies behind a router of the user's. A plugin or a forwardAuth may start the container for a request. */
+    private Way through(Way way, Router router) {
+        List<Passage> passages = chains.passages(
+                router, router.entryPoints().stream().findFirst().orElse(""));
+        List<Middleware> middlewares = passages.stream()
+                .flatMap(passage -> passage.middlewares().stream())
+                .toList();
+        List<TraefikService> services = passages.stream()
+                .flatMap(passage -> passage.services().stream())
+                .toList();
+        Set<String> types = middlewares.stream().map(Middleware::type).collect(Collectors.toSet());
+        List<Endpoint> ports = new ServiceTree(traefik.http().services())
+                .servers(router.service()).stream().map(Endpoint::of).toList();
+        boolean callsOut = types.contains("forwardauth");
+        return way.visit()
+                .filter(_ -> callsOut)
+                .map(visit -> way.asking(visit.ifOpen(ports)))
+                .orElse(way)
+                .with(Trait.MAY_WAKE, types.contains("plugin") || (callsOut && ports.isEmpty()))
+                .dependingOn(
+                        router.definition(),
+                        settingsOf(middlewares),
+                        services.stream()
+                                .map(service -> service.definition().at(service.type()))
+                                .toList())
+                .countedAs(router.name(), VisitorCounts.ofService(router.service()))
+                .passing(WayWords.of(
+                        middlewares,
+                        services.stream()
+                                .flatMap(service -> service.servers().stream())
+                                .toList()));
+    }
+
+    /** Returns the ways of the passed names, and of the hosts that this node's routers ask for without their becoming a service. */
+    Stream<Way> ofOtherNames(PlannedRouting routing, Set<String> served) {
+        Optional<NodeName> self =
+                Optional.of(running.registry().nameOf(running.settings().node()));
+        Map<String, List<WantedName>> own = routing.names().rows().stream()
+                .filter(row -> row.node().equals(self) && !row.host().isEmpty())
+                .filter(row ->
+                        row.source() == WantedName.Source.HTTP_ROUTER || row.source() == WantedName.Source.TCP_ROUTER)
+                .collect(Collectors.groupingBy(WantedName::host, TreeMap::new, Collectors.toList()));
+        return Stream.concat(
+                routing.passed().stream()
+                        .map(name -> passed(
+                                name, own.getOrDefault(name.copies().name().host(), List.of()))),
+                own.entrySet().stream()
+                        .filter(host -> !served.contains(host.getKey()))
+                        .map(host -> atHome(host.getKey(), host.getValue())));
+    }
+
+    private Stream<Router> routers(WantedName row) {
+        Protocol protocol = row.source() == WantedName.Source.TCP_ROUTER ? Protocol.TCP : Protocol.HTTP;
+        return byShortName.getOrDefault(row.asker(), List.of()).stream()
+                .filter(router -> router.protocol() == protocol);
+    }
+
+    private Way passed(PassedService passed, List<WantedName> rows) {
+        String name = passed.service().name().value();
+        String host = passed.copies().name().host();
+        boolean here = passed.byBackend().entrySet().stream()
+                .anyMatch(copy -> copy.getKey().local() && copy.getValue().serves());
+        return rows.stream()
+                .filter(row -> here && row.port() == passed.copies().name().port())
+                .flatMap(this::routers)
+                .flatMap(router -> direct(name, host, router).stream())
+                .findFirst()
+                .map(way -> way.with(Trait.OWN_CONTAINER, true))
+                .orElseGet(() -> Way.spared(Facts.TRAEFIK, name, host));
+    }
+
+    /** A server that is given by its name is left out, since the name may lead elsewhere in Traefik's network. */
+    private Optional<Way> direct(String name, String host, Router router) {
+        return Optional.ofNullable(traefik.tcp().services().get(router.service()))
+                .filter(_ -> router.protocol() == Protocol.TCP)
+                .map(TraefikService::servers)
+                .filter(servers -> servers.size() == 1)
+                .flatMap(servers -> address(servers.getFirst()))
+                .map(server -> Way.pending(Facts.TRAEFIK, name, host)
+                        .asking(OwnVisit.connection(server))
+                        .with(Trait.DIRECT, true)
+                        .passing(PrintableText.line(
+                                "That is the server of the TCP router " + router.shortName(), LONGEST)));
+    }
+
+    private static Optional<Endpoint> address(String server) {
+        try {
+            return Optional.of(URI.create("tcp://" + server))
+                    .filter(url -> url.getPort() > 0)
+                    .map(Endpoint::of)
+                    .filter(at -> HostName.isAddress(at.host()));
+        } catch (IllegalArgumentException nowhere) {
+            return Optional.empty();
+        }
+    }
+
+    private Way atHome(String host, List<WantedName> rows) {
+        List<Router> all = rows.stream().flatMap(this::routers).toList();
+        if (!all.isEmpty() && all.stream().noneMatch(Router::enabled)) {
+            return withoutRouter(
+                    host,
+                    host,
+                    "Traefik refuses the router " + all.getFirst().shortName() + ": "
+                            + all.getFirst().errors());
+        }
+        // The rows are sorted by port, so HTTPS comes before HTTP.
+        return rows.reversed().stream()
+                .flatMap(row -> routers(row)
+                        .filter(Router::enabled)
+                        .flatMap(router -> direct(host, host, router).or(() -> atHome(row, router)).stream()))
+                .findFirst()
+                .orElseGet(() -> Way.spared(Facts.TRAEFIK, host, host));
+    }
+
+    /** Only the entry points for visitors have a known address. */
+    private Optional<Way> atHome(WantedName row, Router router) {
+        String host = row.host();
+        boolean tls = router.tlsOptions().isPresent();
+        if (router.protocol() != Protocol.HTTP
+                || row.port() != (tls ? HTTPS : HTTP)
+                || !HostName.isValid(host)
+                || router.hasOwnTlsOptions()
+                || router.service().endsWith("@internal")
+                || (!tls && router.entryPoints().size() > 1)) {
+            return Optional.empty();
+        }
+        return router.rule()
+                .flatMap(rule -> rule.examplePath(host).filter(path -> takes(rule, host, path)))
+                .flatMap(path ->
+                        request(new RouterTable.Entrance(router.entryPoints().getFirst(), tls), host, path))
+                .map(visit -> through(Way.pending(Facts.TRAEFIK, host, host).asking(visit), router));
+    }
+}

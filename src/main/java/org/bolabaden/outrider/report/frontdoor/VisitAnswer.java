@@ -1,0 +1,81 @@
+package org.bolabaden.outrider.report.frontdoor;
+
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+import org.bolabaden.outrider.config.registry.Hops;
+import org.bolabaden.outrider.support.observe.PrintableText;
+
+/**
+ * What an {@link OwnVisit} got, and what that shows. Pure.
+ *
+ * @param status 0 without an HTTP answer
+ * @param words continues a sentence whose subject is the request
+ */
+record VisitAnswer(Kind kind, int status, String words) {
+
+    private static final int LONGEST = 100;
+    private static final Pattern MARKUP = Pattern.compile("(?is)<(style|script)\\b.*?(?:</\\1>|$)|<[^>]*(?:>|$)");
+    // An application's error may quote its own settings, of which Outrider knows nothing.
+    private static final Pattern SECRET = Pattern.compile(
+            "(?i)(?<=://)\\S*@|(?:pass|pwd|secret|token|key|auth|cookie)[\\w\"']* ?[=:].*|[\\w+/=-]{20,}");
+    private static final Pattern WANTS_TLS = Pattern.compile("(?i)\\b(?:https(?!:)|ssl|tls)\\b");
+
+    enum Kind {
+        /** The application has answered, or a login in its place. */
+        ANSWERED,
+        /** No request was sent, as when the application may sleep. */
+        NOT_SENT,
+        /** No visitor can use this answer: it is an error of the proxy's own, or a redirect to itself. */
+        FAILED,
+        /** The application has refused this request, and may serve others. */
+        UNCLEAR,
+        /** The connection was taken, and no answer came. */
+        SILENT,
+        REFUSED,
+        UNREACHABLE
+    }
+
+    static VisitAnswer without(Kind kind, String words) {
+        return new VisitAnswer(kind, 0, words);
+    }
+
+    /** Judges an HTTP answer by its status, its headers and the start of its body. */
+    static VisitAnswer of(OwnVisit visit, int status, Function<String, Optional<String>> header, String body) {
+        // A page that sets a cookie may well send its visitor back to itself, once.
+        if (status / 100 == 3
+                && header.apply("Location").filter(visit::isAt).isPresent()
+                && header.apply("Set-Cookie").isEmpty()) {
+            return new VisitAnswer(Kind.FAILED, status, "is answered with " + status + ", a redirect to itself");
+        }
+        String text =
+                MARKUP.matcher(body).replaceAll(" ").replaceAll("\\s+", " ").strip();
+        // Traefik's own 500 has neither header, whether a middleware or the connection to the server has failed.
+        boolean bare =
+                header.apply("Server").isEmpty() && header.apply("Content-Type").isEmpty();
+        Kind kind =
+                switch (status) {
+                    case 502, 503, 504, Hops.ABSENT -> Kind.FAILED;
+                    case 500 ->
+                        bare && (text.isEmpty() || text.equals("Internal Server Error")) ? Kind.FAILED : Kind.UNCLEAR;
+                    case 400 -> WANTS_TLS.matcher(text).find() ? Kind.FAILED : Kind.UNCLEAR;
+                    case 421 -> Kind.UNCLEAR;
+                    default -> status > 505 ? Kind.UNCLEAR : Kind.ANSWERED;
+                };
+        String shown = PrintableText.line(SECRET.matcher(text).replaceAll("…"), LONGEST);
+        return new VisitAnswer(
+                kind, status, "is answered with " + status + (shown.isEmpty() ? "" : ": \"" + shown + "\""));
+    }
+
+    boolean isGood() {
+        return kind == Kind.ANSWERED || kind == Kind.NOT_SENT;
+    }
+
+    boolean hadNoConnection() {
+        return kind == Kind.REFUSED || kind == Kind.UNREACHABLE;
+    }
+
+    VisitAnswer doubted() {
+        return new VisitAnswer(Kind.UNCLEAR, status, words);
+    }
+}

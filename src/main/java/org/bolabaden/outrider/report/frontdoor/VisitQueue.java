@@ -1,0 +1,71 @@
+package org.bolabaden.outrider.report.frontdoor;
+
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
+import org.bolabaden.outrider.health.budget.EdgeBudget;
+import org.bolabaden.outrider.report.overview.Facts;
+import org.jspecify.annotations.Nullable;
+
+/** Sends the requests that are due, a few at a time and within the edge's budget. Its threads end when none waits. Thread-safe. */
+final class VisitQueue {
+
+    private static final int AT_ONCE = 3;
+    // Thousands of new names thus cost the proxy some dozen handshakes a second.
+    private static final Duration APART = Duration.ofMillis(50);
+
+    private final EdgeBudget budget;
+    private final Consumer<Sent> answered;
+    private final Runnable drained;
+    // The next two fields are guarded by this object's lock.
+    private final Deque<Waiting> waiting = new ArrayDeque<>();
+    private int senders;
+
+    private record Waiting(Way way, OwnVisit visit) {}
+
+    record Sent(Way way, OwnVisit visit, VisitAnswer answer, Duration took) {}
+
+    /** Creates the queue, which calls both listeners on its own threads. */
+    VisitQueue(EdgeBudget budget, Consumer<Sent> answered, Runnable drained) {
+        this.budget = budget;
+        this.answered = answered;
+        this.drained = drained;
+    }
+
+    synchronized void add(Way way, OwnVisit visit) {
+        waiting.add(new Waiting(way, visit));
+        if (senders < (budget.isBehind() ? 1 : AT_ONCE)) {
+            Thread.ofPlatform().name("front-door-visit").daemon().start(this::sendAll);
+            senders++;
+        }
+    }
+
+    private synchronized @Nullable Waiting poll() {
+        if (waiting.isEmpty()) {
+            senders--;
+        }
+        return waiting.poll();
+    }
+
+    private void sendAll() {
+        for (Waiting next = poll(); next != null; next = poll()) {
+            Duration turn =
+                    next.way().proxy().equals(Facts.TRAEFIK) ? budget.spend(EdgeBudget.Cost.HANDSHAKE) : Duration.ZERO;
+            LockSupport.parkNanos(Math.max(turn.toNanos(), APART.toNanos()));
+            long began = System.nanoTime();
+            VisitAnswer answer = send(next.visit());
+            answered.accept(new Sent(next.way(), next.visit(), answer, Duration.ofNanos(System.nanoTime() - began)));
+        }
+        drained.run();
+    }
+
+    private static VisitAnswer send(OwnVisit visit) {
+        try {
+            return VisitClient.send(visit);
+        } catch (RuntimeException unreadable) {
+            return VisitAnswer.without(VisitAnswer.Kind.UNCLEAR, "gets an answer that Outrider cannot read");
+        }
+    }
+}

@@ -1,0 +1,93 @@
+package org.bolabaden.outrider.report.frontdoor;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.Backend;
+import org.bolabaden.outrider.config.registry.Check;
+import org.bolabaden.outrider.config.registry.DiscoveredRoute;
+import org.bolabaden.outrider.config.registry.HostClaim;
+import org.bolabaden.outrider.config.registry.Service;
+import org.bolabaden.outrider.plan.ServerPlan;
+import org.bolabaden.outrider.plan.ServicePlan;
+import org.bolabaden.outrider.report.overview.ServiceHosts;
+
+/**
+ * A service as a request through a proxy meets it. Pure.
+ *
+ * @param serving the backends that pass their checks and get requests
+ * @param path the page to ask for
+ */
+record VisitedService(Service service, List<Backend> serving, String path) {
+
+    /** Chooses the page of the check, which the application is known to serve and to bear, unless another service could get it. */
+    static VisitedService of(ServicePlan plan, Map<String, List<Service>> byHost) {
+        Service service = plan.service();
+        List<ServerPlan> serving = plan.servers().stream()
+                .filter(server -> server.serving() && !server.caveats().contains(ServerPlan.Caveat.AS_IF_UP))
+                .toList();
+        List<String> paths = service.site().reach().paths();
+        boolean alone = paths.isEmpty()
+                && ServiceHosts.of(service)
+                        .allMatch(host -> byHost.getOrDefault(host, List.of()).size() < 2);
+        String path = serving.stream()
+                .findFirst()
+                .filter(server -> (alone || service.route().isPresent())
+                        && !server.caveats().contains(ServerPlan.Caveat.NEVER_PASSED))
+                .flatMap(server -> pageOf(server.backend().check()))
+                .or(() -> service.route().map(DiscoveredRoute::path))
+                .or(() -> paths.stream().findFirst().map(HostClaim::stem))
+                .filter(page -> page.startsWith("/"))
+                .orElse("/");
+        return new VisitedService(
+                service, serving.stream().map(ServerPlan::backend).toList(), path);
+    }
+
+    private static Optional<String> pageOf(Check check) {
+        if (check instanceof Check.Several several) {
+            return several.parts().stream().flatMap(one -> pageOf(one).stream()).findFirst();
+        }
+        return check instanceof Check.Http http
+                        && http.common().port().isEmpty()
+                        && http.common().address().isEmpty()
+                ? Optional.of(http.request().path())
+                : Optional.empty();
+    }
+
+    String name() {
+        return service.name().value();
+    }
+
+    /** Returns the service's hosts, without those that only redirect. */
+    Stream<String> hosts() {
+        return ServiceHosts.of(service)
+                .filter(host -> service.site().changes().formerHosts().noneMatch(host::equalsIgnoreCase));
+    }
+
+    /** Returns the way with its request. Where no check asks for a page, a healthy application may refuse that request. */
+    Way asking(Way way, OwnVisit visit) {
+        if (serving.isEmpty()) {
+            return way;
+        }
+        Backend first = serving.getFirst();
+        boolean http2 = service.wire().http2()
+                || service.route().filter(DiscoveredRoute::http2).isPresent();
+        return way.asking(visit)
+                .servedBy(first)
+                .with(Way.Trait.UNSURE, http2 || pageOf(first.check()).isEmpty())
+                .dependingOn(
+                        service.site(),
+                        service.middlewares(),
+                        serving.stream().map(Backend::address).toList());
+    }
+
+    /** Names the backends that get the requests. */
+    List<String> addresses() {
+        return serving.stream()
+                .map(backend -> service.route().isPresent()
+                        ? "Traefik on " + backend.node()
+                        : backend.address().toString())
+                .toList();
+    }
+}

@@ -1,0 +1,47 @@
+package org.bolabaden.outrider.report.frontdoor;
+
+import java.util.HashMap;
+import java.util.Map;
+import org.bolabaden.outrider.fleet.traefik.RouterResults;
+import org.bolabaden.outrider.support.observe.RequestCounts;
+
+/** How many requests of one way a proxy has served and failed since it began to count. Redirects and refusals by a login are neither. */
+record VisitorCounts(long served, long failed) {
+
+    static final VisitorCounts NONE = new VisitorCounts(0, 0);
+
+    /** Sums Traefik's results by the name of each router, and by the {@link #ofService} of each service. */
+    static Map<String, VisitorCounts> of(RouterResults results) {
+        Map<String, VisitorCounts> all = new HashMap<>();
+        results.byStatus()
+                .forEach((series, statuses) -> statuses.forEach((status, count) -> {
+                    VisitorCounts counts = new VisitorCounts(
+                            status / 100 == 2 ? count : 0,
+                            status == 400 || status >= RouterResults.ABANDONED ? count : 0);
+                    all.merge(series.router(), counts, VisitorCounts::plus);
+                    all.merge(ofService(series.service()), counts, VisitorCounts::plus);
+                }));
+        return all;
+    }
+
+    /** Returns one key for a service of Traefik and for the pools that Outrider names after it. */
+    static String ofService(String name) {
+        return "service " + name.split("@", 2)[0].split(":", 2)[0];
+    }
+
+    static VisitorCounts of(RequestCounts haproxy) {
+        long failed = Math.max(haproxy.responses5xx(), haproxy.haproxy().connect());
+        return new VisitorCounts(haproxy.requests() - failed, failed);
+    }
+
+    private VisitorCounts plus(VisitorCounts other) {
+        return new VisitorCounts(served + other.served, failed + other.failed);
+    }
+
+    /** Returns the growth. Failures that have become fewer show that the proxy has begun anew. */
+    VisitorCounts since(VisitorCounts earlier) {
+        return failed < earlier.failed
+                ? this
+                : new VisitorCounts(Math.max(0, served - earlier.served), failed - earlier.failed);
+    }
+}

@@ -1,0 +1,118 @@
+package org.bolabaden.outrider.report.frontdoor;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.Backend;
+import org.bolabaden.outrider.report.overview.WayEvidence;
+import org.bolabaden.outrider.report.overview.WayEvidence.Result;
+import org.bolabaden.outrider.support.cause.VisitorStep;
+
+/**
+ * The way to one host or port through one of this node's proxies, and how to verify it.
+ *
+ * @param known the evidence without a request
+ * @param visit empty if no request is to be sent
+ * @param version all that lies on the way; when it changes, the last answer no longer counts
+ * @param counters the names under which the proxy may count the visitors, the most exact first
+ * @param serving the backend that gets the requests, or one of them
+ */
+record Way(
+        String proxy,
+        WayEvidence known,
+        Optional<OwnVisit> visit,
+        Set<Trait> traits,
+        List<?> version,
+        List<String> counters,
+        Optional<Backend> serving) {
+
+    enum Trait {
+        /** The request may be unlike a visitor's, so its failure counts only if it has been answered before. */
+        UNSURE,
+        /** The user's rules in HAProxy may lead elsewhere, so the service's backend must have counted a request. */
+        HAND_WRITTEN,
+        /** The request could wake an application, so it is sent only after visitors have failed. */
+        MAY_WAKE,
+        /** The connection goes to the server of a TCP router, because only its clients know what to say to the router. */
+        DIRECT,
+        /** The way ends at a container of this node that the peers use too, so they are told of a failure. */
+        OWN_CONTAINER
+    }
+
+    /** Returns a way that gets no request. */
+    static Way of(String proxy, String name, String host, Result result, String seen, String next) {
+        return new Way(
+                proxy,
+                new WayEvidence(name, host, result, VisitorStep.ROUTER, seen, next, ""),
+                Optional.empty(),
+                Set.of(),
+                List.of(),
+                List.of(),
+                Optional.empty());
+    }
+
+    /** Returns a way that waits for its request. */
+    static Way pending(String proxy, String name, String host) {
+        return of(proxy, name, host, Result.PENDING, "no request has been answered yet", "");
+    }
+
+    static Way spared(String proxy, String name, String host) {
+        return of(proxy, name, host, Result.SPARED, "no request of Outrider's would take this way", "");
+    }
+
+    Way asking(OwnVisit request) {
+        return new Way(proxy, known, Optional.of(request), traits, version, counters, serving);
+    }
+
+    Way with(Trait trait, boolean applies) {
+        return applies
+                ? new Way(
+                        proxy,
+                        known,
+                        visit,
+                        Stream.concat(traits.stream(), Stream.of(trait)).collect(Collectors.toSet()),
+                        version,
+                        counters,
+                        serving)
+                : this;
+    }
+
+    Way dependingOn(Object... parts) {
+        return new Way(proxy, known, visit, traits, List.of(version, List.of(parts)), counters, serving);
+    }
+
+    Way countedAs(String... names) {
+        return new Way(proxy, known, visit, traits, version, List.of(names), serving);
+    }
+
+    Way servedBy(Backend backend) {
+        return new Way(proxy, known, visit, traits, version, counters, Optional.of(backend));
+    }
+
+    Way passing(String words) {
+        return new Way(
+                proxy,
+                new WayEvidence(
+                        known.name(), known.host(), known.result(), known.step(), known.seen(), known.next(), words),
+                visit,
+                traits,
+                version,
+                counters,
+                serving);
+    }
+
+    boolean is(Trait trait) {
+        return traits.contains(trait);
+    }
+
+    /** Returns true if the way waits for a backend or for the proxy, so that earlier answers say nothing. */
+    boolean isIdle() {
+        return visit.isEmpty() && known.result() == Result.PENDING;
+    }
+
+    String key() {
+        return proxy + " " + known.name() + " " + known.host();
+    }
+}

@@ -1,0 +1,89 @@
+package org.bolabaden.outrider.report.frontdoor;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.apply.haproxy.HaproxyFrontends;
+import org.bolabaden.outrider.config.registry.NodeSettings;
+import org.bolabaden.outrider.config.registry.Proxy;
+import org.bolabaden.outrider.config.registry.Section;
+import org.bolabaden.outrider.config.registry.Service;
+import org.bolabaden.outrider.plan.Plan;
+import org.bolabaden.outrider.plan.PlanUpdate;
+import org.bolabaden.outrider.plan.ServicePlan;
+import org.bolabaden.outrider.plan.WantedServices;
+import org.bolabaden.outrider.report.overview.Facts;
+import org.bolabaden.outrider.report.overview.ServiceHosts;
+import org.bolabaden.outrider.report.overview.WayEvidence.Result;
+
+/** Lists the ways of all wanted names through this node's proxies. Pure. */
+final class Ways {
+
+    private Ways() {}
+
+    /**
+     * Returns at least one way for each service, and for each other host that a router of this node asks for.
+     *
+     * @param traefik empty if Traefik's API does not answer
+     * @param haproxy empty if HAProxy's socket does not answer, or takes no commands
+     */
+    static List<Way> of(PlanUpdate update, Optional<TraefikWays> traefik, Optional<HaproxyFrontends.Reading> haproxy) {
+        NodeSettings settings = update.running().settings();
+        Plan plan = update.plan();
+        Map<String, List<Service>> byHost = ServiceHosts.of(WantedServices.of(plan));
+        boolean forTraefik = settings.templates().stream().anyMatch(template -> Proxy.of(template) == Proxy.TRAEFIK);
+        List<Way> all = new ArrayList<>();
+        for (ServicePlan planned : plan.services().values()) {
+            Service service = planned.service();
+            VisitedService visited = VisitedService.of(planned, byHost);
+            boolean byTraefik = service.route().isPresent() || (forTraefik && service.section() == Section.HTTP);
+            List<Way> ways = Stream.concat(
+                            traefik.filter(_ -> byTraefik).stream().flatMap(proxy -> proxy.of(visited)),
+                            haproxy.filter(_ -> service.route().isEmpty()).stream()
+                                    .flatMap(read -> new HaproxyWays(settings, read).of(visited)))
+                    .toList();
+            all.addAll(
+                    ways.isEmpty() ? List.of(unseen(visited.name(), byTraefik, settings, haproxy.isPresent())) : ways);
+        }
+        traefik.ifPresent(
+                proxy -> proxy.ofOtherNames(plan.routing(), byHost.keySet()).forEach(all::add));
+        return settings.healthChecks().frontDoor().isPresent()
+                ? all
+                : all.stream().map(Ways::switchedOff).toList();
+    }
+
+    private static Way unseen(String name, boolean byTraefik, NodeSettings settings, boolean haproxyAnswers) {
+        if (byTraefik) {
+            return unverified(
+                    name,
+                    "Outrider cannot see what Traefik has loaded",
+                    "Switch on Traefik's API, and write its address into watcher.yaml, as in 'traefik: {api: \"http://127.0.0.1:8080\"}'.");
+        }
+        if (settings.haproxy().socket().isEmpty()) {
+            return unverified(
+                    name,
+                    "Outrider reads no proxy that serves it",
+                    "Write HAProxy's runtime socket into watcher.yaml, as in 'haproxy: {socket: /run/haproxy/admin.sock}'.");
+        }
+        // A socket that fails has a cause of its own, with the remedy.
+        return haproxyAnswers
+                ? unverified(
+                        name,
+                        "HAProxy has no backend for it",
+                        "Name its backend in haproxy.cfg like the service, or add a template for it to watcher.yaml.")
+                : Way.pending(Facts.HAPROXY, name, "");
+    }
+
+    private static Way switchedOff(Way way) {
+        return unverified(
+                way.known().name(),
+                "this node does not look at its own proxies",
+                "Write 'health_checks: {front_door: on}' into watcher.yaml.");
+    }
+
+    private static Way unverified(String name, String why, String next) {
+        return Way.of("", name, "", Result.UNVERIFIED, why, next);
+    }
+}

@@ -1,0 +1,173 @@
+package org.bolabaden.outrider.report.frontdoor;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.bolabaden.outrider.report.frontdoor.VisitAnswer.Kind;
+import org.bolabaden.outrider.report.frontdoor.Way.Trait;
+import org.bolabaden.outrider.report.overview.Facts;
+import org.bolabaden.outrider.report.overview.WayEvidence.Result;
+import org.bolabaden.outrider.support.names.Endpoint;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** When a way gets a request, and what the answers show. */
+class WayRecordTest {
+
+    private static final OwnVisit PAGE =
+            OwnVisit.request(new Endpoint("127.0.0.1", 443), true, "shop.example.org", "/");
+    private static final Way SHOP =
+            Way.pending(Facts.TRAEFIK, "shop", PAGE.host()).asking(PAGE);
+    private static final Way BY_HAND = Way.pending(Facts.HAPROXY, "shop", PAGE.host())
+            .asking(PAGE)
+            .with(Trait.HAND_WRITTEN, true)
+            .with(Trait.UNSURE, true);
+    private static final VisitAnswer SERVED = answer(200, "");
+    private static final VisitAnswer BAD_GATEWAY = answer(502, "Bad Gateway");
+    private static final VisitAnswer REFUSED = VisitAnswer.without(Kind.REFUSED, "is refused");
+
+    private Instant now = Instant.EPOCH;
+    private WayRecord record = new WayRecord(SHOP, now);
+    private int requests;
+
+    private static VisitAnswer answer(int status, String body) {
+        return VisitAnswer.of(PAGE, status, _ -> Optional.empty(), body);
+    }
+
+    /** Gives each request of the next seconds that answer, and returns the result of each second. */
+    private List<Result> run(int seconds, VisitAnswer answer) {
+        List<Result> results = new ArrayList<>();
+        for (int second = 0; second < seconds; second++) {
+            record.next(now).ifPresent(visit -> {
+                requests++;
+                record.take(visit, answer, now);
+            });
+            results.add(record.evidence(now).result());
+            now = now.plusSeconds(1);
+        }
+        return results;
+    }
+
+    @Test
+    void aWayGetsOneRequestWhenItIsNewOneForEachChangeAndNoneAtRest() {
+        assertThat(record.evidence(now).result()).isEqualTo(Result.PENDING);
+        run(1_000, SERVED);
+        record.follow(SHOP.dependingOn("another port"), now);
+
+        assertThat(run(1_000, SERVED)).containsOnly(Result.ANSWERED);
+        assertThat(requests).isEqualTo(2);
+        assertThat(record.isAtRest()).isTrue();
+    }
+
+    @Test
+    void aChangeThatBreaksTheWayFailsWithinTenSecondsUntilARequestIsAnswered() {
+        run(10, SERVED);
+        record.follow(SHOP.dependingOn("another port"), now);
+
+        assertThat(run(10, BAD_GATEWAY)).endsWith(Result.FAILED);
+        assertThat(run(100, BAD_GATEWAY)).containsOnly(Result.FAILED);
+        assertThat(run(4, SERVED)).endsWith(Result.ANSWERED);
+    }
+
+    @Test
+    void anAnswerFromBeforeAChangeVerifiesNothing() {
+        OwnVisit early = record.next(now).orElseThrow();
+        record.follow(SHOP.dependingOn("another port"), now);
+        record.take(early, SERVED, now);
+
+        assertThat(record.evidence(now).result()).isEqualTo(Result.PENDING);
+    }
+
+    @Test
+    void anApplicationThatMaySleepIsAskedOnlyAfterAVisitorHasFailed() {
+        record = new WayRecord(SHOP.with(Trait.MAY_WAKE, true), now);
+        assertThat(run(100, BAD_GATEWAY)).containsOnly(Result.SPARED);
+        assertThat(requests).isZero();
+
+        record.count(new VisitorCounts(0, 1), now);
+
+        assertThat(run(8, BAD_GATEWAY)).endsWith(Result.FAILED);
+    }
+
+    @Test
+    void aSiteWhoseVisitorsAreServedIsNotDown() {
+        run(10, BAD_GATEWAY);
+        record.count(new VisitorCounts(20, 4), now);
+
+        assertThat(run(5, BAD_GATEWAY)).endsWith(Result.PARTLY_FAILED);
+    }
+
+    @Test
+    void anApplicationThatRefusesTheRequestIsSeldomAskedAndVerifiedByAVisitor() {
+        assertThat(run(3_600, answer(400, "no such bucket"))).containsOnly(Result.UNVERIFIED);
+        assertThat(requests).isLessThan(12);
+        record.count(new VisitorCounts(1, 0), now);
+
+        assertThat(run(10, answer(400, "no such bucket"))).allMatch(Result::passes);
+    }
+
+    @Test
+    void aPageThatIsGoneAfterAChangeIsNotVerified() {
+        assertThat(run(10, answer(404, ""))).containsOnly(Result.ANSWERED);
+        record.follow(SHOP.dependingOn(1), now);
+        run(10, SERVED);
+        record.follow(SHOP.dependingOn(2), now);
+
+        assertThat(run(10, answer(404, ""))).endsWith(Result.UNVERIFIED);
+    }
+
+    @Test
+    void anAddressThatNeverAnsweredIsNoOutage() {
+        assertThat(run(60, REFUSED)).containsOnly(Result.UNVERIFIED);
+    }
+
+    @Test
+    void aHandWrittenFrontendMustLeadToTheBackendAndGoOnDoingSo() {
+        record = new WayRecord(BY_HAND, now);
+        assertThat(run(10, SERVED)).as("another backend answers").endsWith(Result.UNVERIFIED);
+        record.count(new VisitorCounts(1, 0), now);
+        assertThat(run(1, SERVED)).containsOnly(Result.ANSWERED);
+
+        record.follow(BY_HAND.dependingOn("a reload"), now);
+        record.count(VisitorCounts.NONE, now);
+        assertThat(run(12, REFUSED)).endsWith(Result.FAILED);
+
+        record.count(new VisitorCounts(1, 0), now);
+        assertThat(run(5, REFUSED).getLast().passes())
+                .as("a client has found the new port")
+                .isTrue();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "401,,,ANSWERED",
+        "302,Location,/login,ANSWERED",
+        "301,Location,https://shop.example.org,FAILED",
+        "308,Location,/,FAILED",
+        "500,,,FAILED",
+        "500,Server,nginx,UNCLEAR",
+        "418,,,FAILED"
+    })
+    void onlyTheApplicationOrItsLoginAnswers(int status, String header, String value, Kind expected) {
+        assertThat(VisitAnswer.of(
+                                PAGE, status, name -> Optional.ofNullable(value).filter(_ -> name.equals(header)), "")
+                        .kind())
+                .isEqualTo(expected);
+    }
+
+    @Test
+    void anAnswerIsQuotedAsOneLineWithoutMarkupAndSecrets() {
+        String words = answer(500, "<style>p {}</style><p>no\n\u001b[31mpostgres://ann:hunter2@db, Password: tulip</p>")
+                .words();
+
+        assertThat(words)
+                .contains("500", "postgres://…db")
+                .doesNotContain("hunter2", "tulip", "<", "{", "\n", "\u001b");
+        assertThat(WayWords.of(List.of(), List.of("http://ann:hunter2@db:80/x?key=1")))
+                .isEqualTo("The way leads to http://db:80");
+    }
+}
