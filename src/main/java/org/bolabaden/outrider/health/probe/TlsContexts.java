@@ -1,6 +1,5 @@
 package org.bolabaden.outrider.health.probe;
 
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.util.List;
@@ -9,7 +8,6 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import javax.net.ssl.KeyManager;
-import javax.net.ssl.SNIHostName;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLException;
@@ -70,9 +68,7 @@ final class TlsContexts {
             parameters.setEndpointIdentificationAlgorithm("HTTPS");
         }
         if (!HostName.isAddress(name)) {
-            // The name is passed as bytes, since the other constructor refuses the underscores in Docker's names.
-            byte[] ascii = name.getBytes(StandardCharsets.US_ASCII);
-            parameters.setServerNames(List.of(new SNIHostName(ascii)));
+            parameters.setServerNames(List.of(BrowserNames.asked(name)));
         }
         if (peer.http2()) {
             parameters.setApplicationProtocols(new String[] {"h2"});

@@ -3,20 +3,19 @@ package org.bolabaden.outrider.report.frontdoor;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
-import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import javax.net.ssl.KeyManager;
-import javax.net.ssl.SNIHostName;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.X509TrustManager;
 import org.bolabaden.outrider.support.names.Endpoint;
+import org.bolabaden.outrider.support.tls.BrowserNames;
 
 /**
  * What a proxy showed in a TLS handshake for one name. No request follows the handshake, so no application and no
@@ -65,8 +64,7 @@ record ShownChain(List<X509Certificate> chain) {
         context.init(new KeyManager[0], new TrustManager[] {recorder}, null);
         try (SSLSocket tls = (SSLSocket) context.getSocketFactory().createSocket(plain, host, plain.getPort(), true)) {
             SSLParameters parameters = tls.getSSLParameters();
-            // The name is passed as bytes, since the other constructor refuses underscores.
-            parameters.setServerNames(List.of(new SNIHostName(host.getBytes(StandardCharsets.US_ASCII))));
+            parameters.setServerNames(List.of(BrowserNames.asked(host)));
             tls.setSSLParameters(parameters);
             tls.startHandshake();
         }

@@ -11,7 +11,6 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import javax.net.ssl.SNIHostName;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
@@ -22,6 +21,7 @@ import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.observe.Version;
 import org.bolabaden.outrider.support.time.Deadline;
 import org.bolabaden.outrider.support.tls.AnyCertificate;
+import org.bolabaden.outrider.support.tls.BrowserNames;
 
 /** Sends an {@link OwnVisit}. It takes any certificate, since it sends no secret and {@link CertificateWatch} judges them. */
 final class VisitClient {
@@ -101,8 +101,7 @@ final class VisitClient {
         plain.setTcpNoDelay(true);
         SSLSocket tls = (SSLSocket) AnyCertificate.sockets().createSocket(plain, host, plain.getPort(), true);
         SSLParameters parameters = tls.getSSLParameters();
-        // The name is passed as bytes, since the other constructor refuses underscores.
-        parameters.setServerNames(List.of(new SNIHostName(host.getBytes(StandardCharsets.US_ASCII))));
+        parameters.setServerNames(List.of(BrowserNames.asked(host)));
         tls.setSSLParameters(parameters);
         tls.startHandshake();
         return tls;

@@ -1,10 +1,14 @@
 package org.bolabaden.outrider.support.tls;
 
+import java.nio.charset.StandardCharsets;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
 import java.util.Collection;
 import java.util.stream.Stream;
+import javax.net.ssl.SNIHostName;
+import javax.net.ssl.SNIServerName;
+import javax.net.ssl.StandardConstants;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.X509TrustManager;
 
@@ -58,5 +62,13 @@ public final class BrowserNames implements X509TrustManager {
     @Override
     public X509Certificate[] getAcceptedIssuers() {
         return authorities.getAcceptedIssuers();
+    }
+
+    /** Returns the name to ask a server for. The JDK's {@code SNIHostName} cannot hold an underscore. */
+    public static SNIServerName asked(String host) {
+        byte[] ascii = host.getBytes(StandardCharsets.US_ASCII);
+        return host.contains("_")
+                ? new SNIServerName(StandardConstants.SNI_HOST_NAME, ascii) {}
+                : new SNIHostName(ascii);
     }
 }
