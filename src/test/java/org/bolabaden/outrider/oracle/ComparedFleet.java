@@ -48,8 +48,7 @@ final class ComparedFleet implements AutoCloseable {
         fleet = new Fleet(Files.createTempDirectory(directory, "fleet"), 3);
         try {
             fleet.certify(
-                    Stream.concat(Stream.of(".example.org"), NODES.stream().map(ComparedFleet::domainOf))
-                            .map(domain -> "*" + domain)
+                    Stream.concat(Stream.of("*.example.org"), NODES.stream().flatMap(node -> Stream.of("*" + domainOf(node), namesOf(node).getFirst())))
                             .toArray(String[]::new));
             if (installation.has(Trait.INSTALLER)) {
                 fleet.install(new Installer());
@@ -67,8 +66,14 @@ final class ComparedFleet implements AutoCloseable {
 
     /** How the host names end that belong to that node. */
     static String domainOf(int node) {
-        return "." + List.of("alder", "birch", "cedar").get(node - 1) + ".example.org";
-    }
+        return "." + namesOf(node).getLast();
+}
+
+    /** The node's name as Outrider has it, and the same in the fleet's domain. */
+static List<String> namesOf(int node) {
+String name = List.of("alder", "birch", "cedar").get(node - 1);
+return List.of(name, name + ".example.org");
+}
 
     private void setUpNode(int number) {
         FleetNode node = fleet.node(number);

@@ -9,6 +9,7 @@ import org.bolabaden.outrider.config.registry.NodeSettings;
 import org.bolabaden.outrider.fleet.traefik.HttpsEntryPoint;
 import org.bolabaden.outrider.fleet.traefik.model.Element;
 import org.bolabaden.outrider.fleet.traefik.model.EntryPoint;
+import org.bolabaden.outrider.fleet.traefik.model.EntryPointTls;
 import org.bolabaden.outrider.fleet.traefik.model.FileAdapter;
 import org.bolabaden.outrider.fleet.traefik.model.TlsEntryPoints;
 import org.bolabaden.outrider.fleet.traefik.model.TlsOptions;
@@ -26,6 +27,7 @@ import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
  * @param lowestRedirect the lowest priority of an entry point's redirection
  * @param httpsEntryPoint the entry point at which each of Outrider's routers needs a copy with TLS; empty if they need none, or if
  *     that is not known
+ * @param tls what decides the TLS of a host at each entry point; none if the API has never answered
  */
 record Entrances(
         Optional<String> options,
@@ -34,9 +36,17 @@ record Entrances(
         List<String> names,
         List<String> secure,
         int lowestRedirect,
-        Optional<HttpsEntryPoint> httpsEntryPoint) {
+        Optional<HttpsEntryPoint> httpsEntryPoint,
+        List<EntryPointTls> tls) {
     static final Entrances UNKNOWN = new Entrances(
-            Optional.empty(), List.of(), Set.of(), List.of(), List.of(), Integer.MAX_VALUE, Optional.empty());
+            Optional.empty(),
+            List.of(),
+            Set.of(),
+            List.of(),
+            List.of(),
+            Integer.MAX_VALUE,
+            Optional.empty(),
+            List.of());
 
     static Entrances of(TraefikConfig config, NodeSettings.Traefik settings) {
         Optional<EntryPoint> secure = settings.httpsEntryPoint().map(config.entryPoints()::get);
@@ -62,7 +72,8 @@ record Entrances(
                         .mapToInt(priority -> Math.clamp(priority, Integer.MIN_VALUE, Integer.MAX_VALUE))
                         .min()
                         .orElse(Integer.MAX_VALUE),
-                HttpsEntryPoint.of(config, settings));
+                HttpsEntryPoint.of(config, settings),
+                EntryPointTls.of(config));
     }
 
     /**
@@ -82,9 +93,17 @@ record Entrances(
         return known.isEmpty() && plainTcp ? List.of(TlsEntryPoints.USUAL) : known;
     }
 
-    /** Returns a copy with the TLS options that the entry point had when Traefik last answered. */
-    Entrances remembering(Optional<String> before) {
-        return new Entrances(before, unknownKeys, harmless, names, secure, lowestRedirect, httpsEntryPoint);
+    /** Returns a copy with the TLS settings that the entry points had when Traefik last answered. */
+    Entrances remembering(TraefikMemory before) {
+        return new Entrances(
+                before.tlsOptions(),
+                unknownKeys,
+                harmless,
+                names,
+                secure,
+                lowestRedirect,
+                httpsEntryPoint,
+                before.entryPoints());
     }
 
     /**

@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.bolabaden.outrider.apply.render.model.RuleForms;
 import org.bolabaden.outrider.apply.render.model.TraefikRouters;
 import org.bolabaden.outrider.apply.render.model.TraefikRouters.OfService;
 import org.bolabaden.outrider.apply.render.model.TraefikRules;
@@ -126,7 +127,8 @@ final class RouterPlanner {
                         existing.entrances().names(),
                         existing.entrances().secure(),
                         existing.takenNames(),
-                        twins(services, existing)),
+                        twins(services, existing),
+                        new RuleForms(existing.entrances().tls())),
                 planner.notes,
                 List.copyOf(planner.remembered.values()));
     }

@@ -186,7 +186,8 @@ public final class RunningTraefik implements TraefikBeside {
                         known.version(),
                         known.oldRules(),
                         decision.remembered(),
-                        known.entrances().options()),
+                        known.entrances().options(),
+                        known.entrances().tls()),
                 input.settings());
         reportNotes(decision.notes());
         return decision;
@@ -201,7 +202,7 @@ public final class RunningTraefik implements TraefikBeside {
         boolean asked = configured.discovery().isPresent()
                 || TraefikApi.address(configured.traefik()).isPresent();
         Entrances seen = input.around().entrances();
-        return asked && !input.around().all() ? seen.remembering(memory.tlsOptions()) : seen;
+        return asked && !input.around().all() ? seen.remembering(memory) : seen;
     }
 
     private void remember(TraefikMemory next, NodeSettings configured) {

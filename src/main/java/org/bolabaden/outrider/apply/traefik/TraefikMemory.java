@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import org.bolabaden.outrider.config.registry.TraefikVersion;
+import org.bolabaden.outrider.fleet.traefik.model.EntryPointTls;
 import org.bolabaden.outrider.support.files.StateFile;
 import org.bolabaden.outrider.support.json.JsonRecord;
 import org.bolabaden.outrider.support.json.SkippableRecord;
@@ -17,14 +18,16 @@ import org.bolabaden.outrider.support.json.SkippableRecord;
  * @param oldRules true if it last read rules in the syntax of Traefik 2
  * @param guards the user's routers that guarded a service when they were last seen
  * @param tlsOptions the TLS options that the HTTPS entry point last had
+ * @param entryPoints what last decided the TLS of a host at each entry point
  */
 record TraefikMemory(
         Optional<TraefikVersion> version,
         Optional<Boolean> oldRules,
         List<ForeignRouter> guards,
-        Optional<String> tlsOptions) {
+        Optional<String> tlsOptions,
+        List<EntryPointTls> entryPoints) {
     static final TraefikMemory NOTHING =
-            new TraefikMemory(Optional.empty(), Optional.empty(), List.of(), Optional.empty());
+            new TraefikMemory(Optional.empty(), Optional.empty(), List.of(), Optional.empty(), List.of());
 
     private static final String NAME = "traefik.json";
     private static final StateFile<Stored> FILE = StateFile.of(Stored.class, "facts about Traefik");
@@ -34,14 +37,16 @@ record TraefikMemory(
             Optional<String> version,
             Optional<Boolean> oldRules,
             Optional<String> tlsOptions,
-            List<GuardingRouter> guards)
+            List<GuardingRouter> guards,
+            Optional<List<EntryPointTls>> entryPoints)
             implements JsonRecord {
         TraefikMemory toMemory() {
             return new TraefikMemory(
                     version.flatMap(TraefikVersion::parse),
                     oldRules,
                     guards.stream().map(GuardingRouter::toRouter).toList(),
-                    tlsOptions);
+                    tlsOptions,
+                    entryPoints.orElse(List.of()));
         }
     }
 
@@ -77,6 +82,7 @@ record TraefikMemory(
                         version.map(TraefikVersion::toString),
                         oldRules,
                         tlsOptions,
-                        guards.stream().map(GuardingRouter::of).toList()));
+                        guards.stream().map(GuardingRouter::of).toList(),
+                        Optional.of(entryPoints).filter(known -> !known.isEmpty())));
     }
 }

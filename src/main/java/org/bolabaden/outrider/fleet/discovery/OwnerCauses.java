@@ -27,6 +27,7 @@ record OwnerCauses(NodeName self, DiscoveredState state, Instant now) {
                                 .filter(route -> route.copies().takesTurns()
                                         && route.owners().size() > 1)
                                 .flatMap(route -> ofTurns(route).stream()),
+                        new TlsOptionsCauses(self, state.known().offers(), now).all(),
                         UnlikeGuards.among(state.shared().routes()).map(copies -> copies.cause(now)))
                 .flatMap(Function.identity())
                 .distinct();

@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.fleet.traefik.AllRouters;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
+import org.bolabaden.outrider.fleet.traefik.model.UnnamedHosts;
 import org.bolabaden.outrider.health.budget.EdgeBudget;
 import org.bolabaden.outrider.report.frontdoor.RouterTable.Fate;
 import org.bolabaden.outrider.support.cause.StepFault;
@@ -105,7 +106,10 @@ final class RoutingWatch {
         faultFrom = wrong;
         String text = wrong.isEmpty() ? "" : text(file);
         RoutingFaults routingFaults = new RoutingFaults(
-                file, host -> text.contains("Host(`" + host + "`)"), now.unreadableFiles(), budget.answersLate());
+                file,
+                host -> text.contains("Host(`" + host + "`)") || text.contains(UnnamedHosts.pattern(host)),
+                now.unreadableFiles(),
+                budget.answersLate());
         Map<ServedName, StepFault> lasting = new LinkedHashMap<>();
         wrong.forEach((name, from) -> {
             if (from.hasPassed()) {

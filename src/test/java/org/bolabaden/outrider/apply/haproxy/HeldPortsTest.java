@@ -19,6 +19,7 @@ import org.bolabaden.outrider.apply.render.model.Ipv6Model;
 import org.bolabaden.outrider.apply.render.model.KeptModel;
 import org.bolabaden.outrider.apply.render.model.PoolModel;
 import org.bolabaden.outrider.apply.render.model.RoutersModel;
+import org.bolabaden.outrider.apply.render.model.RuleForm;
 import org.bolabaden.outrider.apply.render.model.ServiceModel;
 import org.bolabaden.outrider.apply.render.model.SiteModel;
 import org.bolabaden.outrider.apply.render.model.TemplateModel;
@@ -122,7 +123,8 @@ class HeldPortsTest {
                 "v",
                 "node1",
                 haproxy,
-                new TraefikModel("", "", "", false, true, "", true, 1, true, false, TraefikRouters.OFFERED_MIDDLEWARES),
+                new TraefikModel(
+                        "", "", "", false, true, "", true, 1, true, false, TraefikRouters.OFFERED_MIDDLEWARES, ""),
                 List.of(),
                 List.of(service("redis", taken), service("mail", free)),
                 List.of(),
@@ -149,7 +151,21 @@ class HeldPortsTest {
                 new PoolModel("peers", true, List.of()),
                 null,
                 "",
-                new RoutersModel(true, true, true, 0, "", List.of(), List.of(), "", null, null, "", 0),
+                new RoutersModel(
+                        true,
+                        true,
+                        true,
+                        0,
+                        "",
+                        List.of(),
+                        List.of(),
+                        "",
+                        null,
+                        null,
+                        "",
+                        0,
+                        RuleForm.BY_NAME,
+                        RuleForm.BY_NAME),
                 SiteModel.PLAIN);
     }
 }

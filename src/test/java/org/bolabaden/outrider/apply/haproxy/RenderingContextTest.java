@@ -116,7 +116,8 @@ class RenderingContextTest {
                 "v",
                 "node1",
                 haproxy,
-                new TraefikModel("", "", "", false, true, "", true, 1, true, false, TraefikRouters.OFFERED_MIDDLEWARES),
+                new TraefikModel(
+                        "", "", "", false, true, "", true, 1, true, false, TraefikRouters.OFFERED_MIDDLEWARES, ""),
                 List.of(),
                 List.of(),
                 List.of(),

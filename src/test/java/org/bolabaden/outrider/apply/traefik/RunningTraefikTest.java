@@ -19,6 +19,7 @@ import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
 import org.bolabaden.outrider.fleet.traefik.TraefikApi;
 import org.bolabaden.outrider.fleet.traefik.TraefikLists;
 import org.bolabaden.outrider.fleet.traefik.TraefikProcess;
+import org.bolabaden.outrider.fleet.traefik.model.EntryPointTls;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 import org.bolabaden.outrider.support.process.FreePorts;
 import org.junit.jupiter.api.Tag;
@@ -139,7 +140,8 @@ class RunningTraefikTest {
                 templates: [{input: "builtin:traefik-http", output: out/ours.yaml}]
                 """.formatted(FreePorts.next()));
         NodeSettings settings = new ConfigurationDirectory(directory, Map.of()).settings();
-        new TraefikMemory(Optional.empty(), Optional.empty(), List.of(), Optional.of("staff@file")).write(directory);
+        new TraefikMemory(Optional.empty(), Optional.empty(), List.of(), Optional.of("staff@file"), List.of())
+                .write(directory);
 
         assertThat(routers(RunningTraefik.asked(settings), settings).services().values())
                 .extracting(TraefikRouters.OfService::tlsOptions)
@@ -153,7 +155,15 @@ class RunningTraefikTest {
                 Optional.of(true),
                 List.of(ForeignRouter.of("app@docker", "Host(`app.example.org`)", List.of("auth@docker"), false, 0)
                         .away()),
-                Optional.of("staff@file"));
+                Optional.of("staff@file"),
+                List.of(new EntryPointTls(
+                        "websecure",
+                        "default",
+                        "le",
+                        true,
+                        List.of("HostSNI(`*`)"),
+                        Map.of("a.example.org", "modern@file"),
+                        List.of("modern@file"))));
 
         memory.write(directory);
 

@@ -14,6 +14,7 @@ import java.util.stream.Stream;
 /** Builds a service that containers' labels gave to the Traefik of some nodes, with good defaults. */
 public final class DiscoveredServices {
     private final String host;
+private EntryPoints entryPoints = EntryPoints . UNKNOWN;
     private final List<Node> nodes = new ArrayList<>();
     private Optional<Path> ca = Optional.empty();
     private String rule;
@@ -140,7 +141,13 @@ public final class DiscoveredServices {
                 hopKind);
     }
 
-    public Service build() {
+    /** This node's entry point for HTTPS has TLS settings. */
+public DiscoveredServices inheritingTls() {
+entryPoints = new EntryPoints(Optional.of("websecure"), Optional.empty(), true, false);
+return this;
+}
+
+public Service build() {
         ServiceName name = new ServiceName(host);
         List<Backend> backends = nodes.stream()
                 .map(node -> EdgeBackend.of(
@@ -172,7 +179,7 @@ public final class DiscoveredServices {
                 http2,
                 sticky,
                 variants,
-                EntryPoints.UNKNOWN,
+                entryPoints,
                 Instant.EPOCH,
                 List.of(),
                 copies,

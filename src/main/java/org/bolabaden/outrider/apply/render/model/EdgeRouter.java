@@ -20,6 +20,7 @@ import org.bolabaden.outrider.config.registry.RouteVariant;
  * @param entryPoint where the requests arrive
  * @param tls whether the routers have to ask for TLS
  * @param options the name of their TLS options; empty: the default
+ * @param form how their rules spell the hosts
  * @param serverName the name to ask the other nodes for by TLS; empty: Traefik sends the requests on without TLS
  * @param ca the file with the authorities of the nodes' certificates; empty: the system's
  * @param to the destination that Traefik names to HAProxy on the PROXY hop; empty: the hop is by headers
@@ -38,6 +39,7 @@ public record EdgeRouter(
         String entryPoint,
         boolean tls,
         String options,
+        RuleForm form,
         String serverName,
         String ca,
         String to,
@@ -89,6 +91,7 @@ public record EdgeRouter(
                 entryPoint,
                 tls,
                 options,
+                form,
                 asked,
                 ca,
                 to,

@@ -32,13 +32,15 @@ final class EdgeRouters {
     private final Forwarding forwarding;
     private final NodeSettings.Traefik settings;
     private final Set<String> takenNames;
+    private final RuleForms forms;
     private final GoneNames gone;
 
-    private EdgeRouters(Plan plan, NodeSettings.Traefik settings, Set<String> takenNames) {
+    private EdgeRouters(Plan plan, NodeSettings.Traefik settings, TraefikRouters beside) {
         this.forwarding = plan.forwarding();
         this.gone = plan.routing().gone();
         this.settings = settings;
-        this.takenNames = takenNames;
+        this.takenNames = beside.takenNames();
+        this.forms = beside.forms();
     }
 
     /**
@@ -49,10 +51,10 @@ final class EdgeRouters {
      * the same way share their routers. On the hop by headers they also share the connections, which are made with the
      * first one's server name.
      *
-     * @param takenNames names that the user's files have, and that these routers must therefore avoid
+     * @param beside what the user's routers mean for these
      */
-    static List<EdgeRouter> of(Plan plan, NodeSettings.Traefik settings, Set<String> takenNames) {
-        EdgeRouters maker = new EdgeRouters(plan, settings, takenNames);
+    static List<EdgeRouter> of(Plan plan, NodeSettings.Traefik settings, TraefikRouters beside) {
+        EdgeRouters maker = new EdgeRouters(plan, settings, beside);
         List<ServicePlan> discovered = plan.services().values().stream()
                 .filter(service -> service.service().route().isPresent())
                 .toList();
@@ -129,6 +131,12 @@ final class EdgeRouters {
     }
 
     private Optional<EdgeRouter> router(ServicePlan plan, DiscoveredRoute route, RouteVariant variant) {
+        return EdgeEntryPoint.of(variant.scheme(), route.here(), settings)
+                .map(entryPoint -> router(plan, route, variant, entryPoint));
+    }
+
+    private EdgeRouter router(
+            ServicePlan plan, DiscoveredRoute route, RouteVariant variant, EdgeEntryPoint entryPoint) {
         List<ServerPlan> others = others(plan, variant);
         Optional<Forwarding.Listener> listener =
                 variant.hopKind() == RouteVariant.HopKind.HEADERS || hasLostAllCopies(plan)
@@ -139,32 +147,35 @@ final class EdgeRouters {
                 .orElseGet(() -> places(others, route, variant));
         boolean raised = isPassedOver(plan) && others.stream().anyMatch(EdgeRouters::isUp);
         boolean dead = areDead(others);
-        return EdgeEntryPoint.of(variant.scheme(), route.here(), settings)
-                .map(entryPoint -> new EdgeRouter(
-                        untaken(name(plan.service(), route, variant)),
-                        new HopRules(
-                                route.rule(),
-                                variant.except(),
-                                List.of(route.host()),
-                                variant.terms(),
-                                variant.guard(),
-                                forwarding.peers(),
-                                forwarding.marks(),
-                                raised ? inTurn(plan, others) : Optional.empty()),
-                        raised ? variant.above().orElse(variant.priority()) : variant.priority(),
-                        variant.priority(),
-                        entryPoint.entryPoint(),
-                        entryPoint.tls() || variant.tlsOptions().isPresent(),
-                        variant.tlsOptions().orElse(""),
-                        places.stream().anyMatch(place -> place.url().startsWith("https:")) ? route.host() : "",
-                        caFile(plan.service()),
-                        listener.map(own -> request(own, plan.service(), route, variant, dead))
-                                .orElse(""),
-                        route.http2(),
-                        plan.service().balance().key(),
-                        route.sticky() && listener.isEmpty(),
-                        dead,
-                        places));
+        boolean onlyHere = variant.edges().isEmpty() && !hasLostAllCopies(plan);
+        RuleForms.OfRoute tls =
+                forms.ofRoute(route.host(), variant, entryPoint, onlyHere, settings.certificateResolver());
+        return new EdgeRouter(
+                untaken(name(plan.service(), route, variant)),
+                new HopRules(
+                        route.rule(),
+                        variant.except(),
+                        List.of(route.host()),
+                        variant.terms(),
+                        variant.guard(),
+                        forwarding.peers(),
+                        forwarding.marks(),
+                        raised ? inTurn(plan, others) : Optional.empty()),
+                raised ? variant.above().orElse(variant.priority()) : variant.priority(),
+                variant.priority(),
+                entryPoint.entryPoint(),
+                tls.own(),
+                tls.options(),
+                tls.form(),
+                places.stream().anyMatch(place -> place.url().startsWith("https:")) ? route.host() : "",
+                caFile(plan.service()),
+                listener.map(own -> request(own, plan.service(), route, variant, dead))
+                        .orElse(""),
+                route.http2(),
+                plan.service().balance().key(),
+                route.sticky() && listener.isEmpty(),
+                dead,
+                places);
     }
 
     /**

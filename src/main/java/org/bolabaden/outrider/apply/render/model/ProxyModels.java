@@ -75,7 +75,8 @@ final class ProxyModels {
                 !settings.rights().useLoopback(),
                 TraefikRouters.OFFERED_MIDDLEWARES.stream()
                         .filter(name -> !routers.takenNames().contains(name))
-                        .toList());
+                        .toList(),
+                routers.forms().ofCatchAll(traefik));
     }
 
     /** Returns true if Traefik has a feature of that release. A Traefik of unknown release is taken for 3.6. */

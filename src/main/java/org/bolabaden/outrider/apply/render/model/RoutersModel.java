@@ -19,6 +19,8 @@ import org.jspecify.annotations.Nullable;
  * @param refusal the routers that keep requests for its guarded paths from a container's router; null if it has none
  * @param twinEntryPoint the entry point at which each router has a copy with TLS; empty if there are no copies
  * @param directPriority the priority of the router at {@code directHost}; 0 for the length of its rule
+ * @param form how its routers with TLS spell their hosts
+ * @param directForm the same for the router at {@code directHost}
  */
 @RegisterForReflection
 public record RoutersModel(
@@ -33,7 +35,9 @@ public record RoutersModel(
         @Nullable RateLayer layers,
         @Nullable PathRefusal refusal,
         String twinEntryPoint,
-        int directPriority)
+        int directPriority,
+        RuleForm form,
+        RuleForm directForm)
         implements ModelPart {
     public RoutersModel {
         middlewares = List.copyOf(middlewares);
@@ -63,6 +67,16 @@ public record RoutersModel(
         return layers != null && !layers.directRule().isEmpty();
     }
 
+    /** The priority that is written for the router at {@code directHost}; 0 if none is. */
+    public int directRank() {
+        return countsDirect() ? 1 : directPriority;
+    }
+
+    /** The rule of the router for static files. */
+    public String staticRule() {
+        return "(" + rule + ") && " + ServiceRouter.STATIC;
+    }
+
     /** The priority of the router for static files, which must come before the service's own. */
     public int staticPriority() {
         return priority == 0 ? 0 : priority + 1;
@@ -81,6 +95,8 @@ public record RoutersModel(
                 null,
                 null,
                 "",
-                0);
+                0,
+                RuleForm.BY_NAME,
+                RuleForm.BY_NAME);
     }
 }

@@ -6,6 +6,7 @@ import org.bolabaden.outrider.config.registry.NodeSettings;
 import org.bolabaden.outrider.config.registry.Section;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.TraefikVersion;
+import org.bolabaden.outrider.fleet.traefik.model.UnnamedHosts;
 
 /** Makes the {@link RoutersModel} of a service. Pure. */
 record RoutersModels(NodeSettings.Traefik settings, TraefikRouters routers, TraefikRules rules) {
@@ -18,7 +19,9 @@ record RoutersModels(NodeSettings.Traefik settings, TraefikRouters routers, Trae
         }
         TraefikRouters.OfService planned = routers.of(service, settings);
         boolean open = isOpen(service, planned);
-        boolean direct = planned.direct() && !isGuardedByOthers(service, directHost);
+        boolean direct = planned.direct()
+                && !isGuardedByOthers(service, directHost)
+                && !routers.forms().hasOtherOptions(directHost, planned.tlsOptions(), settings);
         List<ServiceRouter> own = open && (!site.claims().isEmpty() || rules.sharesAHost(service))
                 ? ServiceRouter.of(service, site, planned, rules, settings)
                 : List.of();
@@ -35,7 +38,25 @@ record RoutersModels(NodeSettings.Traefik settings, TraefikRouters routers, Trae
                 rate.isPresent() && hasChildRouters() ? rate.get() : null,
                 refusal(service, planned).orElse(null),
                 routers.twins().getOrDefault(service.name(), ""),
-                directHost.isEmpty() ? 0 : routers.directPriority().applyAsInt(directHost));
+                directHost.isEmpty() ? 0 : routers.directPriority().applyAsInt(directHost),
+                form(service, planned, UnnamedHosts.in(rules.ofNames(service)), resolver(service, site)),
+                form(service, planned, List.of(directHost), settings.certificateResolver()));
+    }
+
+    private RuleForm form(
+            Service service, TraefikRouters.OfService planned, List<String> hosts, Optional<String> resolver) {
+        boolean hasOptions = !planned.tlsOptions().isEmpty()
+                || service.site().entrance().options().isPresent();
+        return hasOptions ? RuleForm.BY_NAME : routers.forms().ofService(hosts, settings, resolver);
+    }
+
+    /** Returns the service's certificate resolver, unless its TLS settings list the domains already, as they do for a wildcard. */
+    private Optional<String> resolver(Service service, SiteModel site) {
+        return service.site()
+                .entrance()
+                .resolver()
+                .or(settings::certificateResolver)
+                .filter(_ -> !site.traefik().tls().contains(", domains: ["));
     }
 
     /**

@@ -216,4 +216,9 @@ public record ServiceModel(
                 RoutersModel.alone(hosts),
                 site);
     }
+
+    /** The rule of the router at {@link #directHost}. */
+    public String directRule() {
+        return "Host(`" + directHost + "`)";
+    }
 }

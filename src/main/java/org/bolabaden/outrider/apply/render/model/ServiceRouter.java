@@ -22,7 +22,7 @@ public record ServiceRouter(
     // The priority of routers for host patterns: above the router for unknown hosts, and below every router that names
     // a host.
     static final int OF_PATTERNS = 2;
-    private static final String STATIC =
+    static final String STATIC =
             "(Method(`GET`) || Method(`HEAD`)) && !HeaderRegexp(`Authorization`, `.`) && PathRegexp(`(?i)\\.(avif|bmp|css|eot|gif|ico|jpe?g|js|mjs|otf|png|svg|ttf|webp|woff2?)$`)";
 
     /**

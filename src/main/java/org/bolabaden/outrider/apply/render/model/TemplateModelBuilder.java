@@ -172,7 +172,7 @@ public final class TemplateModelBuilder {
         plan.services().values().forEach(service -> models.claimedHosts.addAll(hosts(service.service())));
         List<ServiceModel> http = new ArrayList<>();
         List<ServiceModel> tcp = new ArrayList<>();
-        List<EdgeRouter> edges = EdgeRouters.of(plan, settings.traefik(), routers.takenNames());
+        List<EdgeRouter> edges = EdgeRouters.of(plan, settings.traefik(), routers);
         for (ServicePlan service : plan.services().values()) {
             if (service.service().route().isEmpty()) {
                 (service.service().section() == Section.HTTP ? http : tcp).add(models.service(service));

@@ -17,6 +17,7 @@ import java.util.List;
  * @param newRules whether it is known to read rules as Traefik 3 does, without being told
  * @param byAddress whether it is to connect where the checks did, and not to look names up for itself
  * @param offered the names of the middlewares that Outrider defines for the user's routers
+ * @param catchAllHost the placeholder that the catch-all without TLS settings names; empty if it must name none
  */
 @RegisterForReflection
 public record TraefikModel(
@@ -30,5 +31,6 @@ public record TraefikModel(
         int catchAllPriority,
         boolean newRules,
         boolean byAddress,
-        List<String> offered)
+        List<String> offered,
+        String catchAllHost)
         implements ModelPart {}

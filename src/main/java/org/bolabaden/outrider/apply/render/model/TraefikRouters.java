@@ -28,6 +28,7 @@ import org.bolabaden.outrider.config.registry.TraefikVersion;
  * @param takenNames which of the {@link #OFFERED_MIDDLEWARES} the user's files define or may define, and the names of
  *     their routers and services that a discovered service could have too
  * @param twins for each service whose routers need copies with TLS, the entry point of these
+ * @param forms chooses how the routers spell their hosts
  */
 public record TraefikRouters(
         Optional<TraefikVersion> version,
@@ -40,7 +41,8 @@ public record TraefikRouters(
         List<String> entryPoints,
         List<String> secureEntryPoints,
         Set<String> takenNames,
-        Map<ServiceName, String> twins) {
+        Map<ServiceName, String> twins,
+        RuleForms forms) {
     /** The priority of a guarded path's routers. It is the highest that a Traefik for 32 bits accepts. */
     public static final int ABOVE_LABELS = Integer.MAX_VALUE - 1_000;
 
@@ -62,7 +64,8 @@ public record TraefikRouters(
             List.of(),
             List.of(),
             Set.of(),
-            Map.of());
+            Map.of(),
+            RuleForms.UNKNOWN);
 
     public TraefikRouters {
         services = Map.copyOf(services);

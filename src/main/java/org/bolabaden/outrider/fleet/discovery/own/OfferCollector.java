@@ -55,6 +55,12 @@ final class OfferCollector {
         roots.stream()
                 .filter(router -> router.enabled() && local.ofTls(router).isPresent())
                 .forEach(router -> closed.addAll(hosts(router)));
+        names.secure()
+                .ifPresent(entryPoint -> config.http().onlyBrokenAt(entryPoint).forEach((host, routers) -> {
+                    if (routers.stream().anyMatch(router -> local.ofTls(router).isPresent())) {
+                        closed.add(host);
+                    }
+                }));
         List<Router> forVisitors =
                 roots.stream().filter(router -> entryPoint(router).isPresent()).toList();
         forVisitors.forEach(this::judge);

@@ -23,6 +23,8 @@ import org.bolabaden.outrider.support.names.Endpoint;
 
 /** Sorts this node's TCP routers, and its hosts with client certificates, into claims and unshared routers. Pure. */
 public final class OwnNames {
+    private static final int LOWEST_PRIORITY = Integer.MIN_VALUE / 2;
+
     private final Map<Integer, PassEntryPoint> entryPoints;
     private final SharingPolicy policy;
     private final RouterFaults faults;
@@ -52,6 +54,37 @@ public final class OwnNames {
         entryPoints.values().stream()
                 .sorted(Comparator.comparing(at -> at.port() != SniName.VISITORS))
                 .forEach(this::judge);
+        entryPoint(SniName.VISITORS)
+                .ifPresent(at -> config.http()
+                        .onlyBrokenAt(at.name())
+                        .forEach((host, routers) -> routers.stream()
+                                .filter(policy::needsOwnersTls)
+                                .findFirst()
+                                .ifPresent(router -> close(at, host, router))));
+    }
+
+    /**
+     * Has the other nodes close a host whose broken router still demands a client certificate here. Their wildcard or catch-all would
+     * serve it without one. The claim ranks last, so that a working twin gets the connections.
+     */
+    private void close(PassEntryPoint at, String host, Router broken) {
+        if (SniConditions.isHost(host) && policy.whyOwn(host).isEmpty()) {
+            SniName name = new SniName(host, at.port());
+            claims.put(
+                    name,
+                    new NameClaim(
+                            name,
+                            NameClaim.Kind.CLIENT_CERTIFICATE,
+                            NameClaim.Standing.KEPT,
+                            broken.shortName(),
+                            "",
+                            LOWEST_PRIORITY,
+                            at.name(),
+                            at.isInternal(),
+                            Instant.EPOCH,
+                            List.of(),
+                            policy.copies(host)));
+        }
     }
 
     private void judge(PassEntryPoint at) {

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.EdgeScheme;
 import org.bolabaden.outrider.config.registry.Forwarding;
@@ -17,7 +18,9 @@ import org.bolabaden.outrider.fleet.discovery.links.NodeEntryPoint;
 import org.bolabaden.outrider.fleet.discovery.offers.EdgeFacts;
 import org.bolabaden.outrider.fleet.discovery.offers.HopNeeds;
 import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers;
+import org.bolabaden.outrider.fleet.discovery.offers.OfferedRoute;
 import org.bolabaden.outrider.fleet.discovery.offers.OfferedVariant;
+import org.bolabaden.outrider.fleet.traefik.model.TlsOptions;
 
 /**
  * Decides for one route at one entry point which owners this node may pass its requests on to, and by which hop. Pure.
@@ -50,7 +53,7 @@ record RouteVariants(HopChoices hops, SharedRoute shared, EdgeScheme scheme, Hos
                         shared.displaces(hops.self()) ? above.orElse(below) : below,
                         above,
                         priorities.except(shared.asTwin(hops.self())),
-                        tlsOptions(first),
+                        tlsOptions(),
                         first.needs().terms(),
                         priorities.guard(shared),
                         edges(reached),
@@ -140,25 +143,30 @@ record RouteVariants(HopChoices hops, SharedRoute shared, EdgeScheme scheme, Hos
     }
 
     /**
-     * Returns the TLS options that this node's routers must name: those of its own label for the host, or else the
-     * owner's if this node has options of that name. If two routers of a host differ, Traefik gives both its default
-     * options.
+     * Returns the TLS options that this node's routers must name: those of its own label for the host, or else the first of an
+     * owner that this node has too. All routes of a host get the same, since Traefik gives routers that differ its default options.
      */
-    private Optional<String> tlsOptions(OfferedVariant owner) {
+    private Optional<String> tlsOptions() {
         List<String> known =
                 hops.own().flatMap(NodeOffers::facts).map(EdgeFacts::tlsOptions).orElse(List.of());
         String usual = Optional.of(hops.ownSettings(scheme).tlsOptions())
                 .filter(name -> !name.isEmpty())
                 .orElse("default");
-        return Stream.concat(
-                        host.routesOf(hops.self()).stream()
-                                .filter(route -> route.gone().isEmpty())
-                                .flatMap(route -> route.variant(scheme).stream()),
-                        Stream.of(owner))
-                .map(OfferedVariant::tlsOptions)
+        Comparator<String> defaultLast = Comparator.comparing(TlsOptions.DEFAULT::equals);
+        return Stream.of(
+                        optionsOf(host.routesOf(hops.self()).stream()
+                                .filter(route -> route.gone().isEmpty())),
+                        optionsOf(host.allRoutes().filter(route -> route.gone().isEmpty()))
+                                .sorted(defaultLast),
+                        optionsOf(host.allRoutes()).sorted(defaultLast))
+                .flatMap(Function.identity())
                 .filter(name -> name.equals("default") || known.contains(name))
                 .findFirst()
                 .filter(name -> !name.equals(usual));
+    }
+
+    private Stream<String> optionsOf(Stream<OfferedRoute> routes) {
+        return routes.flatMap(route -> route.variant(scheme).stream()).map(OfferedVariant::tlsOptions);
     }
 
     private RouterPriorities priorities() {

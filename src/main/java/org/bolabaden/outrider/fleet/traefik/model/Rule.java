@@ -64,12 +64,12 @@ public sealed interface Rule {
     }
 
     /**
-     * Parses leniently and translates into the syntax of Traefik 3.
+     * Parses leniently and translates into the syntax of Traefik 3. A rule with {@link UnnamedHosts} gets its hosts back.
      *
      * @throws RuleException if the text is no rule, or cannot be translated
      */
     static Rule read(String text, Syntax syntax) {
-        return new V2Translation(syntax).of(asWritten(text));
+        return new V2Translation(syntax).of(asWritten(UnnamedHosts.read(text)));
     }
 
     /** Reads a rule that may protect a host. If it is unreadable, it takes some requests of every host name in its text. */

@@ -11,6 +11,11 @@ public record TlsOptions(String name, KeyTree definition) implements Element {
     /** The options of routers that name none. Traefik has them without a provider. */
     public static final String DEFAULT = "default";
 
+    /** Returns the full name of the options that a router in a file calls so. */
+    public static String inFile(String name) {
+        return name.equals(DEFAULT) ? name : Element.qualified(name, FileAdapter.PROVIDER);
+    }
+
     /** Returns true if the handshake asks the client for a certificate, whether or not it insists. */
     public boolean asksForClientCertificate() {
         String type = definition.at("clientAuth", "clientAuthType").text();

@@ -1,10 +1,12 @@
 package org.bolabaden.outrider.fleet.traefik.model;
 
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
@@ -51,6 +53,29 @@ public record TraefikConfig(
                                     .filter(service -> !service.type().equals("mirroring"))
                                     .flatMap(service -> service.children().stream()))
                     .toList();
+        }
+
+        /**
+         * Returns the hosts whose routers with TLS at that entry point are all disabled, each with these routers. Traefik still applies
+         * their TLS options.
+         */
+        public Map<String, List<Router>> onlyBrokenAt(String entryPoint) {
+            Map<String, List<Router>> byHost = new TreeMap<>();
+            if (routers.values().stream().allMatch(Router::enabled)) {
+                return byHost;
+            }
+            for (Router router : routers.values()) {
+                if (router.entryPoints().contains(entryPoint)
+                        && router.tlsOptions().isPresent()) {
+                    router.rule()
+                            .map(Rule::hosts)
+                            .orElse(Set.of())
+                            .forEach(host -> byHost.computeIfAbsent(host, _ -> new ArrayList<>())
+                                    .add(router));
+                }
+            }
+            byHost.values().removeIf(naming -> naming.stream().anyMatch(Router::enabled));
+            return byHost;
         }
 
         private Routing with(Routing other) {

@@ -29,7 +29,8 @@ public final class TestModels {
                         List.of(),
                         "",
                         ""),
-                new TraefikModel("", "", "", false, true, "", true, 1, true, false, TraefikRouters.OFFERED_MIDDLEWARES),
+                new TraefikModel(
+                        "", "", "", false, true, "", true, 1, true, false, TraefikRouters.OFFERED_MIDDLEWARES, ""),
                 List.of(),
                 List.of(services).stream().map(name -> service(name, weight)).toList(),
                 List.of(),
@@ -56,7 +57,21 @@ public final class TestModels {
                 new PoolModel("peers", true, List.of(server)),
                 null,
                 "",
-                new RoutersModel(true, true, true, 0, "", List.of(), List.of(), "", null, null, "", 0),
+                new RoutersModel(
+                        true,
+                        true,
+                        true,
+                        0,
+                        "",
+                        List.of(),
+                        List.of(),
+                        "",
+                        null,
+                        null,
+                        "",
+                        0,
+                        RuleForm.BY_NAME,
+                        RuleForm.BY_NAME),
                 SiteModel.PLAIN);
     }
 }

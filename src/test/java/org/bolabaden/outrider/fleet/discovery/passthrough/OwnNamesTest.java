@@ -189,4 +189,12 @@ class OwnNamesTest {
                         .listensForUdp())
                 .isTrue();
     }
+
+@Test
+void aBrokenRouterWithClientCertificatesClosesItsHostUnlessAWorkingOneHasIt() {
+NodeTraefik broken = traefik().https("store", CERTIFICATE + ", status: disabled");
+
+assertThat(broken.names().claims()).extracting(NameClaim::kind, NameClaim::standing).containsExactly(tuple(Kind.CLIENT_CERTIFICATE, Standing.KEPT));
+assertThat(broken.https("open", "").names().claims()).isEmpty();
+}
 }

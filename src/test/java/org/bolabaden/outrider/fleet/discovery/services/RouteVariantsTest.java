@@ -147,4 +147,13 @@ class RouteVariantsTest {
         hasOptionsHere("default", withOptions(API, "old@file").gone(NOW));
         assertThat(variant().tlsOptions()).hasValue("modern@file");
     }
+
+@Test
+void allRoutesOfAHostGetTheSameTlsOptions() {
+hasOptionsHere("default");
+fleet.has(2, entryPoint(), withOptions(SHOP, "default"));
+fleet.has(3, entryPoint(), withOptions(API, "modern@file"));
+
+assertThat(variant().tlsOptions()).hasValue("modern@file");
+}
 }

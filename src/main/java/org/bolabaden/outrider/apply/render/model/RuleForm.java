@@ -1,0 +1,43 @@
+package org.bolabaden.outrider.apply.render.model;
+
+import io.quarkus.runtime.annotations.RegisterForReflection;
+import java.util.List;
+import org.bolabaden.outrider.fleet.traefik.model.UnnamedHosts;
+import org.bolabaden.outrider.support.files.Quoting;
+
+/**
+ * How a router with TLS spells its hosts: by name, or as {@link UnnamedHosts}. Templates pass each method the rule by name.
+ *
+ * @param placeholder the host that the rule names in their place; empty if it names its own
+ * @param resolver the certificate resolver that has to be told the hosts, since the rule hides them; empty if there is none
+ */
+@RegisterForReflection
+public record RuleForm(String placeholder, String resolver) {
+    /** The form of a router that has to name its hosts. */
+    public static final RuleForm BY_NAME = new RuleForm("", "");
+
+    /** Returns true if {@link #rule} differs from the given one. The router then needs a priority, and the syntax of Traefik 3. */
+    public boolean changes(String rule) {
+        return !placeholder.isEmpty() && !UnnamedHosts.in(rule).isEmpty();
+    }
+
+    /** Returns the rule to write. It is free text, so a template must quote it. */
+    public String rule(String rule) {
+        return changes(rule) ? UnnamedHosts.write(rule, placeholder) : rule;
+    }
+
+    /** Returns the priority that Traefik would give the rule by name. */
+    public int priority(String rule) {
+        return rule.length();
+    }
+
+    /** Returns the key {@code domains} of the router's {@code tls} with a comma before it; empty if it needs none. */
+    public String domains(String rule) {
+        if (resolver.isEmpty() || !changes(rule)) {
+            return "";
+        }
+        List<String> hosts = UnnamedHosts.in(rule).stream().map(Quoting::yaml).toList();
+        String others = hosts.size() > 1 ? ", sans: " + hosts.subList(1, hosts.size()) : "";
+        return ", domains: [{main: " + hosts.getFirst() + others + "}]";
+    }
+}

@@ -1,0 +1,66 @@
+package org.bolabaden.outrider.fleet.traefik.model;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Rewrites a rule so that it takes the same requests without naming their hosts, and reads such a rule back. Pure.
+ *
+ * <p>Traefik gives a host the TLS options of the routers that name it in {@code Host}, and the default ones if two of them differ. A
+ * router with {@code HostRegexp} has no part in that. The rule names a placeholder instead, in a condition that is always true: without
+ * any {@code Host}, Traefik would warn, and give the router the connections of {@code HostSNI(`*`)}.
+ */
+public final class UnnamedHosts {
+    private static final String DOMAIN = ".outrider.invalid";
+    private static final String CONDITION = ") && (Host(`";
+    // The other quoted values match too, so that nothing inside them is taken for a matcher.
+    private static final Pattern HOST = Pattern.compile(
+            "(?i)\\bHost\\s*\\(\\s*[`\"]([a-z0-9._-]+?)\\.?[`\"]\\s*\\)|`[^`]*+`|\"(?:[^\"\\\\]++|\\\\.)*+\"");
+    private static final Pattern PATTERN = Pattern.compile("HostRegexp\\(`\\^([a-z0-9_.\\[\\]-]+)\\[\\.]\\?\\$`\\)");
+
+    private UnnamedHosts() {}
+
+    /** Returns a host name that no visitor asks for. Routers with different TLS options need different labels. */
+    public static String placeholder(String label) {
+        return label + DOMAIN;
+    }
+
+    /** Returns the hosts that the rule names, in its order. */
+    public static List<String> in(String rule) {
+        return HOST.matcher(rule)
+                .results()
+                .flatMap(found -> host(found).stream())
+                .distinct()
+                .toList();
+    }
+
+    /** Returns the rule with patterns for its hosts. It is in the syntax of Traefik 3. */
+    public static String write(String rule, String placeholder) {
+        String patterns = HOST.matcher(rule)
+                .replaceAll(found -> Matcher.quoteReplacement(
+                        host(found).map(UnnamedHosts::pattern).orElseGet(found::group)));
+        return "(" + patterns + CONDITION + placeholder + "`) || !Host(`" + placeholder + "`))";
+    }
+
+    /** Returns the matcher for that host alone, which must be in lower case. */
+    public static String pattern(String host) {
+        return "HostRegexp(`^" + host.replace(".", "[.]") + "[.]?$`)";
+    }
+
+    /** Undoes {@link #write}, and leaves any other rule as it is. */
+    static String read(String rule) {
+        int end = rule.startsWith("(") && rule.endsWith(DOMAIN + "`))") ? rule.lastIndexOf(CONDITION) : -1;
+        return end < 0
+                ? rule
+                : PATTERN.matcher(rule.substring(1, end))
+                        .replaceAll(found -> "Host(`" + found.group(1).replace("[.]", ".") + "`)");
+    }
+
+    private static Optional<String> host(MatchResult found) {
+        return Optional.ofNullable(found.group(1)).map(host -> host.toLowerCase(Locale.ROOT));
+    }
+}

@@ -1,0 +1,102 @@
+package org.bolabaden.outrider.apply.traefik;
+
+import org.bolabaden.outrider.config.registry.CachePolicy;
+import org.bolabaden.outrider.apply.render.check.Candidate;
+import org.bolabaden.outrider.fleet.traefik.model.Configs;
+import org.bolabaden.outrider.config.registry.DiscoveredServices;
+import java.time.Duration;
+import org.bolabaden.outrider.apply.traefik.check.DynamicConfigurationCheck;
+import org.bolabaden.outrider.fleet.traefik.model.KeyTree;
+import java.util.List;
+import java.util.Map;
+import org.bolabaden.outrider.config.registry.NodeSettings;
+import java.util.Optional;
+import java.nio.file.Path;
+import org.bolabaden.outrider.fleet.traefik.model.Router;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
+import org.bolabaden.outrider.fleet.traefik.model.UnnamedHosts;
+import static org.assertj.core.api.Assertions.assertThat;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Which hosts Outrider's routers name to Traefik. One is discovered on another node, and one stands in services.yaml. */
+class NamedHostsTest {
+    private static final String FAR = "far.example.org";
+    private static final String APP = "app.example.org";
+    private static final String DIRECT = "app.node1.example.org";
+
+    private static Renderings beside(String entryPointTls, String http, String tcp) {
+        TraefikConfig api = Configs.api("[{name: websecure, address: ':443', http: {tls: {%s}}}]".formatted(entryPointTls),
+                Configs.lists(routers(http), "[]", "[]"), Configs.lists(routers(tcp), "[]", "[]"));
+        return Renderings.on("node1.example.org")
+                .with(DiscoveredServices.of(FAR).at("node2", "https://10.8.0.2").inheritingTls().build())
+                .with(Renderings.service(APP).cache(CachePolicy.Scope.STATIC, Duration.ofMinutes(1)).local(80))
+                .beside(ForeignConfiguration.of(api, Optional.empty(), NodeSettings.Traefik.DEFAULT, true));
+    }
+
+    private static String routers(String keys) {
+        return keys.isEmpty() ? "[]" : "[{name: theirs@docker, entryPoints: [websecure], service: noop@internal, " + keys + "}]";
+    }
+
+    private static Map<String, Router> routers(Renderings renderings) {
+        String text = renderings.text();
+        NodeSettings.Template template = new NodeSettings.Template("builtin:traefik-http", Path.of("nowhere", "out.yaml"), List.of(), List.of());
+        assertThat(new DynamicConfigurationCheck().problems(List.of(new Candidate(template, Path.of("nowhere", ".x"), text)))).as(text).isEmpty();
+        return Configs.file(text).http().routers();
+    }
+
+    private static Stream<String> named(Renderings renderings) {
+        return routers(renderings).values().stream().flatMap(router -> UnnamedHosts.in(router.ruleText()).stream()).distinct();
+    }
+
+    @Test
+    void usuallyNoRouterNamesARealHostAndEachKeepsItsRank() {
+        assertThat(named(beside("", "", ""))).isNotEmpty().allMatch(host -> host.endsWith(".invalid"));
+
+        Map<String, Router> byName = routers(beside("options: modern@file", "", ""));
+        routers(beside("", "", "")).forEach((name, router) -> {
+            assertThat(router.priority()).as(name).isEqualTo(byName.get(name).priority());
+            assertThat(router.rule()).as(name).isEqualTo(byName.get(name).rule());
+        });
+    }
+
+    @Test
+    void theEntryPointsOptionsNeedTheNames() {
+        assertThat(named(beside("options: modern@file", "", ""))).contains(FAR, APP, DIRECT);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"HostSNI(`*`), true", "HostSNIRegexp(`^(far|app)[.]`), true", "HostSNI(`mail.example.org`), false"})
+    void aTcpRouterGetsNoHostThatItWouldNotGetBesideALabel(String rule, boolean needsNames) {
+        Stream<String> named = named(beside("", "", "rule: '" + rule + "', tls: {passthrough: true}"));
+
+        assertThat(named.filter(List.of(FAR, APP, DIRECT)::contains)).hasSize(needsNames ? 3 : 0);
+    }
+
+    @Test
+    void aHostWithOtherOptionsOfTheUsersIsNeverNamedEvenIfTheirRouterIsBroken() {
+        String theirs = "rule: 'Host(`%s`) || Host(`%s`)', tls: {options: cards@file}, status: disabled".formatted(FAR, DIRECT);
+
+        assertThat(named(beside("", theirs, "rule: 'HostSNI(`*`)', tls: {}"))).contains(APP).doesNotContain(FAR, DIRECT);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"certResolver: le, '', ''", "certResolver: le, websecure, le"})
+    void aResolverOrdersForEachHostAndForNoPlaceholder(String entryPointTls, String entryPoint, String resolver) {
+        Renderings renderings = beside(entryPointTls, "", "").entryPoints("", entryPoint, resolver);
+
+        assertThat(routers(renderings).values().stream().flatMap(NamedHostsTest::ordered)).containsOnly(FAR, APP, DIRECT);
+    }
+
+    private static Stream<String> ordered(Router router) {
+        KeyTree tls = router.definition().at("tls");
+        if (tls.exists() && !tls.at("certResolver").exists()) {
+            return Stream.empty();
+        }
+        return tls.at("domains").exists()
+                ? tls.at("domains").items().stream().map(domain -> domain.at("main").text())
+                : UnnamedHosts.in(router.ruleText()).stream();
+    }
+}
