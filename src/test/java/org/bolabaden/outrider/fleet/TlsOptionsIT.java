@@ -1,16 +1,18 @@
 package org.bolabaden.outrider.fleet;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import java.io.IOException;
-import java.util.List;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
-import java.nio.file.Path;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
-import static org.assertj.core.api.Assertions.assertThat;
+import org.junit.jupiter.api.io.TempDir;
+
 /** No router of Outrider's takes a host's demand for client certificates away. Both nodes have a wildcard router for card.example.org. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class TlsOptionsIT {
@@ -27,8 +29,12 @@ class TlsOptionsIT {
         birch = fleet.node(2);
         fleet.certify("*.example.org", alder.name(), "*.alder.example.org");
         for (FleetNode node : fleet.nodes()) {
-            node.traefik().line("3.7").entryPoints("web: {address: ':80'}",
-                    "websecure: {address: ':443', asDefault: true, http: {tls: {}}, " + NodeTraefik.TRUSTS_PROXY + "}");
+            node.traefik()
+                    .line("3.7")
+                    .entryPoints(
+                            "web: {address: ':80'}",
+                            "websecure: {address: ':443', asDefault: true, http: {tls: {}}, " + NodeTraefik.TRUSTS_PROXY
+                                    + "}");
             node.label("visitors", PassedSites.tlsOptions(fleet));
             route(node, "wild", "HostRegexp(`^card.*[.]example[.]org$`)", "priority: 3");
             Sites.publish(node, "twin");
@@ -54,7 +60,10 @@ class TlsOptionsIT {
     }
 
     private static void route(FleetNode node, String name, String rule, String keys) {
-        node.label(name, "http: {routers: {%1$s: {rule: '%2$s', service: %1$s, %3$s}}, services: {%1$s: %4$s}}".formatted(name, rule, keys, node.service(name)));
+        node.label(
+                name,
+                "http: {routers: {%1$s: {rule: '%2$s', service: %1$s, %3$s}}, services: {%1$s: %4$s}}"
+                        .formatted(name, rule, keys, node.service(name)));
     }
 
     private static Answer ask(FleetNode node, Visit visit) {
@@ -63,13 +72,18 @@ class TlsOptionsIT {
 
     private static void awaitDemand(FleetNode node, String url) {
         Reports.eventually(() -> {
-            assertThat(ask(node, Visit.of(url)).status()).as("%s without a certificate", url).isZero();
-            assertThat(ask(node, Visit.of(url).withCertificate()).status()).as("%s with one", url).isEqualTo(200);
+            assertThat(ask(node, Visit.of(url)).status())
+                    .as("%s without a certificate", url)
+                    .isZero();
+            assertThat(ask(node, Visit.of(url).withCertificate()).status())
+                    .as("%s with one", url)
+                    .isEqualTo(200);
         });
     }
 
     private static void awaitCause(FleetNode node, String words) {
-        Reports.eventually(() -> assertThat(Reports.overview(node).path("causes").toString()).contains(words));
+        Reports.eventually(() ->
+                assertThat(Reports.overview(node).path("causes").toString()).contains(words));
     }
 
     @Test
@@ -89,7 +103,9 @@ class TlsOptionsIT {
         Sites.awaitHeard(fleet, alder, birch);
 
         for (FleetNode node : fleet.nodes()) {
-            assertThat(ask(node, Visit.of(Sites.url("card"))).status()).as("at %s", node).isZero();
+            assertThat(ask(node, Visit.of(Sites.url("card"))).status())
+                    .as("at %s", node)
+                    .isZero();
         }
     }
 

@@ -47,9 +47,12 @@ final class ComparedFleet implements AutoCloseable {
         NodeTraefik.program(installation.line());
         fleet = new Fleet(Files.createTempDirectory(directory, "fleet"), 3);
         try {
-            fleet.certify(
-                    Stream.concat(Stream.of("*.example.org"), NODES.stream().flatMap(node -> Stream.of("*" + domainOf(node), namesOf(node).getFirst())))
-                            .toArray(String[]::new));
+            fleet.certify(Stream.concat(
+                            Stream.of("*.example.org"),
+                            NODES.stream()
+                                    .flatMap(node -> Stream.of(
+                                            "*" + domainOf(node), namesOf(node).getFirst())))
+                    .toArray(String[]::new));
             if (installation.has(Trait.INSTALLER)) {
                 fleet.install(new Installer());
             }
@@ -67,13 +70,13 @@ final class ComparedFleet implements AutoCloseable {
     /** How the host names end that belong to that node. */
     static String domainOf(int node) {
         return "." + namesOf(node).getLast();
-}
+    }
 
     /** The node's name as Outrider has it, and the same in the fleet's domain. */
-static List<String> namesOf(int node) {
-String name = List.of("alder", "birch", "cedar").get(node - 1);
-return List.of(name, name + ".example.org");
-}
+    static List<String> namesOf(int node) {
+        String name = List.of("alder", "birch", "cedar").get(node - 1);
+        return List.of(name, name + ".example.org");
+    }
 
     private void setUpNode(int number) {
         FleetNode node = fleet.node(number);

@@ -71,9 +71,24 @@ final class Comparison {
         exchanges.forEach(one -> latest.put(new Request(one.setUp().id(), one.probe(), one.node()), one));
         Map<Boolean, List<Finding>> byKind = exchanges.stream()
                 .flatMap(exchange -> Finding.of(compared.installation(), exchange).stream())
+                .filter(finding -> !isNamedConflict(finding))
                 .collect(Collectors.partitioningBy(finding -> finding.kind() == Finding.Kind.EASIER));
         easier.addAll(byKind.get(true));
         return byKind.get(false);
+    }
+
+    /** Since 3.7.3 Traefik answers 421 where a host's routers differ in their TLS options. Nodes that say so may differ, but not be easier. */
+    private boolean isNamedConflict(Finding finding) {
+        String host = finding.probe().visit().host();
+        return finding.kind() != Finding.Kind.EASIER
+                && (finding.seen().status() == 421 || finding.expected().status() == 421)
+                && finding.setUp().differsInTlsOptions(host)
+                && compared.fleet()
+                        .node(finding.exchange().node())
+                        .outrider()
+                        .get("/api/v1/overview")
+                        .body()
+                        .contains("the routers for " + host + " have different TLS options");
     }
 
     /** The set-ups of those findings, with just their probes. */

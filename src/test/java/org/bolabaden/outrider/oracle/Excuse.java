@@ -45,7 +45,9 @@ enum Excuse {
             case DASHBOARD ->
                 setUp.router(exchange.router()).path("service").asText().equals("api@internal");
             case NAME_OF_A_NODE ->
-                others.stream().anyMatch(owner -> visit.host().endsWith(ComparedFleet.domainOf(owner)) || ComparedFleet.namesOf(owner).contains(visit.host()));
+                others.stream()
+                        .anyMatch(owner -> visit.host().endsWith(ComparedFleet.domainOf(owner))
+                                || ComparedFleet.namesOf(owner).contains(visit.host()));
             case PLAIN_HTTP_AT_443 -> !exchange.router().isEmpty() && !visit.tls() && visit.port() == 443;
             case HOP_BY_HEADERS ->
                 others.stream().anyMatch(owner -> !installation.hasProxyHop(exchange.node(), owner, visit.tls()));

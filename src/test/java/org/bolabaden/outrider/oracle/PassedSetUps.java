@@ -24,32 +24,33 @@ record PassedSetUps(Dice dice, Installation installation) {
      * Draws a container at each node's own name, bare or in the fleet's domain. One demands a client certificate, one has TCP routers,
      * and one an ordinary router. A fleet can have only one such set-up at a time.
      */
-SetUp atTheNodesNames(String id) {
-ObjectNode containers = Yaml.object();
-List<Probe> probes = new ArrayList<>();
-int turn = dice.between(0, 2);
-for (int node = 1; node <= 3; node++) {
-for (String host : ComparedFleet.namesOf(node)) {
-String name = id + "-r" + (containers.size() + 1);
-ObjectNode container = containers.putObject(id + "-c" + (containers.size() + 1));
-List<Probe> its = switch ((node + turn) % 3) {
-case 0 -> certified(name, host, container);
-case 1 -> tcp(name, host, container);
-default -> ordinary(name, host, container);
-};
-its.stream().filter(probe -> probe.visit().host().equals(host)).forEach(probes::add);
-container.putArray("nodes").add(node);
-}
-}
-return new SetUp(id, containers, probes);
-}
+    SetUp atTheNodesNames(String id) {
+        ObjectNode containers = Yaml.object();
+        List<Probe> probes = new ArrayList<>();
+        int turn = dice.between(0, 2);
+        for (int node = 1; node <= 3; node++) {
+            for (String host : ComparedFleet.namesOf(node)) {
+                String name = id + "-r" + (containers.size() + 1);
+                ObjectNode container = containers.putObject(id + "-c" + (containers.size() + 1));
+                List<Probe> its =
+                        switch ((node + turn) % 3) {
+                            case 0 -> certified(name, host, container);
+                            case 1 -> tcp(name, host, container);
+                            default -> ordinary(name, host, container);
+                        };
+                its.stream().filter(probe -> probe.visit().host().equals(host)).forEach(probes::add);
+                container.putArray("nodes").add(node);
+            }
+        }
+        return new SetUp(id, containers, probes);
+    }
 
-private List<Probe> ordinary(String name, String host, ObjectNode container) {
-httpsRouter(name + "1", "Host(`" + host + "`)", dice.pick("default", "modern@file"), container);
-return fromAll(Visit.of("https://" + host + "/"));
-}
+    private List<Probe> ordinary(String name, String host, ObjectNode container) {
+        httpsRouter(name + "1", "Host(`" + host + "`)", dice.pick("default", "modern@file"), container);
+        return fromAll(Visit.of("https://" + host + "/"));
+    }
 
-private SetUp draw(String id) {
+    private SetUp draw(String id) {
         ObjectNode containers = Yaml.object();
         List<Probe> probes = new ArrayList<>();
         for (int count = dice.between(1, 2); count > 0; count--) {
@@ -129,10 +130,11 @@ private SetUp draw(String id) {
     }
 
     private void certifiedRouter(String name, String rule, ObjectNode container) {
-httpsRouter(name, rule, "visitors@file", container);
-}
+        httpsRouter(name, rule, "visitors@file", container);
+    }
 
-private void httpsRouter(String name, String rule, String options, ObjectNode container) { ObjectNode router = (ObjectNode) Yaml.read(
+    private void httpsRouter(String name, String rule, String options, ObjectNode container) {
+        ObjectNode router = (ObjectNode) Yaml.read(
                 "{rule: '%s', entryPoints: [websecure], tls: {options: %s}, service: %s}", rule, options, name);
         if (dice.chance(40)) {
             router.putArray("middlewares").add(dice.pick(SharedFile.MIDDLEWARES) + "@file");

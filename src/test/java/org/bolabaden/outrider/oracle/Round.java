@@ -65,8 +65,14 @@ record Round(long seed, String line, Hop hop, int setUps, boolean installer) {
 
     List<List<SetUp>> batches() {
         PassedSetUps passed = new PassedSetUps(new Dice(-seed), installation());
-        List<List<SetUp>> drawn = httpBatches().stream().map(batch -> batch.stream().map(passed::orInsteadOf).toList()).toList();
-return IntStream.range(0, drawn.size()).mapToObj(index -> Stream.concat(drawn.get(index).stream(), Stream.of(passed.atTheNodesNames(SetUp.id(setUps + index)))).toList()).toList();
+        List<List<SetUp>> drawn = httpBatches().stream()
+                .map(batch -> batch.stream().map(passed::orInsteadOf).toList())
+                .toList();
+        return IntStream.range(0, drawn.size())
+                .mapToObj(index -> Stream.concat(
+                                drawn.get(index).stream(), Stream.of(passed.atTheNodesNames(SetUp.id(setUps + index))))
+                        .toList())
+                .toList();
     }
 
     /** The same with HTTP routers alone. */

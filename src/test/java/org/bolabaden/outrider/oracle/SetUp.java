@@ -70,6 +70,18 @@ record SetUp(String id, JsonNode containers, List<Probe> probes) {
                         && router.at("/tls/options").asText().equals("visitors@file"));
     }
 
+    /** Whether the HTTP routers for that host differ in their TLS settings. */
+    boolean differsInTlsOptions(String host) {
+        return containers
+                        .valueStream()
+                        .flatMap(container -> container.path("routers").valueStream())
+                        .filter(router -> router.path("rule").asText().contains(host))
+                        .map(router -> router.path("tls").toString())
+                        .distinct()
+                        .count()
+                > 1;
+    }
+
     /** The routers for HTTP and TCP that name a host, and that some node lacks. */
     List<String> routes() {
         return containers

@@ -29,6 +29,9 @@ public final class ConfigurationCheck implements OutputCheck {
     // accepted, since a stats socket or another file can listen.
     private static final String NO_LISTENER = "has no error but will not start (no listener)";
 
+    // The built-in templates have HAProxy look names up when it starts anew. A check must not wait for a name server.
+    private static final Map<String, String> WITHOUT_LOOKUPS = Map.of("OUTRIDER_CHECK", "1");
+
     private final Commands commands;
     private final Duration limit;
     private final List<Path> programs;
@@ -103,7 +106,7 @@ public final class ConfigurationCheck implements OutputCheck {
         }
         String output =
                 String.join(", ", shown.values().stream().map(Path::toString).toList());
-        return switch (commands.run(command, Map.of(), limit)) {
+        return switch (commands.run(command, WITHOUT_LOOKUPS, limit)) {
             case Commands.Result.Ended ended
             when ended.exit() == 0 || ended.output().contains(NO_LISTENER) -> List.of();
             case Commands.Result.Ended ended -> {

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 
 /**
  * The servers that a haproxy.cfg gives one backend. Pure.
@@ -13,6 +14,10 @@ import java.util.Map;
  * @param conditional whether some of these lines stand between {@code .if} and {@code .endif}
  */
 record ConfiguredServers(List<Line> servers, List<String> defaults, boolean conditional) {
+
+    // The built-in templates write a server twice if its address was looked up. The lines differ in nothing else.
+    private static final Pattern AT_A_RELOAD =
+            Pattern.compile("\\.if .*\\(OUTRIDER_CHECK\\)\n(.*\n)\\.else\n.*\n.*\n\\.endif\n");
     /**
      * One {@code server} or {@code server-template} line.
      *
@@ -40,7 +45,8 @@ record ConfiguredServers(List<Line> servers, List<String> defaults, boolean cond
         Map<String, List<String>> named = new HashMap<>();
         List<String> latest = List.of();
         int conditions = 0;
-        for (UserSections.Section section : UserSections.split(configuration)) {
+        for (UserSections.Section section :
+                UserSections.split(AT_A_RELOAD.matcher(configuration).replaceAll("$1"))) {
             List<String> head = ConfigurationWords.of(section.lines().getFirst());
             String name = head.size() > 1 && !head.get(1).equals("from") ? head.get(1) : "";
             int from = head.indexOf("from");

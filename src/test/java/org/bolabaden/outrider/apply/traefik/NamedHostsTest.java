@@ -1,23 +1,24 @@
 package org.bolabaden.outrider.apply.traefik;
 
-import org.bolabaden.outrider.config.registry.CachePolicy;
-import org.bolabaden.outrider.apply.render.check.Candidate;
-import org.bolabaden.outrider.fleet.traefik.model.Configs;
-import org.bolabaden.outrider.config.registry.DiscoveredServices;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
 import java.time.Duration;
-import org.bolabaden.outrider.apply.traefik.check.DynamicConfigurationCheck;
-import org.bolabaden.outrider.fleet.traefik.model.KeyTree;
 import java.util.List;
 import java.util.Map;
-import org.bolabaden.outrider.config.registry.NodeSettings;
 import java.util.Optional;
-import java.nio.file.Path;
-import org.bolabaden.outrider.fleet.traefik.model.Router;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Test;
+import org.bolabaden.outrider.apply.render.check.Candidate;
+import org.bolabaden.outrider.apply.traefik.check.DynamicConfigurationCheck;
+import org.bolabaden.outrider.config.registry.CachePolicy;
+import org.bolabaden.outrider.config.registry.DiscoveredServices;
+import org.bolabaden.outrider.config.registry.NodeSettings;
+import org.bolabaden.outrider.fleet.traefik.model.Configs;
+import org.bolabaden.outrider.fleet.traefik.model.KeyTree;
+import org.bolabaden.outrider.fleet.traefik.model.Router;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 import org.bolabaden.outrider.fleet.traefik.model.UnnamedHosts;
-import static org.assertj.core.api.Assertions.assertThat;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -28,27 +29,42 @@ class NamedHostsTest {
     private static final String DIRECT = "app.node1.example.org";
 
     private static Renderings beside(String entryPointTls, String http, String tcp) {
-        TraefikConfig api = Configs.api("[{name: websecure, address: ':443', http: {tls: {%s}}}]".formatted(entryPointTls),
-                Configs.lists(routers(http), "[]", "[]"), Configs.lists(routers(tcp), "[]", "[]"));
+        TraefikConfig api = Configs.api(
+                "[{name: websecure, address: ':443', http: {tls: {%s}}}]".formatted(entryPointTls),
+                Configs.lists(routers(http), "[]", "[]"),
+                Configs.lists(routers(tcp), "[]", "[]"));
         return Renderings.on("node1.example.org")
-                .with(DiscoveredServices.of(FAR).at("node2", "https://10.8.0.2").inheritingTls().build())
-                .with(Renderings.service(APP).cache(CachePolicy.Scope.STATIC, Duration.ofMinutes(1)).local(80))
+                .with(DiscoveredServices.of(FAR)
+                        .at("node2", "https://10.8.0.2")
+                        .inheritingTls()
+                        .build())
+                .with(Renderings.service(APP)
+                        .cache(CachePolicy.Scope.STATIC, Duration.ofMinutes(1))
+                        .local(80))
                 .beside(ForeignConfiguration.of(api, Optional.empty(), NodeSettings.Traefik.DEFAULT, true));
     }
 
     private static String routers(String keys) {
-        return keys.isEmpty() ? "[]" : "[{name: theirs@docker, entryPoints: [websecure], service: noop@internal, " + keys + "}]";
+        return keys.isEmpty()
+                ? "[]"
+                : "[{name: theirs@docker, entryPoints: [websecure], service: noop@internal, " + keys + "}]";
     }
 
     private static Map<String, Router> routers(Renderings renderings) {
         String text = renderings.text();
-        NodeSettings.Template template = new NodeSettings.Template("builtin:traefik-http", Path.of("nowhere", "out.yaml"), List.of(), List.of());
-        assertThat(new DynamicConfigurationCheck().problems(List.of(new Candidate(template, Path.of("nowhere", ".x"), text)))).as(text).isEmpty();
+        NodeSettings.Template template =
+                new NodeSettings.Template("builtin:traefik-http", Path.of("nowhere", "out.yaml"), List.of(), List.of());
+        assertThat(new DynamicConfigurationCheck()
+                        .problems(List.of(new Candidate(template, Path.of("nowhere", ".x"), text))))
+                .as(text)
+                .isEmpty();
         return Configs.file(text).http().routers();
     }
 
     private static Stream<String> named(Renderings renderings) {
-        return routers(renderings).values().stream().flatMap(router -> UnnamedHosts.in(router.ruleText()).stream()).distinct();
+        return routers(renderings).values().stream()
+                .flatMap(router -> UnnamedHosts.in(router.ruleText()).stream())
+                .distinct();
     }
 
     @Test
@@ -77,9 +93,12 @@ class NamedHostsTest {
 
     @Test
     void aHostWithOtherOptionsOfTheUsersIsNeverNamedEvenIfTheirRouterIsBroken() {
-        String theirs = "rule: 'Host(`%s`) || Host(`%s`)', tls: {options: cards@file}, status: disabled".formatted(FAR, DIRECT);
+        String theirs =
+                "rule: 'Host(`%s`) || Host(`%s`)', tls: {options: cards@file}, status: disabled".formatted(FAR, DIRECT);
 
-        assertThat(named(beside("", theirs, "rule: 'HostSNI(`*`)', tls: {}"))).contains(APP).doesNotContain(FAR, DIRECT);
+        assertThat(named(beside("", theirs, "rule: 'HostSNI(`*`)', tls: {}")))
+                .contains(APP)
+                .doesNotContain(FAR, DIRECT);
     }
 
     @ParameterizedTest
@@ -87,7 +106,8 @@ class NamedHostsTest {
     void aResolverOrdersForEachHostAndForNoPlaceholder(String entryPointTls, String entryPoint, String resolver) {
         Renderings renderings = beside(entryPointTls, "", "").entryPoints("", entryPoint, resolver);
 
-        assertThat(routers(renderings).values().stream().flatMap(NamedHostsTest::ordered)).containsOnly(FAR, APP, DIRECT);
+        assertThat(routers(renderings).values().stream().flatMap(NamedHostsTest::ordered))
+                .containsOnly(FAR, APP, DIRECT);
     }
 
     private static Stream<String> ordered(Router router) {
@@ -96,7 +116,8 @@ class NamedHostsTest {
             return Stream.empty();
         }
         return tls.at("domains").exists()
-                ? tls.at("domains").items().stream().map(domain -> domain.at("main").text())
+                ? tls.at("domains").items().stream()
+                        .map(domain -> domain.at("main").text())
                 : UnnamedHosts.in(router.ruleText()).stream();
     }
 }

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 /** Builds a service that containers' labels gave to the Traefik of some nodes, with good defaults. */
 public final class DiscoveredServices {
     private final String host;
-private EntryPoints entryPoints = EntryPoints . UNKNOWN;
+    private EntryPoints entryPoints = EntryPoints.UNKNOWN;
     private final List<Node> nodes = new ArrayList<>();
     private Optional<Path> ca = Optional.empty();
     private String rule;
@@ -142,12 +142,12 @@ private EntryPoints entryPoints = EntryPoints . UNKNOWN;
     }
 
     /** This node's entry point for HTTPS has TLS settings. */
-public DiscoveredServices inheritingTls() {
-entryPoints = new EntryPoints(Optional.of("websecure"), Optional.empty(), true, false);
-return this;
-}
+    public DiscoveredServices inheritingTls() {
+        entryPoints = new EntryPoints(Optional.of("websecure"), Optional.empty(), true, false);
+        return this;
+    }
 
-public Service build() {
+    public Service build() {
         ServiceName name = new ServiceName(host);
         List<Backend> backends = nodes.stream()
                 .map(node -> EdgeBackend.of(

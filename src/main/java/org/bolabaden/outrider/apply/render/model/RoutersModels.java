@@ -52,11 +52,9 @@ record RoutersModels(NodeSettings.Traefik settings, TraefikRouters routers, Trae
 
     /** Returns the service's certificate resolver, unless its TLS settings list the domains already, as they do for a wildcard. */
     private Optional<String> resolver(Service service, SiteModel site) {
-        return service.site()
-                .entrance()
-                .resolver()
-                .or(settings::certificateResolver)
-                .filter(_ -> !site.traefik().tls().contains(", domains: ["));
+        return site.traefik().tls().contains(", domains: [")
+                ? Optional.empty()
+                : service.site().entrance().resolver().or(settings::certificateResolver);
     }
 
     /**

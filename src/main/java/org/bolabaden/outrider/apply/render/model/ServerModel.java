@@ -1,6 +1,9 @@
 package org.bolabaden.outrider.apply.render.model;
 
 import io.quarkus.runtime.annotations.RegisterForReflection;
+import java.net.InetAddress;
+import java.util.List;
+import org.bolabaden.outrider.config.registry.AddressRange;
 import org.bolabaden.outrider.support.names.HostName;
 
 /**
@@ -46,6 +49,9 @@ public record ServerModel(
         String serverName,
         String reason)
         implements ModelPart {
+
+    private static final List<String> HANDED_OUT = List.of("10.0.0.0/8", "172.16.0.0/12", "192.168.0.0/16", "fc00::/7");
+
     /**
      * Whether HAProxy can verify the certificate against the server name. HAProxy ignores the IP addresses in a
      * certificate.
@@ -73,6 +79,13 @@ public record ServerModel(
     /** The server's host from the registry with its port; an IPv6 address is in brackets. */
     public String endpoint() {
         return (host.indexOf(':') >= 0 ? "[" + host + "]" : host) + ":" + port;
+    }
+
+    /** Whether the address was looked up and is a private one, which Docker or DHCP may give to another name at a reboot. */
+    public boolean movable() {
+        return resolved
+                && !HostName.isAddress(host)
+                && AddressRange.areWith(InetAddress.ofLiteral(address), HANDED_OUT);
     }
 
     ServerModel structure() {

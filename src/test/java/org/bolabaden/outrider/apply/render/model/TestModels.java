@@ -9,6 +9,15 @@ public final class TestModels {
 
     /** A model of these services, each with a server of that weight. */
     public static TemplateModel model(int weight, String... services) {
+        return model(
+                new ServerModel(
+                        "n1:80", "n1", "n1", false, false, 80, "n1", false, false, true, false, "ready", weight, 100,
+                        "", false, "", "test"),
+                services);
+    }
+
+    /** A model of these services, each with that server. */
+    public static TemplateModel model(ServerModel server, String... services) {
         return new TemplateModel(
                 "1.0",
                 "abc",
@@ -32,15 +41,12 @@ public final class TestModels {
                 new TraefikModel(
                         "", "", "", false, true, "", true, 1, true, false, TraefikRouters.OFFERED_MIDDLEWARES, ""),
                 List.of(),
-                List.of(services).stream().map(name -> service(name, weight)).toList(),
+                List.of(services).stream().map(name -> service(name, server)).toList(),
                 List.of(),
                 HopModel.NONE);
     }
 
-    private static ServiceModel service(String name, int weight) {
-        ServerModel server = new ServerModel(
-                "n1:80", "n1", "n1", false, false, 80, "n1", false, false, true, false, "ready", weight, 100, "", false,
-                "", "test");
+    private static ServiceModel service(String name, ServerModel server) {
         return new ServiceModel(
                 name,
                 List.of(),

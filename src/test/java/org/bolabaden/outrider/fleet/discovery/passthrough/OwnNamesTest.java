@@ -190,11 +190,13 @@ class OwnNamesTest {
                 .isTrue();
     }
 
-@Test
-void aBrokenRouterWithClientCertificatesClosesItsHostUnlessAWorkingOneHasIt() {
-NodeTraefik broken = traefik().https("store", CERTIFICATE + ", status: disabled");
+    @Test
+    void aBrokenRouterWithClientCertificatesClosesItsHostUnlessAWorkingOneHasIt() {
+        NodeTraefik broken = traefik().https("store", CERTIFICATE + ", status: disabled");
 
-assertThat(broken.names().claims()).extracting(NameClaim::kind, NameClaim::standing).containsExactly(tuple(Kind.CLIENT_CERTIFICATE, Standing.KEPT));
-assertThat(broken.https("open", "").names().claims()).isEmpty();
-}
+        assertThat(broken.names().claims())
+                .extracting(NameClaim::kind, NameClaim::standing)
+                .containsExactly(tuple(Kind.CLIENT_CERTIFICATE, Standing.KEPT));
+        assertThat(broken.https("open", "").names().claims()).isEmpty();
+    }
 }

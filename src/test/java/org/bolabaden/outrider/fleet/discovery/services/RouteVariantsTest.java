@@ -148,12 +148,12 @@ class RouteVariantsTest {
         assertThat(variant().tlsOptions()).hasValue("modern@file");
     }
 
-@Test
-void allRoutesOfAHostGetTheSameTlsOptions() {
-hasOptionsHere("default");
-fleet.has(2, entryPoint(), withOptions(SHOP, "default"));
-fleet.has(3, entryPoint(), withOptions(API, "modern@file"));
+    @Test
+    void allRoutesOfAHostGetTheSameTlsOptions() {
+        hasOptionsHere("default");
+        fleet.has(2, entryPoint(), withOptions(SHOP, "default"));
+        fleet.has(3, entryPoint(), withOptions(API, "modern@file"));
 
-assertThat(variant().tlsOptions()).hasValue("modern@file");
-}
+        assertThat(variant().tlsOptions()).hasValue("modern@file");
+    }
 }
