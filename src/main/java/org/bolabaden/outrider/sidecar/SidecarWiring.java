@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Executors;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -28,9 +29,12 @@ import org.bolabaden.outrider.config.registry.load.LoadedRegistry;
 import org.bolabaden.outrider.config.registry.load.RegistryWatcher;
 import org.bolabaden.outrider.config.registry.running.SecretFileWarnings;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
+import org.bolabaden.outrider.fleet.docker.LoginNotes;
 import org.bolabaden.outrider.fleet.peers.PeerStage;
 import org.bolabaden.outrider.fleet.peers.SealedFetch;
+import org.bolabaden.outrider.fleet.routing.DiscoveredRouting;
 import org.bolabaden.outrider.fleet.routing.RoutingStage;
+import org.bolabaden.outrider.fleet.traefik.RouterCounts;
 import org.bolabaden.outrider.fleet.traefik.TraefikPoller;
 import org.bolabaden.outrider.health.outliers.OutlierStage;
 import org.bolabaden.outrider.health.sentinel.SentinelConnector;
@@ -153,7 +157,7 @@ class SidecarWiring {
                 new TraefikSessions(configuration.poller()),
                 requests(configuration, checks, proxies),
                 new UnrenderedServices(),
-                outliers(configuration.poller(), checks, proxies, planned, planner::replan, events),
+                outliers(configuration, checks, proxies, planned, planner::replan, events),
                 frontDoor(context, configuration, proxies, certificates, planned, verdict),
                 new HistoryStage(
                         settings.stateDir(),
@@ -174,6 +178,7 @@ class SidecarWiring {
         StageMetrics.register(stages, checks.engine(), meters);
         series = StageMetrics.series(stages, proxies.traefikMetrics());
         running.addAll(inOrder(context, configuration.poller(), proxies.feedback(), certificates.orders()));
+        notifications.resume(stages.history().openCauses());
         running.addAll(List.of(new UncleanStop(settings.stateDir(), notifications::tell)));
     }
 
@@ -200,12 +205,13 @@ class SidecarWiring {
     }
 
     private static OutlierStage outliers(
-            TraefikPoller poller,
+            ConfigurationStages configuration,
             CheckStages checks,
             ProxyStages proxies,
             LatestPlan planned,
             Runnable replan,
             EventLog events) {
+        TraefikPoller poller = configuration.poller();
         return new OutlierStage(
                 new OutlierStage.Inputs(
                         planned::plan,
@@ -216,6 +222,13 @@ class SidecarWiring {
                         () -> poller.running()
                                 .map(traefik -> traefik.http().countedServices())
                                 .orElse(Map.of()),
+                        new RouterCounts(proxies.traefikMetrics(), poller),
+                        () -> configuration
+                                .discovery()
+                                .routing()
+                                .discovered()
+                                .map(DiscoveredRouting::unlikeGuards)
+                                .orElse(Set.of()),
                         checks::probeOnce),
                 replan,
                 events);
@@ -259,6 +272,7 @@ class SidecarWiring {
                         stages.drains()::retryFailedWrite,
                         stages.peers()::retryFailedWrite,
                         stages.registry()::retryFailedWrite)));
+        all.add(new LoginNotes(stages.discovery()::containers, poller::running));
         all.add(new SecretFileWarnings(context.stateDirectory(), context.events()));
         all.addAll(List.of(registryWatcher(), stages.history(), stages.verdict(), Chore.releasePages(context.vertx())));
         all.add(new PublicListener(context.readers(), stages.history(), context.events()));

@@ -126,8 +126,8 @@ class NotificationsIT {
             awaitTitle("n1: site.example.org is down");
             assertThat(sidecar.get("/metrics", "text/plain").body())
                     .contains(
-                            "outrider_service_down{service=\"site.example.org\"} 1",
-                            "outrider_causes{kind=\"replica\",level=\"error\",node=\"\",service=\"redis-main\"} 1");
+                            "outrider_service_down{service=\"site.example.org\",} 1",
+                            "outrider_causes{kind=\"replica\",level=\"error\",node=\"\",service=\"redis-main\",} 1");
             one.start();
             awaitTitle("n1: site.example.org is back");
             assertThat(messages()).hasSize(3);

@@ -19,13 +19,17 @@ public final class PortsLine {
 
     /** Returns a line with a port of the host that differs from the container's, because HAProxy needs that one. */
     static String suggested(Optional<String> address, int inside) {
-        int published = inside + DISTANCE < FIRST_EPHEMERAL ? inside + DISTANCE : DISTANCE + inside % DISTANCE;
+        int published = hostPortFor(inside);
         return address.filter(HostName::isAddress)
                 .map(known -> of(new Endpoint(known, published), inside))
                 .orElse(line("PRIVATE_ADDRESS:" + published, inside));
     }
 
-    private static String line(String published, int inside) {
+    static int hostPortFor(int inside) {
+        return inside + DISTANCE < FIRST_EPHEMERAL ? inside + DISTANCE : DISTANCE + inside % DISTANCE;
+    }
+
+    static String line(String published, int inside) {
         return "ports: [\"" + published + ":" + inside + "\"]";
     }
 }

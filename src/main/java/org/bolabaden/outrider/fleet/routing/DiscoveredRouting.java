@@ -5,9 +5,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Node;
 import org.bolabaden.outrider.config.registry.NodeName;
+import org.bolabaden.outrider.config.registry.ServiceName;
 import org.bolabaden.outrider.fleet.discovery.DiscoveredState;
 import org.bolabaden.outrider.fleet.discovery.PassedNames;
 import org.bolabaden.outrider.fleet.discovery.RequestTaker;
@@ -18,9 +20,11 @@ import org.bolabaden.outrider.fleet.discovery.hops.SharedChallenges;
 import org.bolabaden.outrider.fleet.discovery.offers.LocalOnlyRouter;
 import org.bolabaden.outrider.fleet.discovery.passthrough.PassedRouting;
 import org.bolabaden.outrider.fleet.discovery.services.NewPools;
+import org.bolabaden.outrider.fleet.discovery.services.UnlikeGuards;
 import org.bolabaden.outrider.fleet.docker.Container;
 import org.bolabaden.outrider.fleet.docker.HeardContainers;
 import org.bolabaden.outrider.fleet.docker.HostContests;
+import org.bolabaden.outrider.fleet.docker.LoginServers;
 import org.bolabaden.outrider.fleet.docker.NodeContainers;
 import org.bolabaden.outrider.fleet.docker.NodeContainers.NotReached;
 import org.bolabaden.outrider.support.cause.Cause;
@@ -144,6 +148,18 @@ public final class DiscoveredRouting {
     /** Returns the containers that run on this node; none if Docker is not read. */
     List<Container> containers() {
         return facts.own().docker().map(NodeContainers::running).orElse(List.of());
+    }
+
+    /** Returns the services whose copies have guards of the same kinds, but with other names. */
+    public Set<ServiceName> unlikeGuards() {
+        return UnlikeGuards.among(state.shared().routes())
+                .map(copies -> copies.route().name())
+                .collect(Collectors.toSet());
+    }
+
+    /** Returns how Traefik would reach a login server on the way to the host, if its address has a container's name. */
+    public Optional<String> loginRemedy(String host) {
+        return facts.own().traefik().flatMap(read -> new LoginServers(containers(), read.config()).remedyFor(host));
     }
 
     /** Returns the routers of this node that no other node serves. */

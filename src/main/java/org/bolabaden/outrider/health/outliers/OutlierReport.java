@@ -128,7 +128,7 @@ record OutlierReport(
                 "a backend of " + service + " fails visitors' requests",
                 suspicion instanceof Ejection ? "its twins serve" : "it is on trial with a small share",
                 backend.endpoint() + ": its check passes, but " + suspicion.evidence(),
-                "Look at that backend's log, at what it depends on, and at the network to it. It returns by itself.",
+                "Look at that backend's log, at what it depends on, such as a database or a login server, and at the network to it. It returns by itself.",
                 now,
                 new Cause.About(
                         Optional.empty(),

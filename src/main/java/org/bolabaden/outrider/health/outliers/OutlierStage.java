@@ -17,6 +17,7 @@ import java.util.stream.Collectors;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.BackendId;
 import org.bolabaden.outrider.config.registry.Configuration;
+import org.bolabaden.outrider.config.registry.DiscoveredRoute;
 import org.bolabaden.outrider.config.registry.Section;
 import org.bolabaden.outrider.config.registry.ServiceName;
 import org.bolabaden.outrider.config.registry.Stage;
@@ -45,6 +46,8 @@ public final class OutlierStage implements Stage, CauseSource {
     private final Worker worker;
     private final CounterGrowth<BackendId> haproxy = new CounterGrowth<>();
     private final TraefikOutcomes traefik = new TraefikOutcomes();
+    private final MiddlewareFailures middlewares = new MiddlewareFailures();
+    private Optional<Map<String, ResponseCounts>> routerCounts = Optional.empty();
     private final Map<ServiceName, ServiceWatch> watches = new HashMap<>();
     private final Map<ServiceName, CompletableFuture<FrontPages>> asking = new HashMap<>();
     private volatile boolean enabled = true;
@@ -56,6 +59,8 @@ public final class OutlierStage implements Stage, CauseSource {
      * @param haproxy the latest counters of HAProxy's servers; empty: there are none
      * @param traefik the latest counters of Traefik's services, by their full names
      * @param routers the services under which Traefik counts the requests of each router of another provider
+     * @param routerCounts the latest counters of those routers, by their short names
+     * @param unlikeGuards the services whose copies may let in different visitors
      */
     public record Inputs(
             Supplier<Rotation> rotation,
@@ -64,6 +69,8 @@ public final class OutlierStage implements Stage, CauseSource {
             Supplier<Optional<Map<String, ResponseCounts>>> traefik,
             Runnable readTraefikSoon,
             Supplier<Map<String, List<String>>> routers,
+            Supplier<Optional<Map<String, ResponseCounts>>> routerCounts,
+            Supplier<Set<ServiceName>> unlikeGuards,
             Prober prober) {}
 
     /** Makes checks beside the schedule. */
@@ -131,6 +138,28 @@ public final class OutlierStage implements Stage, CauseSource {
         haproxy.next(inputs.haproxy().get(), now).forEach((backend, outcomes) -> count(Set.of(backend), outcomes, now));
         traefik.next(inputs.traefik().get(), rotation, inputs.routers(), now)
                 .forEach(counted -> count(counted.backends(), counted.outcomes(), now));
+        Optional<Map<String, ResponseCounts>> routers = inputs.routerCounts().get();
+        if (!routers.equals(routerCounts)) {
+            routerCounts = routers;
+            suspectMiddlewares(middlewares.next(routers, inputs.traefik().get(), inputs.routers(), now), rotation, now);
+        }
+    }
+
+    /** A guard that fails keeps its visitors out, so they move only to copies whose guards have the same names. */
+    private void suspectMiddlewares(Set<String> routers, Rotation rotation, Instant now) {
+        if (routers.isEmpty()) {
+            return;
+        }
+        Set<ServiceName> unlike = inputs.unlikeGuards().get();
+        rotation.services().values().stream()
+                .map(Rotation.Members::service)
+                .filter(service -> service.hasLocal() && !unlike.contains(service.name()))
+                .filter(service -> service.route()
+                        .map(DiscoveredRoute::router)
+                        .filter(routers::contains)
+                        .isPresent())
+                .forEach(service -> watches.computeIfAbsent(service.name(), _ -> new ServiceWatch())
+                        .failedInMiddleware(now));
     }
 
     private void count(Set<BackendId> backends, Outcomes outcomes, Instant now) {

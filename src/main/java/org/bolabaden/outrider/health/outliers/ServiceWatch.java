@@ -28,6 +28,8 @@ import org.jspecify.annotations.Nullable;
  *       suspect is cleared. Errors that lie in the suspect stay there.
  * </ol>
  *
+ * <p>A request that fails in a middleware is no result of any backend. It only has the front pages compared.
+ *
  * <p>An ejected backend is tried again by the comparison that ejected it.
  */
 final class ServiceWatch {
@@ -43,6 +45,10 @@ final class ServiceWatch {
     private static final Duration SETTLING = Duration.ofSeconds(3);
     private static final Duration BETWEEN_FRONT_PAGES = Duration.ofSeconds(5);
     private static final Duration BETWEEN_VAIN_TRIALS = Duration.ofMinutes(1);
+    // One failure in a middleware keeps up the suspicion for this long, which is enough for one comparison.
+    private static final Duration AFTER_MIDDLEWARE_FAILURE = Duration.ofSeconds(6);
+    // A login server that all twins share fails for many sites at once, and comparing them helps none.
+    private static final Duration BETWEEN_VAIN_COMPARISONS = Duration.ofSeconds(30);
     private static final Duration HURRY = Duration.ofSeconds(20);
     // Traefik counts each server separately for at least this long, since every switch costs it a reload.
     private static final Duration COUNTED_APART = Duration.ofMinutes(10);
@@ -53,6 +59,7 @@ final class ServiceWatch {
     private FrontPages pages = FrontPages.NOT_ASKED;
     private Optional<Instant> suspiciousSince = Optional.empty();
     private Instant nextTrial = Instant.MIN;
+    private Instant middlewareSuspectUntil = Instant.MIN;
     private Instant apartUntil = Instant.MIN;
     private boolean wantsFrontPages;
     private Optional<FailingSite> failing = Optional.empty();
@@ -60,6 +67,13 @@ final class ServiceWatch {
     /** Records by how much the backends' counters have grown. */
     void count(Instant now, Set<BackendId> backends, Outcomes outcomes) {
         recent.add(now, backends, outcomes);
+    }
+
+    /** Records that a visitor of this node's copy has failed before reaching it. */
+    void failedInMiddleware(Instant now) {
+        if (!pages.prompt().isEmpty() || now.isAfter(pages.asked().plus(BETWEEN_VAIN_COMPARISONS))) {
+            middlewareSuspectUntil = now.plus(AFTER_MIDDLEWARE_FAILURE);
+        }
     }
 
     void take(FrontPages answers) {
@@ -73,7 +87,11 @@ final class ServiceWatch {
     void judge(Twins twins, Instant now) {
         forgetWhatChecksExplain(twins, now);
         Set<BackendId> serving = serving(twins);
-        boolean suspicious = isSuspicious(recent.latest(2 * LATEST, serving))
+        boolean blocked = now.isBefore(middlewareSuspectUntil)
+                && serving.size() > 1
+                && twins.up().stream().anyMatch(backend -> backend.local() && serving.contains(backend.id()));
+        boolean suspicious = blocked
+                || isSuspicious(recent.latest(2 * LATEST, serving))
                 || serving.stream().anyMatch(backend -> isSuspicious(recent.latest(LATEST, Set.of(backend))));
         suspiciousSince = suspicious ? suspiciousSince.or(() -> Optional.of(now)) : Optional.empty();
         if (twins.goByWeight() && needsCountsApart(suspicious && twins.doubted().isEmpty(), now)) {
@@ -228,6 +246,10 @@ final class ServiceWatch {
 
     /** Returns true if outlier detection remembers nothing about this service, so that this object can be dropped. */
     boolean isIdle(Instant now) {
-        return recent.isEmpty() && suspicions.isEmpty() && lastDown.isEmpty() && !isCountedApart(now);
+        return recent.isEmpty()
+                && suspicions.isEmpty()
+                && lastDown.isEmpty()
+                && !isCountedApart(now)
+                && now.isAfter(middlewareSuspectUntil.plus(BETWEEN_VAIN_COMPARISONS));
     }
 }

@@ -23,6 +23,7 @@ import org.bolabaden.outrider.config.registry.BackendId;
 import org.bolabaden.outrider.config.registry.Stage;
 import org.bolabaden.outrider.health.verdicts.Verdict;
 import org.bolabaden.outrider.report.overview.Overview;
+import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.cause.Condition;
 import org.bolabaden.outrider.support.files.AtomicFile;
 import org.bolabaden.outrider.support.files.DurableDirectory;
@@ -262,6 +263,11 @@ public final class HistoryStage implements Stage {
                 .distinct()
                 .limit(limit)
                 .toList());
+    }
+
+    /** Returns the causes of the open incidents. Before the start, they are those that the previous process left open. */
+    public synchronized List<Cause> openCauses() {
+        return open.lasting().stream().map(Incident::asCause).toList();
     }
 
     public Uptime ofService(String name) {

@@ -49,6 +49,24 @@ public record Incident(
                         .toList());
     }
 
+    /** Returns as much of the cause as an incident keeps. */
+    Cause asCause() {
+        Optional<String> service = services.size() == 1 && (node.isEmpty() || condition != Condition.DOWN)
+                ? Optional.of(services.getFirst())
+                : Optional.empty();
+        return new Cause(
+                kind,
+                subject,
+                condition,
+                text,
+                "",
+                why,
+                "",
+                began,
+                new Cause.About(node, service, Optional.empty()),
+                condition == Condition.DOWN ? services : List.of());
+    }
+
     String key() {
         return kind + " " + subject;
     }

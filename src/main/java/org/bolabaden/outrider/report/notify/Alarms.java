@@ -106,7 +106,7 @@ public final class Alarms {
         Condition condition =
                 (alarm.type() == AlarmType.SITE_DOWN ? verdict.services() : verdict.nodes()).get(alarm.subject());
         if (condition == null) {
-            return Optional.of(new Problem.End(now, Optional.of("it is no longer listed"), true));
+            return Optional.of(new Problem.End(now, Optional.of(""), true));
         }
         return switch (condition) {
             case UNKNOWN -> blind ? Optional.empty() : recovered;

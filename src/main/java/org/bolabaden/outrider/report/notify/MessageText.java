@@ -78,7 +78,10 @@ final class MessageText {
                 alarm.isOutage()
                         ? NameList.are(names) + " back, after " + lasted
                         : "over, after " + lasted + ": " + what;
-            case FORGOTTEN -> "forgotten, after " + lasted + ": " + what;
+            case FORGOTTEN ->
+                alarm.isOutage()
+                        ? NameList.are(names) + " no longer listed as down, after " + lasted
+                        : "forgotten, after " + lasted + ": " + what;
             case BRIEF ->
                 NameList.are(names) + " back from a short outage"
                         + (first.times() > 1 ? " (" + first.times() + " times)" : "");

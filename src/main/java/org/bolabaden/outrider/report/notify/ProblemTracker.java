@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.observe.Event;
 
 /**
@@ -104,6 +105,18 @@ public final class ProblemTracker {
      */
     public Optional<Instant> judged(Alarms alarms, Instant now) {
         waiting.lasting(alarms, now).forEach(this::raise);
+        waiting
+                .notFoundAgain(
+                        key -> problems.containsKey(key)
+                                && problems.get(key).told().isPresent(),
+                        now)
+                .stream()
+                .filter(alarm -> rules.isTold(alarm.asEvent()))
+                .forEach(alarm -> problems.put(
+                        alarm.key(),
+                        Problem.open(alarm.asEvent(), alarm.cause().since())
+                                .of(alarm)
+                                .toldAt(now)));
         for (Problem problem : List.copyOf(problems.values())) {
             problem.alarm().ifPresent(alarm -> {
                 if (!alarms.raised().containsKey(alarm.key())) {
@@ -115,6 +128,11 @@ public final class ProblemTracker {
         }
         waitFrom(now);
         return waiting.nextReady(now);
+    }
+
+    /** Takes the causes that the previous process left open. Those that do not come again are reported as over. */
+    public void resume(List<Cause> open, Instant now) {
+        waiting.inherit(open, now);
     }
 
     private void raise(WaitingAlarms.Seen seen) {

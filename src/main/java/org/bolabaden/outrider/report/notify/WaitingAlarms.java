@@ -1,13 +1,24 @@
 package org.bolabaden.outrider.report.notify;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.report.overview.Overview;
+import org.bolabaden.outrider.support.cause.Cause;
+import org.bolabaden.outrider.support.cause.Condition;
 
 /** Keeps each alarm from a receiver until the verdict has had it for its {@link Alarm#patience}. Not thread-safe. */
 final class WaitingAlarms {
+    // A new process needs this long to find a lasting fault again, such as a peer that does not answer.
+    private static final Duration SETTLING = Duration.ofSeconds(30);
+
+    private final Map<ProblemKey, Alarm> inherited = new LinkedHashMap<>();
+    private Instant settled = Instant.MIN;
     private Map<ProblemKey, Seen> seen = Map.of();
 
     /** An alarm, and since when the verdict has had it without a break. */
@@ -28,8 +39,29 @@ final class WaitingAlarms {
         return next.values().stream().filter(one -> !one.ready().isAfter(now)).toList();
     }
 
-    /** Returns when the next alarm will have lasted long enough. */
+    /** Takes the causes that the previous process left open. */
+    void inherit(List<Cause> open, Instant now) {
+        inherited.putAll(
+                new Alarms(new Overview(Condition.UNKNOWN, "", open, Map.of(), Map.of()), _ -> false).raised());
+        settled = now.plus(SETTLING);
+    }
+
+    /** Returns each alarm of the previous process that this one has not found again, once. */
+    List<Alarm> notFoundAgain(Predicate<ProblemKey> told, Instant now) {
+        inherited.keySet().removeIf(told);
+        List<Alarm> gone = now.isBefore(settled)
+                ? List.of()
+                : inherited.values().stream()
+                        .filter(alarm -> !seen.containsKey(alarm.key()))
+                        .toList();
+        gone.forEach(alarm -> inherited.remove(alarm.key()));
+        return gone;
+    }
+
+    /** Returns when an alarm's wait ends next. */
     Optional<Instant> nextReady(Instant now) {
-        return seen.values().stream().map(Seen::ready).filter(now::isBefore).min(Instant::compareTo);
+        return Stream.concat(seen.values().stream().map(Seen::ready), Stream.of(settled))
+                .filter(now::isBefore)
+                .min(Instant::compareTo);
     }
 }

@@ -24,7 +24,8 @@ final class OwnFaults {
         return Stream.of(
                         StateReader.usesFinders() ? found(stages) : Stream.<NameFault>empty(),
                         unhealthy(stages),
-                        stages.frontDoor().failedContainers().stream())
+                        stages.frontDoor().failedContainers().stream()
+                                .map(new LoginRemedies(stages.discovery())::addedTo))
                 .flatMap(Function.identity())
                 .toList();
     }

@@ -74,7 +74,9 @@ final class StateReader {
         }
         NameFaults names = new NameFaults(stages, plan, health, planned);
         EdgeEvidence edge = new EdgeEvidence(
-                stages.frontDoor().ways(),
+                stages.frontDoor().ways().stream()
+                        .map(new LoginRemedies(stages.discovery())::addedTo)
+                        .toList(),
                 names.seen(),
                 names.failedAtOwners(),
                 stages.frontDoor().routed(),

@@ -146,6 +146,23 @@ class VerdictMessagesTest {
     }
 
     @Test
+    void anOutageThatEndsDuringARestartIsReportedAsOver() {
+        heard.digest().resume(wiki(false).causes(), heard.now());
+        lasts(120, wiki(true));
+
+        assertThat(titles()).singleElement().asString().startsWith("wiki is back");
+    }
+
+    @Test
+    void anOutageThatOutlastsARestartEndsOnce() {
+        heard.digest().resume(wiki(false).causes(), heard.now());
+        lasts(15, wiki(false));
+        lasts(120, wiki(true));
+
+        assertThat(titles()).containsExactly("wiki is down", "wiki is back, after 15 s");
+    }
+
+    @Test
     void quickUpdatesSendNothing() {
         for (int update = 0; update < 10; update++) {
             lasts(3, wiki(false));
@@ -211,7 +228,7 @@ class VerdictMessagesTest {
         lasts(20, wiki(false));
         lasts(20, verdict(Facts.Contact.ANSWERS, List.of()));
 
-        assertThat(titles()).containsExactly("wiki is down", "forgotten, after 20 s: wiki is down");
+        assertThat(titles()).containsExactly("wiki is down", "wiki is no longer listed as down, after 20 s");
     }
 
     @Test

@@ -18,6 +18,7 @@ import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.report.notify.Alarms;
 import org.bolabaden.outrider.report.notify.ProblemTracker;
 import org.bolabaden.outrider.report.overview.LatestOverview;
+import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventLog;
 import org.bolabaden.outrider.support.observe.RecordedEvent;
@@ -60,6 +61,11 @@ public final class Notifications implements Stage {
                 .map(service -> service.service().name().value())
                 .collect(Collectors.toSet());
         return verdict.get().map(overview -> new Alarms(overview, muted::contains));
+    }
+
+    /** Takes the causes that the previous process left open, so that the receivers learn of their end. */
+    public void resume(List<Cause> open) {
+        receiverWorkers.values().forEach(worker -> worker.resume(open));
     }
 
     /** Passes the receivers an event that is not for the log. */

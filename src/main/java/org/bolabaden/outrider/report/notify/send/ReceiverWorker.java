@@ -3,6 +3,7 @@ package org.bolabaden.outrider.report.notify.send;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
@@ -16,6 +17,7 @@ import org.bolabaden.outrider.report.notify.Alarms;
 import org.bolabaden.outrider.report.notify.Message;
 import org.bolabaden.outrider.report.notify.ProblemTracker;
 import org.bolabaden.outrider.report.notify.ReceiverRules;
+import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
 import org.bolabaden.outrider.support.observe.RecordedEvent;
@@ -47,6 +49,7 @@ final class ReceiverWorker implements AutoCloseable {
     private final BlockingQueue<RecordedEvent> queue = new ArrayBlockingQueue<>(QUEUE);
     private final AtomicLong overflowed = new AtomicLong();
     private final AtomicReference<@Nullable Predicate<ProblemTracker.Listed>> listed = new AtomicReference<>();
+    private final AtomicReference<@Nullable List<Cause>> inherited = new AtomicReference<>();
     private final Worker worker;
     private final Trouble outage;
     private volatile Receiver receiver;
@@ -114,6 +117,10 @@ final class ReceiverWorker implements AutoCloseable {
         worker.wake();
     }
 
+    void resume(List<Cause> open) {
+        inherited.set(open);
+    }
+
     /** Has the verdict read again, without blocking. */
     void verdictChanged() {
         worker.wake();
@@ -149,6 +156,7 @@ final class ReceiverWorker implements AutoCloseable {
         for (RecordedEvent next = queue.poll(); next != null; next = queue.poll()) {
             tracker.heard(next.event(), next.at());
         }
+        Optional.ofNullable(inherited.getAndSet(null)).ifPresent(open -> tracker.resume(open, clock.instant()));
         long lost = overflowed.getAndSet(0);
         if (lost > 0) {
             counts.dropped(receiver.name(), lost);
