@@ -233,6 +233,7 @@ class ArchitectureTest {
                         ROOT + "support.cause",
                         ROOT + "health.verdicts..",
                         ROOT + "fleet.ownership..",
+                        ROOT + "fleet.holder..",
                         ROOT + "plan..",
                         ROOT + "apply.dns",
                         ROOT + "report.overview",

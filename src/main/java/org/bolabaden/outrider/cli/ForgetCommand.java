@@ -10,7 +10,7 @@ import picocli.CommandLine.Parameters;
         description = "Forgets a name whose container or node is gone, so that no node reports it as down.")
 final class ForgetCommand extends JsonCommand {
 
-    @Parameters(paramLabel = "NAME", description = "A service or a host name")
+    @Parameters(paramLabel = "NAME", description = "A service, a host name or a port")
     private String name = "";
 
     @Override

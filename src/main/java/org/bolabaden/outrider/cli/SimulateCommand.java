@@ -6,13 +6,16 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
+import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.BackendId;
 import org.bolabaden.outrider.config.registry.NodeName;
 import org.bolabaden.outrider.config.registry.Registry;
+import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.ServiceName;
 import org.bolabaden.outrider.health.drain.DrainTarget;
 import org.bolabaden.outrider.health.drain.Drains;
@@ -57,7 +60,7 @@ final class SimulateCommand extends JsonCommand {
         Map<BackendId, Verdict> verdicts = new HashMap<>(known.verdicts());
         dead.forEach(id -> verdicts.put(id, HealthSource.verdict(Verdict.Status.DOWN, "supposed to be down")));
         Plan now = known.plan(configured.settings(), registry, drains);
-        Plan then = HealthSource.plan(configured.settings(), registry, verdicts, drains);
+        Plan then = HealthSource.plan(configured.settings(), withOpenTurns(registry), verdicts, drains);
         if (!json() && !known.fromSidecar()) {
             terminal().remark("no sidecar runs here, so all other backends count as healthy");
         }
@@ -69,10 +72,27 @@ final class SimulateCommand extends JsonCommand {
                         .forEach((name, service) -> print(terminal, service, serving(then, name), serving(now, name))));
     }
 
+    /** The fleet would pass each turn on by the checks that are simulated. */
+    private static Registry withOpenTurns(Registry registry) {
+        Map<ServiceName, Service> all = new LinkedHashMap<>(registry.services());
+        all.replaceAll((_, service) -> service.with(service.copies(), Optional.empty(), service.backends()));
+        return all.equals(registry.services()) ? registry : registry.with(all, "simulated");
+    }
+
+    private static List<BackendId> on(NodeName node, Registry registry) {
+        return registry.backends().stream()
+                .filter(backend -> backend.node().equals(node))
+                .map(Backend::id)
+                .toList();
+    }
+
     private static List<BackendId> find(Registry registry, String text) throws IOException {
         return switch (new TargetParser(registry, Optional.empty()).find(text)) {
-            case TargetParser.Found found -> found.target().among(registry);
-            case TargetParser.Ambiguous both -> new DrainTarget.OfNode(new NodeName(text)).among(registry);
+            case TargetParser.Found found ->
+                found.target() instanceof DrainTarget.OfNode of
+                        ? on(of.node(), registry)
+                        : found.target().among(registry);
+            case TargetParser.Ambiguous both -> on(new NodeName(text), registry);
             case TargetParser.Unknown unknown -> throw new IOException(unknown.message());
         };
     }

@@ -1,43 +1,71 @@
 package org.bolabaden.outrider.plan;
 
+import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.Weight;
+import org.bolabaden.outrider.health.drain.Drain;
 import org.bolabaden.outrider.plan.ServerPlan.Admin;
 import org.bolabaden.outrider.plan.ServerPlan.Caveat;
 import org.bolabaden.outrider.plan.ServerPlan.Role;
 
 /**
- * Gives all requests of a service whose labels say {@code one-at-a-time} to the first backend that can serve. Every
- * node has the backends in the same order, and does not prefer its own. Pure.
+ * Gives all clients of a {@code one-at-a-time} or {@code single} service to the copy that has the fleet's turn. If this node's checks find
+ * that copy down, no other gets them. Pure.
  *
- * <p>A backend loses its turn only when it is down, absent or drained. One that is not checked yet, or is held for
- * flapping, keeps it: these states differ from node to node, and would send visitors to two copies.
+ * <p>Without such a turn, as beside a node of an earlier release, the first backend that can serve gets them. One that is not checked
+ * yet, or is held for flapping, can: these states differ from node to node, and would send visitors to two copies.
  */
 final class OneAtATime {
     private OneAtATime() {}
 
-    /**
-     * Changes the servers' plans so that the first one that can serve gets all requests, if the service's labels say
-     * {@code one-at-a-time}.
-     */
-    static List<ServerPlan> of(Service service, List<ServerPlan> servers) {
-        if (!service.copies().takesTurns() || servers.size() < 2) {
+    /** Changes the servers' plans so that at most one gets clients, if the service's labels say so. */
+    static List<ServerPlan> of(Service service, List<ServerPlan> servers, PlanInput input) {
+        if (!service.copies().takesTurns()) {
             return servers;
         }
-        Optional<ServerPlan> turn = servers.stream()
-                .filter(OneAtATime::canServe)
-                .findFirst()
-                .or(() -> servers.stream()
-                        .filter(server -> server.admin() == Admin.READY)
-                        .findFirst());
-        return turn.map(first -> servers.stream()
-                        .map(server -> server.equals(first) ? serving(server) : waiting(server, first))
-                        .toList())
-                .orElse(servers);
+        Predicate<ServerPlan> able = server ->
+                canServe(server) || (service.turn().isPresent() && isDrainedWithoutForce(service, server, input));
+        Optional<ServerPlan> chosen = servers.stream()
+                .filter(server -> service.turn()
+                        .map(turn -> turn.isAt(server.backend().node()))
+                        .orElse(true))
+                .min(Comparator.comparing((ServerPlan server) -> !able.test(server))
+                        .thenComparing(server -> !able.test(server) && server.admin() != Admin.READY));
+        if (servers.size() == 1
+                && chosen.filter(only -> !service.isExclusive() || only.admin() == Admin.READY)
+                        .isPresent()) {
+            return servers;
+        }
+        Optional<ServerPlan> serving = chosen.filter(server -> able.test(server) || server.admin() == Admin.READY);
+        String why = serving.map(server ->
+                        "stands by while the copy on " + server.backend().node() + " serves")
+                .orElseGet(() -> whyNone(service));
+        return servers.stream()
+                .map(server -> chosen.equals(Optional.of(server))
+                        ? serving.map(OneAtATime::serving).orElse(server)
+                        : waiting(service, server, why))
+                .toList();
+    }
+
+    /** Such a copy serves until its node has passed the turn on, so that a drain refuses no client. */
+    private static boolean isDrainedWithoutForce(Service service, ServerPlan server, PlanInput input) {
+        return server.admin() == Admin.DRAIN
+                && input.drain(service, server.backend()).filter(Drain::forced).isEmpty();
+    }
+
+    private static String whyNone(Service service) {
+        return "gets no clients"
+                + service.turn()
+                        .map(turn -> ": "
+                                + turn.node()
+                                        .map(node -> "the copy on " + node + " has the turn")
+                                        .orElse(turn.whyNone()))
+                        .orElse("");
     }
 
     private static boolean canServe(ServerPlan server) {
@@ -60,20 +88,19 @@ final class OneAtATime {
                 server.admin() == Admin.READY ? server.caveats() : Set.of());
     }
 
-    private static ServerPlan waiting(ServerPlan server, ServerPlan first) {
+    /** Only maintenance ends a server's sessions. Requests by HTTP end by themselves. */
+    private static ServerPlan waiting(Service service, ServerPlan server, String why) {
         Set<Caveat> caveats = EnumSet.of(Caveat.PASSED_OVER);
         caveats.addAll(server.caveats());
+        caveats.remove(Caveat.UNPROVEN);
         boolean ready = server.admin() == Admin.READY;
         return new ServerPlan(
                 server.backend(),
-                server.admin(),
+                service.isExclusive() ? Admin.MAINT : server.admin(),
                 Weight.ZERO,
                 ready ? Role.FALLBACK : server.role(),
                 server.address(),
-                ready && canServe(server)
-                        ? "healthy, stands by while the copy on "
-                                + first.backend().node() + " serves"
-                        : server.reason(),
+                ready && canServe(server) ? "healthy, " + why : server.reason(),
                 caveats);
     }
 }

@@ -38,9 +38,9 @@ record PlannedPool(
         PoolWeights weights = new PoolWeights(input, back, pool.servers());
         List<ServerPlan> servers = service.readsOf()
                 .map(primary -> new ReadPool(primary, input).complete(weights.servers()))
-                .orElseGet(() -> OneAtATime.of(service, weights.servers()));
+                .orElseGet(() -> OneAtATime.of(service, weights.servers(), input));
         return new PlannedPool(
-                new ServicePlan(service, servers, pool.panic(), muted, false),
+                new ServicePlan(service, servers, pool.panic(), muted, service.isExclusive()),
                 weights.again(),
                 weights.latency(),
                 pool.drained(),

@@ -3,10 +3,12 @@ package org.bolabaden.outrider.sidecar;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.Optional;
+import java.util.function.Function;
 import org.bolabaden.outrider.apply.proxyfiles.ProxyFiles;
 import org.bolabaden.outrider.config.distribution.DistributionStage;
 import org.bolabaden.outrider.config.distribution.editions.FleetGuard;
 import org.bolabaden.outrider.config.distribution.editions.Replica;
+import org.bolabaden.outrider.config.registry.BackendId;
 import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.NodeSettings;
 import org.bolabaden.outrider.config.registry.Registry;
@@ -21,6 +23,8 @@ import org.bolabaden.outrider.fleet.routing.RoutingStage;
 import org.bolabaden.outrider.fleet.traefik.TraefikPoller;
 import org.bolabaden.outrider.health.drain.ClockSteps;
 import org.bolabaden.outrider.health.drain.DrainStage;
+import org.bolabaden.outrider.health.verdicts.Verdict;
+import org.bolabaden.outrider.plan.CheckedCopies;
 import org.bolabaden.outrider.support.observe.EventLog;
 
 /**
@@ -43,7 +47,11 @@ record ConfigurationStages(
      * @param read the registry, if the command line has read it already
      */
     static ConfigurationStages of(
-            StageContext context, Launch launch, Optional<LoadedRegistry> read, RoutingStage.Followers followers)
+            StageContext context,
+            Launch launch,
+            Optional<LoadedRegistry> read,
+            Function<BackendId, Optional<Verdict>> verdicts,
+            RoutingStage.Followers followers)
             throws ConfigurationException {
         Path state = context.stateDirectory();
         EventLog events = context.events();
@@ -68,6 +76,7 @@ record ConfigurationStages(
                 peers::facts,
                 () -> PeerContact.of(peers.fleet()),
                 drains::inForce,
+                decided -> CheckedCopies.of(decided, verdicts, drains.inForce(), clock.instant()),
                 files::authoritiesFault,
                 files,
                 state,

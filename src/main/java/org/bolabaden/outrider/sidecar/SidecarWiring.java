@@ -39,6 +39,7 @@ import org.bolabaden.outrider.fleet.traefik.TraefikPoller;
 import org.bolabaden.outrider.health.outliers.OutlierStage;
 import org.bolabaden.outrider.health.sentinel.SentinelConnector;
 import org.bolabaden.outrider.health.verdicts.BackendHealth;
+import org.bolabaden.outrider.health.verdicts.Verdict;
 import org.bolabaden.outrider.health.verdicts.VerdictChange;
 import org.bolabaden.outrider.plan.HealthEventReporter;
 import org.bolabaden.outrider.plan.LatestPlan;
@@ -111,7 +112,11 @@ class SidecarWiring {
 
         StageContext context = new StageContext(settings, clock, events, meters, vertx, readers);
         ConfigurationStages configuration = ConfigurationStages.of(
-                context, launch, read, new RoutingStage.Followers(running::follow, this::publishSoon, this::checkSoon));
+                context,
+                launch,
+                read,
+                this::verdict,
+                new RoutingStage.Followers(running::follow, this::publishSoon, this::checkSoon));
         PlannerThread planner = new PlannerThread(events);
 
         checks = CheckStages.of(context, configuration, this::onVerdict);
@@ -340,6 +345,10 @@ class SidecarWiring {
         stages.peers().publishSoon();
     }
 
+    private Optional<Verdict> verdict(BackendId backend) {
+        return checks.health().of(backend).map(BackendHealth::verdict);
+    }
+
     private void checkSoon(BackendId backend) {
         checks.engine().probeSoon(backend);
     }
@@ -349,6 +358,7 @@ class SidecarWiring {
                 .ifPresent(export -> export.judged(
                         change, stages.health().of(change.backend().id()).flatMap(BackendHealth::last)));
         stages.healthEvents().changed(change);
+        stages.discovery().heard();
         stages.peers().publishSoon();
         stages.planner().replan();
     }

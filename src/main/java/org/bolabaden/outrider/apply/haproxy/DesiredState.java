@@ -140,9 +140,10 @@ record DesiredState(List<Pool> pools) {
             Map<String, List<ServerState>> members) {
 
         Stream<Pool> pools(Plan plan) {
-            // A service without backends is skipped: emptying its pool would turn a slip in the editor into an outage.
+            // A written service without backends is skipped, or a slip in the editor would be an outage.
             return plan.services().values().stream()
-                    .filter(service -> !service.servers().isEmpty())
+                    .filter(service -> !service.servers().isEmpty()
+                            || service.service().turn().isPresent())
                     .flatMap(service -> Stream.ofNullable(
                                     binding.backends().get(service.service().name()))
                             .filter(backend -> !HopNames.isOne(backend))
@@ -160,7 +161,7 @@ record DesiredState(List<Pool> pools) {
             List<ServerRef> leftOver = new ArrayList<>(surplus.getOrDefault(backend, List.of()));
             leftOver.addAll(surplus.getOrDefault(edge, List.of()));
             Map<ServerRef, Found> found = found(service);
-            if (!UserWrittenBackends.is(found.values(), asksMoreThanOurs(service, backend))) {
+            if (servers.isEmpty() || !UserWrittenBackends.is(found.values(), asksMoreThanOurs(service, backend))) {
                 return new Pool(servers, leftOver, service.exclusive(), false);
             }
             ProxyStats whole = actual.backendStats().get(backend);
@@ -250,7 +251,7 @@ record DesiredState(List<Pool> pools) {
             boolean backup = actual.server(ref).isPresent() ? backups.test(ref) : toBackUp;
             boolean waits = plan.admin() == Admin.READY && plan.role() == Role.FALLBACK && !backup;
             Set<Caveat> caveats = new HashSet<>(plan.caveats());
-            if (waits) {
+            if (waits && !caveats.contains(Caveat.PASSED_OVER)) {
                 caveats.add(Caveat.UNPROVEN);
             }
             return new Server(

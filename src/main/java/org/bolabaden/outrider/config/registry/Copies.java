@@ -15,8 +15,10 @@ public enum Copies {
      * Each node with a copy serves its clients from that copy. Nodes without one spread their clients over all copies.
      */
     POOL,
-    /** All nodes send their clients to the same copy. */
+    /** All nodes send their clients to the same copy, and to the next one while that is down. */
     ONE_AT_A_TIME,
+    /** All nodes send their clients to the holder, and no other copy ever stands in. */
+    SINGLE,
     /** Other nodes send no requests to this copy. */
     THIS_NODE_ONLY;
 
@@ -37,8 +39,18 @@ public enum Copies {
         return this != UNSAID;
     }
 
-    /** Returns true if all nodes send their clients to the first copy that can serve. */
+    /** Returns true if all nodes send their clients to the same copy. */
     public boolean takesTurns() {
+        return standsIn() || isSingle();
+    }
+
+    /** Returns true if every copy but the holder is refused. */
+    public boolean isSingle() {
+        return this == SINGLE;
+    }
+
+    /** Returns true if the next copy gets the clients while the first cannot serve. */
+    public boolean standsIn() {
         return this == ONE_AT_A_TIME;
     }
 
@@ -61,12 +73,12 @@ public enum Copies {
         if (word.isEmpty()) {
             return UNSAID;
         }
-        return word.equals(POOL.word()) ? POOL : ONE_AT_A_TIME;
+        return of(word).filter(known -> !known.staysAtHome()).orElse(SINGLE);
     }
 
     /** Parses the value of a label. Returns empty if the value is unknown. */
     public static Optional<Copies> of(String word) {
-        return Stream.of(POOL, ONE_AT_A_TIME, THIS_NODE_ONLY)
+        return Stream.of(POOL, ONE_AT_A_TIME, SINGLE, THIS_NODE_ONLY)
                 .filter(one -> one.word().equalsIgnoreCase(word.strip()))
                 .findFirst();
     }

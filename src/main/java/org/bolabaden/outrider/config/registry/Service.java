@@ -25,6 +25,7 @@ import java.util.stream.Stream;
  * @param route the route of a service that was discovered in container labels; empty if its backends are configured
  * @param site what the proxy does for the service besides forwarding
  * @param copies how the backends share the clients, as far as containers' labels say
+ * @param turn the copy that the fleet has chosen; empty for a pool, and where this node's checks choose
  */
 public record Service(
         ServiceName name,
@@ -42,7 +43,8 @@ public record Service(
         Optional<List<String>> middlewares,
         Optional<DiscoveredRoute> route,
         Site site,
-        Copies copies) {
+        Copies copies,
+        Optional<Turn> turn) {
 
     public Service {
         ownBinds = List.copyOf(ownBinds);
@@ -86,7 +88,8 @@ public record Service(
                 middlewares,
                 route,
                 site,
-                route.map(DiscoveredRoute::copies).orElse(Copies.UNSAID));
+                route.map(DiscoveredRoute::copies).orElse(Copies.UNSAID),
+                Optional.empty());
     }
 
     /** Creates a service for containers on several nodes, with nothing but their addresses. */
@@ -108,7 +111,8 @@ public record Service(
                 Optional.empty(),
                 Optional.empty(),
                 Site.PLAIN,
-                copies);
+                copies,
+                Optional.empty());
     }
 
     /** Creates a service whose traffic is forwarded unchanged. */
@@ -184,7 +188,35 @@ public record Service(
                 middlewares,
                 route,
                 site,
-                copies);
+                copies,
+                turn);
+    }
+
+    /** Returns this service with another choice among its copies. */
+    public Service with(Copies word, Optional<Turn> chosen, List<Backend> inOrder) {
+        return new Service(
+                name,
+                section,
+                aliases,
+                port,
+                balance,
+                cache,
+                primary,
+                dependsOn,
+                maintenance,
+                inOrder,
+                readsOf,
+                ownBinds,
+                middlewares,
+                route,
+                site,
+                word,
+                chosen);
+    }
+
+    /** Returns true if at most one backend may have sessions, so that those of all others are cut. */
+    public boolean isExclusive() {
+        return primary.isPresent() || (section == Section.TCP && copies.takesTurns());
     }
 
     /** Returns the settings of the Redis Sentinels that name the service's primary, if it has any. */

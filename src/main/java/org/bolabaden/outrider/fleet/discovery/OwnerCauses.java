@@ -41,7 +41,7 @@ record OwnerCauses(NodeName self, DiscoveredState state, Instant now) {
                     case CONTESTED, GUARDED -> !state.known().nodes().isDead(claim.node());
                     case NODE_NAME -> own;
                     case NOT_LISTED -> own && !isPassedOver(claim);
-                    case WRITTEN, REPLACED -> false;
+                    case WRITTEN, REPLACED, SECOND_COPY -> false;
                 };
         if (!shown) {
             return Optional.empty();

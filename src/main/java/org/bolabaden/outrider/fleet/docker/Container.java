@@ -102,4 +102,9 @@ public record Container(
                 .replaceFirst(":.*", "")
                 .toLowerCase(Locale.ROOT);
     }
+
+    /** Returns true for a container of {@code docker compose run}, which has the labels of its service and is meant to end. */
+    boolean isOneOff() {
+        return label("com.docker.compose.oneoff").orElse("").equalsIgnoreCase("true");
+    }
 }

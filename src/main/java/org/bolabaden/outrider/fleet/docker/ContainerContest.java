@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.NodeName;
@@ -18,22 +19,23 @@ import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.Section;
 import org.bolabaden.outrider.config.registry.ServiceName;
 import org.bolabaden.outrider.fleet.docker.NodeContainers.NotReached;
+import org.bolabaden.outrider.fleet.holder.Holdings;
 import org.bolabaden.outrider.fleet.ownership.Claim;
 import org.bolabaden.outrider.fleet.ownership.NameOwners;
-import org.bolabaden.outrider.fleet.ownership.NodeStates;
 import org.bolabaden.outrider.fleet.ownership.Ownership;
 import org.bolabaden.outrider.fleet.ownership.Refusal;
 import org.bolabaden.outrider.fleet.ownership.UnaskedPool;
 
 /**
  * Settles conflicts over service names and ports between pools, which are the copies of one container across the nodes.
- * A service of services.yaml wins, then the older pool, so a new container takes nothing from one that serves. The
- * loser of a name gets a longer one, such as {@code PROJECT-NAME}; the loser of a port is not served.
+ * A service of services.yaml wins. A port then goes to its holder, and a name to the pool that has had it, or else to the older
+ * one. The loser of a name gets a longer one, such as {@code PROJECT-NAME}; the loser of a port is not served.
  * {@link NameOwners} decides who gets a host name. Pure.
  */
 public final class ContainerContest {
     private final Registry registry;
     private final Set<String> hosts;
+    private final Holdings holdings;
     private final List<Refusal> lost = new ArrayList<>();
     private final Map<Integer, String> ports = new HashMap<>();
     private final SortedMap<String, ContainerPool> named = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
@@ -42,7 +44,8 @@ public final class ContainerContest {
 
     private final List<TakenPort> takenByServices = new ArrayList<>();
 
-    private ContainerContest(Registry registry, Ownership hostOwners) {
+    private ContainerContest(Registry registry, Ownership hostOwners, Holdings holdings) {
+        this.holdings = holdings;
         this.registry = registry;
         this.hosts = Stream.concat(
                         hostOwners.served().stream().flatMap(List::stream),
@@ -62,20 +65,53 @@ public final class ContainerContest {
      * @param hostOwners the owners of the host names, by both kinds of label
      */
     public static ContainerContest of(
-            Registry registry, Map<NodeName, List<PublishedService>> offers, Ownership hostOwners, NodeStates nodes) {
-        ContainerContest contest = new ContainerContest(registry, hostOwners);
+            Registry registry, Map<NodeName, List<PublishedService>> offers, Ownership hostOwners, Holdings holdings) {
+        ContainerContest contest = new ContainerContest(registry, hostOwners, holdings);
         PublishedHosts owned = PublishedHosts.of(offers, hostOwners);
         contest.lost.addAll(owned.contested());
         contest.refused.addAll(owned.refused());
-        List<ContainerPool> pools = ContainerPool.of(owned.offers());
+        List<ContainerPool> pools = contest.admitted(owned.offers());
         // Name the HTTP services first: their name is their host name, while a TCP service can be renamed in a
         // conflict.
         pools.stream()
-                .flatMap(pool -> pool.holderOfClaims(pools, nodes).stream())
-                .distinct()
-                .sorted(Comparator.comparing(pool -> pool.offer().section() == Section.TCP))
+                .filter(pool -> pools.stream().noneMatch(pool::hasMovedTo))
+                .sorted(Comparator.comparing(
+                                (ContainerPool pool) -> pool.offer().section() == Section.TCP)
+                        .thenComparing(pool -> contest.formerName(pool.offer()).isEmpty()))
                 .forEach(contest::enter);
         return contest;
+    }
+
+    /** Refuses the containers that the holders keep out, and returns the pools of the others. */
+    private List<ContainerPool> admitted(Map<NodeName, List<PublishedService>> offers) {
+        List<ContainerPool> pools = new ArrayList<>(ContainerPool.of(those(offers, Optional::isEmpty)));
+        Map<NodeName, List<PublishedService>> out = those(offers, Optional::isPresent);
+        for (ContainerPool pool : ContainerPool.of(out)) {
+            Holdings.Refused why = pool.members().getFirst().refusal(holdings).orElseThrow();
+            if (!why.secondCopy()) {
+                refuse(pool, why.reason());
+                continue;
+            }
+            list(pool, why.reason());
+            // Without any word of the holder the service stays, so that its port leads nowhere and keeps its name.
+            if (pools.stream().noneMatch(other -> other.offer().isSameAs(pool.offer()))) {
+                pools.add(pool);
+            }
+        }
+        return pools;
+    }
+
+    private Map<NodeName, List<PublishedService>> those(
+            Map<NodeName, List<PublishedService>> offers, Predicate<Optional<Holdings.Refused>> wanted) {
+        Map<NodeName, List<PublishedService>> some = new TreeMap<>(offers);
+        some.replaceAll((node, all) -> all.stream()
+                .filter(offer -> wanted.test(new ContainerPool.Member(node, offer).refusal(holdings)))
+                .toList());
+        return some;
+    }
+
+    boolean admits(ContainerPool.Member member) {
+        return member.refusal(holdings).isEmpty();
     }
 
     /** Returns the claims that lost a host name in a conflict between Traefik's labels and {@code outrider.http}. */
@@ -159,11 +195,19 @@ public final class ContainerContest {
         }
     }
 
-    private Optional<String> freeName(PublishedService offer) {
+    private static Stream<String> possibleNames(PublishedService offer) {
         return Stream.of(
-                        offer.name(),
-                        offer.project().orElse("") + "-" + offer.name(),
-                        offer.name() + "-" + offer.port())
+                offer.name(), offer.project().orElse("") + "-" + offer.name(), offer.name() + "-" + offer.port());
+    }
+
+    private Optional<String> formerName(PublishedService offer) {
+        return holdings.at(offer.place())
+                .map(Holdings.Holding::service)
+                .filter(name -> possibleNames(offer).anyMatch(name::equals));
+    }
+
+    private Optional<String> freeName(PublishedService offer) {
+        return Stream.concat(formerName(offer).stream(), possibleNames(offer))
                 .filter(name -> PublishedService.isName(name)
                         && !named.containsKey(name)
                         && !isWritten(name)
@@ -175,11 +219,13 @@ public final class ContainerContest {
         return registry.services().values().stream().anyMatch(service -> service.isCalled(name));
     }
 
-    private void refuse(ContainerPool pool, String reason) {
-        pool.members()
-                .forEach(member ->
-                        withoutPort.put(member.node() + " " + member.offer().key(), reason));
+    private void list(ContainerPool pool, String reason) {
+        pool.members().forEach(member -> withoutPort.put(member.key(), reason));
         refused.add(new NotReached(pool.description(), "port " + pool.offer().port(), reason));
+    }
+
+    private void refuse(ContainerPool pool, String reason) {
+        list(pool, reason);
         if (pool.runs()) {
             takenByServices.add(
                     new TakenPort.ByService(pool.description(), pool.offer().port(), reason));

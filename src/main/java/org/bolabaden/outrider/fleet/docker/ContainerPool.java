@@ -12,17 +12,27 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.config.registry.Copies;
 import org.bolabaden.outrider.config.registry.NodeName;
-import org.bolabaden.outrider.fleet.ownership.NodeStates;
+import org.bolabaden.outrider.fleet.holder.CopyId;
+import org.bolabaden.outrider.fleet.holder.Holdings;
 
 /**
  * The containers of all nodes that are one service: they have one name, one Compose project and one port. Pure.
  *
- * @param members the containers that run; while none does, those that are gone
+ * @param members the containers that run; while none does, those that are gone, the last to go first on each node
  * @param since when the first of them was seen
  */
 record ContainerPool(List<Member> members, Instant since) {
     /** A container, and its node. */
-    record Member(NodeName node, PublishedService offer) {}
+    record Member(NodeName node, PublishedService offer) {
+        Optional<Holdings.Refused> refusal(Holdings holdings) {
+            return holdings.refusal(offer.place(), new CopyId(node, offer.application()));
+        }
+
+        /** Returns the text that tells it from the containers of all nodes. */
+        String key() {
+            return node + " " + offer.key();
+        }
+    }
 
     /**
      * Groups the containers of all nodes into one pool for each service, the oldest first. Nodes that know the same
@@ -65,6 +75,7 @@ record ContainerPool(List<Member> members, Instant since) {
         group.stream()
                 .filter(member -> !anyRuns || member.offer().gone().isEmpty())
                 .sorted(Comparator.comparing(Member::node)
+                        .thenComparing(member -> member.offer().gone().orElse(Instant.EPOCH), Comparator.reverseOrder())
                         .thenComparing(member -> member.offer().published()))
                 .forEach(member -> distinct.putIfAbsent(
                         member.node() + ":" + member.offer().published(), member));
@@ -104,48 +115,13 @@ record ContainerPool(List<Member> members, Instant since) {
         return members.getFirst().offer();
     }
 
-    /**
-     * Returns the pool that holds this pool's claims now. The older pool wins a conflict over a name or a port, and a
-     * redeployed container must not lose that age. So the result is the pool that replaced this one at the same port,
-     * or this pool if none replaced it. It is empty if the replacement has another port, and competes by its own age.
-     */
-    Optional<ContainerPool> holderOfClaims(List<ContainerPool> pools, NodeStates nodes) {
-        List<ContainerPool> successors = ended(nodes).isEmpty()
-                ? List.of()
-                : pools.stream().filter(other -> isReplacedBy(other, nodes)).toList();
-        return successors.isEmpty()
-                ? Optional.of(this)
-                : successors.stream()
-                        .filter(other -> other.offer().port() == offer().port())
-                        .findFirst();
-    }
-
-    /**
-     * Returns whether these containers are all gone and {@code other} replaces them: it is the same containers at
-     * another port, or containers that appeared at this port afterwards. Those that already wanted the port while these
-     * ran do not count, or clients would reach another database during each restart.
-     */
-    private boolean isReplacedBy(ContainerPool other, NodeStates nodes) {
-        return ended(nodes)
-                .filter(went -> other.ended(nodes).isEmpty()
-                        && (offer().isSameContainerAs(other.offer())
-                                || (offer().port() > 0
-                                        && offer().port() == other.offer().port()
-                                        && !other.since.isBefore(went))))
-                .isPresent();
-    }
-
-    /** Returns when the last of these containers stopped or lost its node; empty while one runs on a living node. */
-    private Optional<Instant> ended(NodeStates nodes) {
-        List<Instant> ends = members.stream()
-                .flatMap(member ->
-                        member
-                                .offer()
-                                .gone()
-                                .or(() -> Optional.ofNullable(nodes.dead().get(member.node())))
-                                .stream())
-                .toList();
-        return ends.size() == members.size() ? ends.stream().max(Instant::compareTo) : Optional.empty();
+    /** Returns true if these containers are gone because the same ones now ask for another port. That service then gets their name. */
+    boolean hasMovedTo(ContainerPool other) {
+        return !runs()
+                && other.runs()
+                && offer().isSameContainerAs(other.offer())
+                && offer().port() != other.offer().port()
+                && other.nodes().containsAll(nodes());
     }
 
     /** Describes the pool for the user: {@code db of the project shop on node1, node2}. */

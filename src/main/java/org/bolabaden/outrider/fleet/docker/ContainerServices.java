@@ -17,6 +17,7 @@ import org.bolabaden.outrider.config.registry.Section;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.ServiceName;
 import org.bolabaden.outrider.config.registry.StatusRanges;
+import org.bolabaden.outrider.config.registry.Turn;
 import org.bolabaden.outrider.config.registry.UpstreamTls;
 import org.bolabaden.outrider.config.registry.Weight;
 import org.bolabaden.outrider.support.names.Endpoint;
@@ -27,14 +28,15 @@ import org.bolabaden.outrider.support.names.Endpoint;
  *
  * @param self this node, as the registry calls it
  * @param ports the ports that are free on this node; HAProxy listens at no other
+ * @param stopping the containers that were told to stop and still run, by their node and {@link PublishedService#key}
  */
-public record ContainerServices(Registry registry, NodeName self, Set<Integer> ports) {
+public record ContainerServices(Registry registry, NodeName self, Set<Integer> ports, Set<String> stopping) {
     /** Returns the registry with the containers' services added; unchanged if there are none. */
     public Registry with(ContainerContest contest) {
         Map<ServiceName, Service> all = new LinkedHashMap<>(registry.services());
         StringBuilder mark = new StringBuilder();
         contest.served().forEach((name, pool) -> {
-            Service service = service(name, pool);
+            Service service = service(name, pool, contest);
             all.put(name, service);
             mark.append(name).append(service.port()).append(service.backends()).append(service.ownBinds());
             if (service.copies().isSaid()) {
@@ -46,9 +48,10 @@ public record ContainerServices(Registry registry, NodeName self, Set<Integer> p
                 : registry.with(all, Integer.toHexString(mark.toString().hashCode()));
     }
 
-    private Service service(ServiceName name, ContainerPool pool) {
+    private Service service(ServiceName name, ContainerPool pool, ContainerContest contest) {
         PublishedService first = pool.offer();
         List<Backend> backends = pool.inOrderOfTurns().stream()
+                .filter(member -> contest.admits(member) && isThere(member, pool))
                 .map(member -> backend(name, member))
                 .toList();
         boolean bound = first.port() == 0 || ports.contains(first.port());
@@ -58,9 +61,24 @@ public record ContainerServices(Registry registry, NodeName self, Set<Integer> p
                 first.port() == 0 ? OptionalInt.empty() : OptionalInt.of(first.port()),
                 backends,
                 pool.copies());
+        if (backends.isEmpty()) {
+            service = service.with(pool.copies(), Optional.of(Turn.none("no container of it runs")), backends);
+        }
         return bound
                 ? service
-                : service.withPortConflicts(backends.stream().map(Backend::id).toList());
+                : service.withPortConflicts(pool.members().stream()
+                        .map(member -> backend(name, member).id())
+                        .toList());
+    }
+
+    /** A container that is gone has no backend, since any other program may listen at its address by now. */
+    private boolean isThere(ContainerPool.Member member, ContainerPool pool) {
+        return pool.runs()
+                || (stopping.contains(member.key())
+                        && pool.members().stream()
+                                .filter(other -> other.node().equals(member.node()))
+                                .limit(1)
+                                .anyMatch(member::equals));
     }
 
     private Backend backend(ServiceName service, ContainerPool.Member member) {
@@ -77,11 +95,11 @@ public record ContainerServices(Registry registry, NodeName self, Set<Integer> p
                 Weight.DEFAULT,
                 Optional.empty(),
                 UpstreamTls.DEFAULT,
-                check(member.offer().section()));
+                check(member.offer().section(), registry.discovery().schedule()));
     }
 
-    private Check check(Section section) {
-        Check.Schedule schedule = registry.discovery().schedule();
+    /** Returns the check of a container at its published port. */
+    public static Check check(Section section, Check.Schedule schedule) {
         return switch (section) {
             case TCP -> new Check.Tcp(schedule);
             case HTTP ->

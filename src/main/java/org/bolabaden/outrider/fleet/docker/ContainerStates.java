@@ -3,23 +3,29 @@ package org.bolabaden.outrider.fleet.docker;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BinaryOperator;
 import java.util.function.Function;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.Section;
+import org.bolabaden.outrider.fleet.holder.ApplicationId;
+import org.bolabaden.outrider.fleet.holder.Place;
 
 /**
  * The states of all containers of this node, the stopped ones included, by what their labels ask for. A name for which no container
  * is found here was removed. Immutable and pure.
  *
  * @param byRequest by the texts of {@link OutriderLabels#requests}
+ * @param ofOneOffs the requests of the one-off containers, which have no state here
  */
-public record ContainerStates(Map<String, ContainerState> byRequest) {
-
-    private static final String ONE_OFF = "com.docker.compose.oneoff";
+public record ContainerStates(Map<String, ContainerState> byRequest, Set<String> ofOneOffs) {
 
     public ContainerStates {
         byRequest = Map.copyOf(byRequest);
+        ofOneOffs = Set.copyOf(ofOneOffs);
     }
 
     /**
@@ -30,21 +36,34 @@ public record ContainerStates(Map<String, ContainerState> byRequest) {
     public static ContainerStates read(JsonNode list, Function<JsonNode, JsonNode> details) {
         Map<String, ContainerState> states = new HashMap<>();
         BinaryOperator<ContainerState> deciding = BinaryOperator.minBy(Comparator.comparing(ContainerState::kind));
+        Set<String> ofOneOffs = new HashSet<>();
         for (JsonNode listed : list) {
             Container container = RunningContainers.container(listed);
-            if (counts(listed, container)) {
+            if (container.isOneOff()) {
+                OutriderLabels.requests(container).forEach(ofOneOffs::add);
+            } else if (!listed.path("State").asText().equals("removing")) {
                 ContainerState state = ContainerState.of(listed, container, details.apply(listed));
                 OutriderLabels.requests(container).forEach(request -> states.merge(request, state, deciding));
             }
         }
-        return new ContainerStates(states);
+        return new ContainerStates(states, ofOneOffs);
     }
 
-    /** A container of {@code docker compose run} has the labels of its service, and is meant to end. */
-    private static boolean counts(JsonNode listed, Container container) {
-        return ContainerState.isRunning(listed)
-                || !(listed.path("State").asText().equals("removing")
-                        || container.label(ONE_OFF).orElse("").equalsIgnoreCase("true"));
+    /** Returns true if only one-off containers give this router that host. */
+    public boolean isOfOneOff(String router, String host) {
+        return ofRouter(router, host).isEmpty()
+                && Stream.of(host, "").anyMatch(one -> ofOneOffs.contains(OutriderLabels.request(router, one)));
+    }
+
+    /** Returns the state of the application's container that asks for the place. */
+    public Optional<ContainerState> of(Place place, ApplicationId application) {
+        if (!place.isByOwnLabel()) {
+            return ofRouter(application.name(), place.host());
+        }
+        return ofRequest(
+                place.isPort()
+                        ? PublishedService.key(Section.TCP, application, place.detail())
+                        : PublishedService.key(Section.HTTP, application, "0"));
     }
 
     /** Returns the state of the container whose labels give this router, such as {@code shop@docker}, that host. */

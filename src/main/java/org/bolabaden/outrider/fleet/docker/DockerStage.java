@@ -53,7 +53,7 @@ public final class DockerStage implements Stage {
     private final Map<String, Instant> leaving = new HashMap<>();
     private final ExitDetails exits = new ExitDetails();
     private List<Container> running = List.of();
-    private ContainerStates states = new ContainerStates(Map.of());
+    private ContainerStates states = new ContainerStates(Map.of(), Set.of());
     private Instant listedAt = Instant.EPOCH;
     private int failures;
 

@@ -59,7 +59,7 @@ final class OutriderLabels {
             if (said.isSaid()) {
                 routersOf(container).forEach(name -> labels.routers.merge(name, said, Copies::stricter));
             }
-            if (!said.staysAtHome()) {
+            if (!said.staysAtHome() && !container.isOneOff()) {
                 container.label(TCP).ifPresent(value -> labels.tcp(container, value));
                 container.label(HTTP).ifPresent(value -> labels.http(container, value));
             }
@@ -85,7 +85,7 @@ final class OutriderLabels {
                                 container.name(),
                                 label,
                                 "Outrider does not understand this label, so no other node serves the container; expected outrider.tcp,"
-                                        + " outrider.http, outrider.enable with true or false, or outrider.copies with pool, one-at-a-time or this-node-only")));
+                                        + " outrider.http, outrider.enable with true or false, or outrider.copies with pool, one-at-a-time, single or this-node-only")));
         return unknown.isEmpty();
     }
 

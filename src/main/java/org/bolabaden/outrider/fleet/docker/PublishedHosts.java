@@ -55,7 +55,7 @@ public record PublishedHosts(Map<NodeName, List<PublishedService>> offers, List<
         return switch (refusal.kind()) {
             case CONTESTED -> refusal.holder().orElseThrow().source() != loser;
             case GUARDED -> loser == Claim.Source.OUTRIDER;
-            case WRITTEN, NOT_LISTED, NODE_NAME, REPLACED -> false;
+            case WRITTEN, NOT_LISTED, NODE_NAME, REPLACED, SECOND_COPY -> false;
         };
     }
 

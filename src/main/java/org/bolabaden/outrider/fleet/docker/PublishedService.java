@@ -6,6 +6,8 @@ import java.util.Locale;
 import java.util.Optional;
 import org.bolabaden.outrider.config.registry.Copies;
 import org.bolabaden.outrider.config.registry.Section;
+import org.bolabaden.outrider.fleet.holder.ApplicationId;
+import org.bolabaden.outrider.fleet.holder.Place;
 import org.bolabaden.outrider.support.names.HostName;
 
 /**
@@ -100,12 +102,16 @@ public record PublishedService(
 
     /** Returns the text that tells this container's service from the others of its node. Copies on other nodes have the same. */
     public String key() {
+        return key(section, application(), String.valueOf(port));
+    }
+
+    static String key(Section section, ApplicationId application, String port) {
         return String.join(
                 " ",
                 "outrider." + section.key(),
-                name.toLowerCase(Locale.ROOT),
-                project.orElse(""),
-                String.valueOf(port));
+                application.name().toLowerCase(Locale.ROOT),
+                application.project().orElse(""),
+                port);
     }
 
     public PublishedService since(Instant when) {
@@ -119,5 +125,14 @@ public record PublishedService(
     PublishedService gone(Instant when) {
         return new PublishedService(
                 section, name, port, published, gone.or(() -> Optional.of(when)), project, since, copies, unknownKeys);
+    }
+
+    /** Returns the port or the host that the container asks for. */
+    public Place place() {
+        return section == Section.HTTP ? Place.site(name) : Place.port(port);
+    }
+
+    public ApplicationId application() {
+        return new ApplicationId(name, project);
     }
 }

@@ -118,4 +118,20 @@ public record GoneLedger(Map<NodeName, List<MissingName>> missing, List<Forgotte
                 .map(one -> one.name().id())
                 .collect(Collectors.toSet());
     }
+
+    /** Returns true if {@code outrider forget} has ended the node's present outage of the name. */
+    public boolean hasForgotten(NodeName node, OfferedName name) {
+        return forgotten.stream()
+                .anyMatch(note ->
+                        !note.over() && note.node().equals(node) && note.id().equals(name.id()));
+    }
+
+    /** Returns the node and the {@link OfferedName#id} of each container that was told to stop, and still runs. */
+    public Set<String> stopping() {
+        return missing.entrySet().stream()
+                .flatMap(node -> node.getValue().stream()
+                        .filter(one -> one.absence() == Absence.STOPPING)
+                        .map(one -> GoneName.copyOf(node.getKey(), one.name().id())))
+                .collect(Collectors.toSet());
+    }
 }

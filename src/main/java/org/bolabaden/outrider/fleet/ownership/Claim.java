@@ -132,7 +132,7 @@ public record Claim(
      * application names may differ.
      */
     boolean isTwinOf(Claim other) {
-        boolean inTurn = copies.takesTurns() && other.copies == copies && isGuarded() == other.isGuarded();
+        boolean inTurn = copies.takesTurns() && other.copies.takesTurns() && isGuarded() == other.isGuarded();
         return hasRuleOf(other) && letsInLike(other) && (application.equals(other.application) || inTurn);
     }
 

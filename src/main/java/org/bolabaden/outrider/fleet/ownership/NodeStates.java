@@ -23,7 +23,7 @@ public record NodeStates(Map<NodeName, Instant> dead, Map<NodeName, NodeName> re
     }
 
     /** Returns the node's present name in services.yaml, which differs from the given one if the node was renamed. */
-    NodeName present(NodeName node) {
+    public NodeName present(NodeName node) {
         return renamed.getOrDefault(node, node);
     }
 }

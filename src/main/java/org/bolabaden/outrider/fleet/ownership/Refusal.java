@@ -24,10 +24,12 @@ public record Refusal(Claim claim, Kind kind, Optional<Claim> holder, String rea
         /** Another application had the host first. */
         CONTESTED,
         /** A TCP router with an address list, or a router with client certificates, had the host first. */
-        GUARDED
+        GUARDED,
+        /** The labels say {@code single}, and another node's container is the holder. */
+        SECOND_COPY
     }
 
-    static Refusal of(Claim claim, Kind kind, String reason) {
+    public static Refusal of(Claim claim, Kind kind, String reason) {
         return new Refusal(claim, kind, Optional.empty(), reason);
     }
 

@@ -17,11 +17,11 @@ public record UnaskedPool(ServiceName service, String name, List<NodeName> nodes
         OF_TRAEFIK(
                 "visitors",
                 "If the copies have data of their own, let their router's middleware set " + Copies.HEADER
-                        + " to one-at-a-time or this-node-only; if not, to pool (docs/discovery.md, \"The same container"
+                        + " to single, one-at-a-time or this-node-only; if not, to pool (docs/discovery.md, \"The same container"
                         + " on several nodes\"). The labels outrider.copies and outrider.enable=false work too, on a node that has discovery.docker."),
         OF_OUTRIDER(
                 "clients",
-                "If the copies have data of their own, as databases do, give them the label outrider.copies=one-at-a-time; if not,"
+                "If the copies have data of their own, as databases do, give them the label outrider.copies=single; if not,"
                         + " outrider.copies=pool. If they are two applications, give their Compose projects different names and ports.");
 
         private final String users;

@@ -14,6 +14,7 @@ import org.bolabaden.outrider.fleet.certificates.CertificateReport;
 import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers;
 import org.bolabaden.outrider.fleet.docker.PublishedService;
 import org.bolabaden.outrider.fleet.gone.GoneReport;
+import org.bolabaden.outrider.fleet.holder.HolderReport;
 import org.bolabaden.outrider.fleet.routing.AgeReport;
 import org.bolabaden.outrider.health.drain.DrainId;
 import org.bolabaden.outrider.health.drain.LocalDrains;
@@ -46,6 +47,7 @@ import org.bolabaden.outrider.support.cause.NameFault;
  * @param gone the names that it has lost, and the forgotten ones that it knows
  * @param addresses the addresses of its machine, by which the peers recognise its DNS records when it is dead
  * @param interfaces the addresses of all its interfaces, against which an edit of its entry is checked; earlier releases tell none
+ * @param holders the holders that it has stored; empty from a release that keeps none
  */
 public record NodeReport(
         NodeName node,
@@ -68,7 +70,8 @@ public record NodeReport(
         List<NameFault> faults,
         GoneReport gone,
         List<String> addresses,
-        Set<String> interfaces) {
+        Set<String> interfaces,
+        Optional<HolderReport> holders) {
     public NodeReport {
         containers = List.copyOf(containers);
         notUp = Map.copyOf(notUp);
@@ -112,7 +115,8 @@ public record NodeReport(
                 List.of(),
                 GoneReport.NONE,
                 List.of(),
-                Set.of());
+                Set.of(),
+                Optional.empty());
     }
 
     /**
@@ -141,6 +145,11 @@ public record NodeReport(
     /** Returns a copy with these faults of names. */
     public NodeReport withFaults(List<NameFault> found) {
         return NodeReportCopy.of(this, copy -> copy.faults = found);
+    }
+
+    /** Returns a copy with these holders. */
+    public NodeReport keeping(HolderReport stored) {
+        return NodeReportCopy.of(this, copy -> copy.holders = Optional.of(stored));
     }
 
     /** Returns a copy with these gone names. */

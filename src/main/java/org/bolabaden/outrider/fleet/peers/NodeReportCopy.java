@@ -12,6 +12,7 @@ import org.bolabaden.outrider.fleet.certificates.CertificateReport;
 import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers;
 import org.bolabaden.outrider.fleet.docker.PublishedService;
 import org.bolabaden.outrider.fleet.gone.GoneReport;
+import org.bolabaden.outrider.fleet.holder.HolderReport;
 import org.bolabaden.outrider.fleet.routing.AgeReport;
 import org.bolabaden.outrider.health.drain.DrainId;
 import org.bolabaden.outrider.health.drain.LocalDrains;
@@ -37,6 +38,7 @@ final class NodeReportCopy {
     GoneReport gone;
     List<String> addresses;
     Set<String> interfaces;
+    Optional<HolderReport> holders;
 
     private NodeReportCopy(NodeReport original) {
         node = original.node();
@@ -55,6 +57,7 @@ final class NodeReportCopy {
         gone = original.gone();
         addresses = original.addresses();
         interfaces = original.interfaces();
+        holders = original.holders();
     }
 
     /** Returns a copy of the report, with the parts that {@code change} assigns. */
@@ -82,6 +85,7 @@ final class NodeReportCopy {
                 copy.faults,
                 copy.gone,
                 copy.addresses,
-                copy.interfaces);
+                copy.interfaces,
+                copy.holders);
     }
 }

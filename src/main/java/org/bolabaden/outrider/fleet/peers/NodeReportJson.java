@@ -28,6 +28,7 @@ import org.bolabaden.outrider.fleet.discovery.offers.OffersJson;
 import org.bolabaden.outrider.fleet.docker.PublishedServicesJson;
 import org.bolabaden.outrider.fleet.gone.GoneReport;
 import org.bolabaden.outrider.fleet.gone.GoneReportJson;
+import org.bolabaden.outrider.fleet.holder.HolderReportJson;
 import org.bolabaden.outrider.fleet.routing.AgeReportJson;
 import org.bolabaden.outrider.health.drain.Drain;
 import org.bolabaden.outrider.health.drain.DrainClock;
@@ -77,7 +78,8 @@ public record NodeReportJson(
         Optional<JsonNode> certificates,
         Optional<GoneReportJson> gone,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> addresses,
-        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> interfaces)
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> interfaces,
+        Optional<HolderReportJson> holders)
         implements JsonRecord {
     // The longest list that a report may have. No healthy fleet comes near it.
     private static final int MOST = 20_000;
@@ -171,7 +173,8 @@ public record NodeReportJson(
                 view.certificates().map(held -> tree(held, CertificateReportJson::write)),
                 view.gone().equals(GoneReport.NONE) ? Optional.empty() : Optional.of(GoneReportJson.of(view.gone())),
                 view.addresses().stream().limit(MOST_ADDRESSES).toList(),
-                view.interfaces().stream().sorted().toList());
+                view.interfaces().stream().sorted().toList(),
+                view.holders().map(HolderReportJson::of));
     }
 
     private static <K, V, E> List<E> sorted(Map<K, V> all, BiFunction<K, V, E> entry) {
@@ -259,7 +262,8 @@ public record NodeReportJson(
                         .limit(MOST_INTERFACES)
                         .filter(HostName::isAddress)
                         .map(KnownNodes::plain)
-                        .collect(Collectors.toSet()));
+                        .collect(Collectors.toSet()),
+                holders.map(HolderReportJson::toReport));
     }
 
     private static String printable(String text) {

@@ -9,12 +9,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.config.registry.NodeName;
 import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers;
 import org.bolabaden.outrider.fleet.docker.PublishedService;
 import org.bolabaden.outrider.fleet.gone.GoneReport;
+import org.bolabaden.outrider.fleet.holder.HeardHolders;
+import org.bolabaden.outrider.fleet.holder.HolderReport;
 import org.bolabaden.outrider.fleet.routing.AgeReport;
 import org.bolabaden.outrider.fleet.routing.PeerFacts;
 import org.bolabaden.outrider.health.drain.Drain;
@@ -248,16 +251,31 @@ public final class Peers implements DrainSource {
         Map<NodeName, GoneReport> gone = new LinkedHashMap<>();
         members.forEach((node, member) -> member.heardView().ifPresent(view -> gone.put(node, view.gone())));
         return new PeerFacts(
-                offers(),
-                containers(),
-                ages,
-                gone,
-                members.values().stream()
-                        .filter(member -> member.failures() > 0
-                                && !member.mistaken()
-                                && member.relay().isEmpty())
-                        .map(Peer::node)
-                        .collect(Collectors.toSet()));
+                        offers(),
+                        containers(),
+                        ages,
+                        gone,
+                        members.values().stream()
+                                .filter(member -> member.failures() > 0
+                                        && !member.mistaken()
+                                        && member.relay().isEmpty())
+                                .map(Peer::node)
+                                .collect(Collectors.toSet()))
+                .with(holders());
+    }
+
+    private HeardHolders holders() {
+        Map<NodeName, Optional<HolderReport>> reports = new LinkedHashMap<>();
+        members.forEach((node, member) -> member.heardView().ifPresent(view -> reports.put(node, view.holders())));
+        return new HeardHolders(
+                reports,
+                those(member -> member.answersDirectly()
+                        || (member.up() && member.relay().isPresent())),
+                those(member -> member.heard().isEmpty() && member.fault().isEmpty()));
+    }
+
+    private Set<NodeName> those(Predicate<Peer> wanted) {
+        return members.values().stream().filter(wanted).map(Peer::node).collect(Collectors.toSet());
     }
 
     /** Returns the published containers of each peer that was heard since this process began. */

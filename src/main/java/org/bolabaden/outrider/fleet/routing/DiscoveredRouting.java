@@ -85,6 +85,12 @@ public final class DiscoveredRouting {
 
     /** Returns the events for what has changed since an earlier decision, or since the state was saved. */
     Stream<Event> events(Optional<DiscoveredRouting> before, RoutingMemory remembered) {
+        return Stream.concat(
+                routeEvents(before, remembered),
+                memory.holders.findings().flatMap(now -> now.eventsSince(remembered.holders.ledger())));
+    }
+
+    private Stream<Event> routeEvents(Optional<DiscoveredRouting> before, RoutingMemory remembered) {
         HostContests contested = before.map(last -> last.labelled.contests()).orElse(HostContests.NONE);
         if (before.filter(last -> last.state.equals(state)
                         && last.labelled.pools().equals(labelled.pools())
@@ -109,6 +115,7 @@ public final class DiscoveredRouting {
         return Stream.of(
                         labelled.contests().causes(now).stream(),
                         state.causes(now),
+                        memory.holders.findings().flatMap(holders -> holders.causes(now)),
                         memory.gone.names().stream().flatMap(gone -> gone.causes(now)),
                         memory.pools.note(served, now).stream(),
                         labelled.taken().stream().map(port -> port.cause(now)),

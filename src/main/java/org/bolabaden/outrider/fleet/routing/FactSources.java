@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
@@ -26,6 +27,7 @@ import org.bolabaden.outrider.fleet.discovery.passthrough.PassThrough;
 import org.bolabaden.outrider.fleet.docker.DockerStage;
 import org.bolabaden.outrider.fleet.docker.NodeContainers;
 import org.bolabaden.outrider.fleet.docker.PublishedService;
+import org.bolabaden.outrider.fleet.holder.CopyState;
 import org.bolabaden.outrider.fleet.traefik.TraefikApi;
 import org.bolabaden.outrider.fleet.traefik.TraefikPoller;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
@@ -127,7 +129,7 @@ final class FactSources implements AutoCloseable {
     }
 
     /** Collects the present facts. It reads a file or two, and waits for no other program. */
-    FleetFacts facts(RoutingMemory memory) {
+    FleetFacts facts(RoutingMemory memory, Map<CopyState.Of, CopyState> checked) {
         Configuration files = inputs.files().get();
         PeerFacts peers = inputs.peers().get();
         Optional<NodeContainers> containers = docker.seen();
@@ -146,7 +148,8 @@ final class FactSources implements AutoCloseable {
                 passing.facts(),
                 inputs.drains().get(),
                 clock.instant(),
-                recovery.isUnderWay());
+                recovery.isUnderWay(),
+                checked);
     }
 
     private Set<Integer> freePorts(

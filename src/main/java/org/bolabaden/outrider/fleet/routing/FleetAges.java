@@ -17,11 +17,12 @@ import org.bolabaden.outrider.fleet.discovery.offers.OfferHistory;
 import org.bolabaden.outrider.fleet.discovery.offers.RememberedAge;
 
 /**
- * Lets the age of a claim survive the loss of its node's state directory, for every kind of label. Immutable and pure.
+ * Lets the age of a claim survive the loss of its node's state directory, where different applications ask for one host name.
+ * Ports and copies have stored holders instead. Immutable and pure.
  *
  * <p>Each node tells its peers the ages of their claims, where age decides who serves. A node that has started without state says so,
  * and takes its ages from their reports. Until it has, they keep the ages that they knew. Like a container that is gone, a node keeps
- * its ages for ten minutes. After that it may be a new machine with an empty database.
+ * its ages for ten minutes. After that it may be a new machine.
  *
  * @param own the ages that this node has got back; empty if it began with its state
  * @param peers the former ages of each peer that has begun without state
@@ -103,7 +104,7 @@ record FleetAges(
     }
 
     /**
-     * Chooses the ages to tell: those of the peers' claims for which another claim competes or stands by. A peer that has just lost its
+     * Chooses the ages to tell: those of the peers' claims for which another claim competes. A peer that has just lost its
      * state is told them also while it reports no such claim yet.
      */
     FleetAges telling(FleetOffers offers, NodeName self, Instant now) {

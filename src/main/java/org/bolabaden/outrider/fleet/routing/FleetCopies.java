@@ -24,6 +24,10 @@ import org.bolabaden.outrider.fleet.docker.PublishedService;
 import org.bolabaden.outrider.fleet.gone.FleetCopy;
 import org.bolabaden.outrider.fleet.gone.GoneDecision;
 import org.bolabaden.outrider.fleet.gone.OfferedName;
+import org.bolabaden.outrider.fleet.holder.ApplicationId;
+import org.bolabaden.outrider.fleet.holder.CopyId;
+import org.bolabaden.outrider.fleet.holder.Holdings;
+import org.bolabaden.outrider.fleet.holder.Place;
 import org.bolabaden.outrider.fleet.ownership.Claim;
 import org.bolabaden.outrider.fleet.ownership.NameOwners;
 import org.bolabaden.outrider.fleet.ownership.Refusal;
@@ -36,12 +40,19 @@ final class FleetCopies {
     private final DiscoveredState state;
     private final HostOwners owners;
     private final LabelledServices labelled;
+    private final Holdings holdings;
     private final Set<String> refused;
     private final Map<String, ServiceName> routes = new HashMap<>();
     private final Map<Integer, Service> ports = new HashMap<>();
     private final Map<SniName, ServiceName> passed = new HashMap<>();
 
-    FleetCopies(DiscoveredState state, HostOwners owners, LabelledServices labelled, List<PassedService> names) {
+    FleetCopies(
+            DiscoveredState state,
+            HostOwners owners,
+            LabelledServices labelled,
+            List<PassedService> names,
+            Holdings holdings) {
+        this.holdings = holdings;
         this.state = state;
         this.owners = owners;
         this.labelled = labelled;
@@ -118,7 +129,11 @@ final class FleetCopies {
     }
 
     private FleetCopy ofPassed(NodeName node, NameClaim claim) {
-        boolean waits = owners.waiting().containsKey(new Outages.Copy(node, claim.name()));
+        boolean waits = owners.waiting().containsKey(new Outages.Copy(node, claim.name()))
+                || holdings.refusal(
+                                Place.passed(claim.name().host(), claim.name().port()),
+                                new CopyId(node, ApplicationId.of(claim.router())))
+                        .isPresent();
         return new FleetCopy(
                 node,
                 OfferedName.of(claim),

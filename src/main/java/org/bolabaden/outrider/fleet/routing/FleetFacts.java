@@ -12,6 +12,7 @@ import org.bolabaden.outrider.fleet.discovery.links.KnownHops;
 import org.bolabaden.outrider.fleet.discovery.links.Links;
 import org.bolabaden.outrider.fleet.discovery.passthrough.PassFacts;
 import org.bolabaden.outrider.fleet.docker.NodeContainers;
+import org.bolabaden.outrider.fleet.holder.CopyState;
 import org.bolabaden.outrider.health.drain.Drains;
 
 /**
@@ -20,6 +21,7 @@ import org.bolabaden.outrider.health.drain.Drains;
  * @param files the configuration in the user's files
  * @param drains the drains in force, from all nodes
  * @param recovering true during a {@link Recovery}
+ * @param checked what this node's checks say of the copies that take turns
  */
 public record FleetFacts(
         Configuration files,
@@ -29,7 +31,8 @@ public record FleetFacts(
         PassFacts passing,
         Drains drains,
         Instant now,
-        boolean recovering) {
+        boolean recovering,
+        Map<CopyState.Of, CopyState> checked) {
 
     /** Creates the facts of a node that has its state, or has never had any. */
     public FleetFacts(
@@ -40,7 +43,7 @@ public record FleetFacts(
             PassFacts passing,
             Drains drains,
             Instant now) {
-        this(files, own, peers, links, passing, drains, now, false);
+        this(files, own, peers, links, passing, drains, now, false, Map.of());
     }
 
     /**

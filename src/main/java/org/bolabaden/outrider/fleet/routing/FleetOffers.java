@@ -3,7 +3,6 @@ package org.bolabaden.outrider.fleet.routing;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -95,15 +94,12 @@ record FleetOffers(
                         .flatMap(node -> node.getValue().stream().flatMap(one -> ages(node.getKey(), one))));
     }
 
-    /** A container with {@code outrider.tcp} competes for its name and for its port, also while it is stopped. */
+    /** A port has a stored holder, so only a host of {@code outrider.http} goes by age, against Traefik's labels. */
     private static Stream<ClaimAge> ages(NodeName node, PublishedService container) {
-        if (container.gone().isPresent() && container.port() == 0) {
-            return Stream.empty();
-        }
-        String turn = container.copies().takesTurns() ? "" : container.key();
-        String name = container.name().toLowerCase(Locale.ROOT);
-        return (container.port() == 0 ? Stream.of(name) : Stream.of(name, "port " + container.port()))
-                .map(wanted -> new ClaimAge(node, container.key(), wanted, turn, container.since()));
+        return container.gone().isPresent() || container.port() > 0
+                ? Stream.empty()
+                : Stream.of(new ClaimAge(
+                        node, container.key(), container.place().host(), container.key(), container.since()));
     }
 
     /** Returns these offers with the ages that the node had before it lost its state. */

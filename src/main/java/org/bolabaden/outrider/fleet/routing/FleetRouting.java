@@ -2,6 +2,7 @@ package org.bolabaden.outrider.fleet.routing;
 
 import java.net.InetAddress;
 import java.time.Instant;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -41,6 +42,7 @@ import org.bolabaden.outrider.fleet.gone.GoneDecision;
 import org.bolabaden.outrider.fleet.gone.GoneLedger;
 import org.bolabaden.outrider.fleet.gone.GoneNames;
 import org.bolabaden.outrider.fleet.gone.MissingName;
+import org.bolabaden.outrider.fleet.holder.Holdings;
 import org.bolabaden.outrider.fleet.ownership.NodeStates;
 import org.bolabaden.outrider.health.drain.Drain;
 import org.bolabaden.outrider.health.drain.DrainTarget;
@@ -54,6 +56,7 @@ import org.bolabaden.outrider.health.drain.DrainTarget;
  *   <li>This node's routers become its offers, as far as its labels share them.
  *   <li>The peers' offers are added, with the ages that a node has lost.
  *   <li>The hop to each node is chosen.
+ *   <li>The stored holders of ports and of copies are brought up to date ({@link HolderStep}).
  *   <li>Claims to host names compete, by Traefik's labels and by {@code outrider.http}.
  *   <li>The winners become services: first those of Outrider's labels, then those of Traefik's.
  *   <li>The names that cannot end their TLS here are passed through.
@@ -90,7 +93,8 @@ public final class FleetRouting {
                 Members.class,
                 List.of(facts.files(), removed),
                 () -> removed ? Members.of(facts.files()).alone() : Members.of(facts.files()));
-        this.kept = memory.gone.kept(members.self());
+        this.kept = new HashSet<>(memory.gone.kept(members.self()));
+        kept.addAll(memory.holders.kept());
     }
 
     /** Decides from the present facts, and from what the last decision has left. */
@@ -131,22 +135,24 @@ public final class FleetRouting {
         HopChoices choices = choices(moves);
 
         GoneLedger ledger = ledger(own, passedAges, offers.all());
-        HostOwners owners = owners(choices, offers.all(), nodes, ledger);
-        LabelledServices labelled = labelled(offers.all(), owners, nodes);
-        DiscoveredState state = state(labelled, moves, choices, owners, own, nodes);
-        PassedRouting passed = passed(ownNames, offers.all(), owners, labelled, choices);
+        HolderStep holders = holders(choices, offers.all(), nodes, ledger);
+        Holdings holdings = holders.holdings();
+        HostOwners owners = owners(choices, offers.all(), nodes, ledger, holdings);
+        LabelledServices labelled = labelled(offers.all(), owners, holdings, ledger);
+        DiscoveredState state = state(labelled, moves, choices, owners, own, new ServiceTurns(holdings, nodes));
+        PassedRouting passed = passed(ownNames, offers.all(), owners, labelled, choices, holdings);
         SharedChallenges challenges = challenges(choices);
 
         List<PassedService> passedServices = passedServices(passed, state);
-        GoneDecision gone = gone(state, owners, labelled, passedServices, ledger);
+        GoneDecision gone = gone(state, owners, labelled, passedServices, ledger, holdings);
         RoutingResults results = new RoutingResults(facts, files, members, steps);
-        OwnReport report = results.report(own, passed, offers.all(), offers.ages(), gone.ledger());
+        OwnReport report = results.report(own, passed, offers.all(), offers.ages(), gone.ledger(), holders.report());
         NewPools.Present served = steps.of(
                 NewPools.Present.class,
                 List.of(state, labelled, gone.ledger()),
                 () -> labelled.beside(state, gone.ledger()));
         NewPools pools = steps.of(NewPools.class, List.of(served), () -> memory.pools.after(served, now));
-        SavedRouting saved = results.saved(offers.all(), report, labelled, pools, gone.ledger());
+        SavedRouting saved = results.saved(holders.ledger(), offers.all(), report, labelled, pools, gone.ledger());
         PlannedRouting planned = new PlannedRouting(
                 results.names(choices, owners, labelled, passed, gone.names()),
                 passedServices,
@@ -166,7 +172,8 @@ public final class FleetRouting {
                 memory.faults.after(results.labelFaults(choices), now),
                 Optional.of(state),
                 steps.kept(),
-                memory.gone.after(gone, members, now));
+                memory.gone.after(gone, members, now),
+                holders);
         DiscoveredRouting details =
                 new DiscoveredRouting(facts, state, labelled, served, passed, challenges, saved, next);
         return new Routing(state.running(), planned, report, Optional.of(details), next);
@@ -240,16 +247,26 @@ public final class FleetRouting {
             HostOwners owners,
             LabelledServices labelled,
             List<PassedService> passed,
-            GoneLedger ledger) {
+            GoneLedger ledger,
+            Holdings holdings) {
         Set<NodeName> unanswered = facts.peers().unanswered();
         GoneNames before = memory.gone.names().orElse(GoneNames.NONE);
         List<Object> inputs = List.of(
-                state, owners, labelled, passed, ledger, facts.drains(), unanswered, before, memory.gone.expired(now));
+                state,
+                owners,
+                labelled,
+                passed,
+                ledger,
+                holdings,
+                facts.drains(),
+                unanswered,
+                before,
+                memory.gone.expired(now));
         return steps.of(
                 GoneDecision.class,
                 inputs,
                 () -> GoneDecision.of(
-                        new FleetCopies(state, owners, labelled, passed)
+                        new FleetCopies(state, owners, labelled, passed, holdings)
                                 .input(files.registry(), facts.drains(), unanswered),
                         ledger,
                         before,
@@ -279,22 +296,42 @@ public final class FleetRouting {
                         lacksCopy ? moves.hops().withoutKey() : moves.hops()));
     }
 
-    private HostOwners owners(HopChoices choices, FleetOffers offers, NodeStates nodes, GoneLedger ledger) {
+    private HolderStep holders(HopChoices choices, FleetOffers offers, NodeStates nodes, GoneLedger ledger) {
+        FleetContenders contenders = new FleetContenders(
+                members.self(),
+                files.registry(),
+                choices.offers(),
+                offers.containers(),
+                nodes,
+                ledger,
+                facts.own().docker().flatMap(NodeContainers::states));
+        return memory.holders.after(
+                facts,
+                members,
+                contenders,
+                memory.state.map(last -> last.files().registry()),
+                steps);
+    }
+
+    private HostOwners owners(
+            HopChoices choices, FleetOffers offers, NodeStates nodes, GoneLedger ledger, Holdings holdings) {
         long forgotten = steps.of(GoneRoutes.class, List.of(choices), () -> GoneRoutes.of(choices.offers()))
                 .forgotten(now);
         return steps.of(
                 HostOwners.class,
-                List.of(files, choices.offers(), offers.containers(), nodes, forgotten, ledger.missing()),
-                () -> HostOwners.of(files.registry(), choices.offers(), offers.containers(), nodes, ledger, now));
+                List.of(files, choices.offers(), offers.containers(), nodes, forgotten, ledger.missing(), holdings),
+                () -> HostOwners.of(
+                        files.registry(), choices.offers(), offers.containers(), nodes, ledger, holdings, now));
     }
 
-    private LabelledServices labelled(FleetOffers offers, HostOwners owners, NodeStates nodes) {
+    private LabelledServices labelled(FleetOffers offers, HostOwners owners, Holdings holdings, GoneLedger ledger) {
         KnownContainers known = KnownContainers.binding(
                 offers.containers(), memory.ports, facts.own().freePorts());
         return steps.of(
                 LabelledServices.class,
-                List.of(files, known, owners, nodes),
-                () -> LabelledServices.of(files, members.self(), known, owners.ownership(), nodes));
+                List.of(files, known, owners, holdings, ledger.missing()),
+                () -> LabelledServices.of(
+                        files, members.self(), known, owners.ownership(), holdings, ledger.stopping()));
     }
 
     private DiscoveredState state(
@@ -303,13 +340,14 @@ public final class FleetRouting {
             HopChoices choices,
             HostOwners owners,
             OwnOffers own,
-            NodeStates nodes) {
+            ServiceTurns turns) {
         SharedServices.Input known = new SharedServices.Input(
-                moves.offers(), own.containers(), choices.known(), facts.own().authorities(), nodes);
-        return steps.of(DiscoveredState.class, List.of(labelled.files(), choices, owners, known), () -> {
+                moves.offers(), own.containers(), choices.known(), facts.own().authorities(), turns.nodes());
+        return steps.of(DiscoveredState.class, List.of(labelled.files(), choices, owners, known, turns), () -> {
             Registry registry = labelled.files().registry();
             SharedRoutes routes = SharedRoutes.of(owners.routes(), owners.ownership(), registry);
-            SharedServices shared = SharedServices.of(files.settings(), registry, known, choices, routes);
+            SharedServices shared = turns.addTo(
+                    SharedServices.of(files.settings(), registry, known, choices, routes), labelled.names());
             return DiscoveredState.of(labelled.files(), known, choices, shared, memory.state, now);
         });
     }
@@ -319,14 +357,16 @@ public final class FleetRouting {
             FleetOffers offers,
             HostOwners owners,
             LabelledServices labelled,
-            HopChoices choices) {
+            HopChoices choices,
+            Holdings holdings) {
         Set<DrainTarget> drained =
                 facts.drains().all().stream().map(Drain::target).collect(Collectors.toSet());
         Outages outages = new Outages(
                 drained,
                 facts.links().dead().keySet(),
                 facts.passing().portTests().silent(),
-                owners.waiting());
+                owners.waiting(),
+                holdings);
         Optional<PassedOffers> dated =
                 Optional.ofNullable(offers.routes().get(members.self())).map(NodeOffers::passed);
         Configuration all = labelled.files();

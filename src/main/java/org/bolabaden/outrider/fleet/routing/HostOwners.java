@@ -17,6 +17,10 @@ import org.bolabaden.outrider.fleet.discovery.services.RouteClaims;
 import org.bolabaden.outrider.fleet.docker.PublishedHosts;
 import org.bolabaden.outrider.fleet.docker.PublishedService;
 import org.bolabaden.outrider.fleet.gone.GoneLedger;
+import org.bolabaden.outrider.fleet.holder.ApplicationId;
+import org.bolabaden.outrider.fleet.holder.CopyId;
+import org.bolabaden.outrider.fleet.holder.Holdings;
+import org.bolabaden.outrider.fleet.holder.Place;
 import org.bolabaden.outrider.fleet.ownership.Claim;
 import org.bolabaden.outrider.fleet.ownership.NameOwners;
 import org.bolabaden.outrider.fleet.ownership.NodeStates;
@@ -43,7 +47,7 @@ public record HostOwners(Map<Claim, OfferedRoute> routes, Ownership ownership, M
             Map<NodeName, List<PublishedService>> containers,
             NodeStates nodes,
             Instant now) {
-        return of(files, offers, containers, nodes, GoneLedger.EMPTY, now);
+        return of(files, offers, containers, nodes, GoneLedger.EMPTY, Holdings.NONE, now);
     }
 
     /** Lets the claims compete, with those of the containers that the ledger knows as stopped. */
@@ -53,6 +57,7 @@ public record HostOwners(Map<Claim, OfferedRoute> routes, Ownership ownership, M
             Map<NodeName, List<PublishedService>> containers,
             NodeStates nodes,
             GoneLedger gone,
+            Holdings holdings,
             Instant now) {
         BiPredicate<NodeName, String> awaited = gone.waitingHosts();
         Map<Claim, OfferedRoute> routes = RouteClaims.of(offers, awaited, now);
@@ -61,11 +66,23 @@ public record HostOwners(Map<Claim, OfferedRoute> routes, Ownership ownership, M
         List<Claim> competing = new ArrayList<>();
         List<Refusal> refused = new ArrayList<>();
         Stream.concat(routes.keySet().stream(), PublishedHosts.claims(containers))
-                .forEach(claim -> guarded.refusal(claim).ifPresentOrElse(refused::add, () -> competing.add(claim)));
+                .forEach(claim -> secondCopy(claim, Optional.ofNullable(routes.get(claim)), holdings, nodes)
+                        .or(() -> guarded.refusal(claim))
+                        .ifPresentOrElse(refused::add, () -> competing.add(claim)));
         Ownership decided = owners.of(competing);
         refused.removeIf(refusal -> !refusal.claim().runs());
         refused.addAll(decided.refused());
         return new HostOwners(routes, new Ownership(decided.served(), refused), guarded.waiting(offers));
+    }
+
+    private static Optional<Refusal> secondCopy(
+            Claim claim, Optional<OfferedRoute> route, Holdings holdings, NodeStates nodes) {
+        Place place =
+                route.isPresent() ? Place.route(claim.host(), claim.requests().rule()) : Place.site(claim.host());
+        CopyId id = new CopyId(
+                nodes.present(claim.node()),
+                ApplicationId.of(route.map(OfferedRoute::router).orElse(claim.host())));
+        return holdings.refusal(place, id).map(why -> Refusal.of(claim, Refusal.Kind.SECOND_COPY, why.reason()));
     }
 
     /** Returns the ages that a node's routes inherit from a guarded owner, by the routes' keys. */

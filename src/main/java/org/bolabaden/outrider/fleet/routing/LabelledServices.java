@@ -19,7 +19,7 @@ import org.bolabaden.outrider.fleet.docker.PublishedService;
 import org.bolabaden.outrider.fleet.docker.TakenPort;
 import org.bolabaden.outrider.fleet.gone.GoneLedger;
 import org.bolabaden.outrider.fleet.gone.OfferedName;
-import org.bolabaden.outrider.fleet.ownership.NodeStates;
+import org.bolabaden.outrider.fleet.holder.Holdings;
 import org.bolabaden.outrider.fleet.ownership.Ownership;
 import org.bolabaden.outrider.fleet.ownership.UnaskedPool;
 
@@ -46,9 +46,14 @@ record LabelledServices(
         List<UnaskedPool> pools) {
 
     static LabelledServices of(
-            Configuration files, NodeName self, KnownContainers known, Ownership ownership, NodeStates nodes) {
-        ContainerContest contest = ContainerContest.of(files.registry(), known.services(), ownership, nodes);
-        Registry all = new ContainerServices(files.registry(), self, known.ports()).with(contest);
+            Configuration files,
+            NodeName self,
+            KnownContainers known,
+            Ownership ownership,
+            Holdings holdings,
+            Set<String> stopping) {
+        ContainerContest contest = ContainerContest.of(files.registry(), known.services(), ownership, holdings);
+        Registry all = new ContainerServices(files.registry(), self, known.ports(), stopping).with(contest);
         return new LabelledServices(
                 all.equals(files.registry()) ? files : new Configuration(files.settings(), all, files.at()),
                 known,

@@ -5,6 +5,7 @@ import java.util.Optional;
 import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers;
 import org.bolabaden.outrider.fleet.docker.PublishedService;
 import org.bolabaden.outrider.fleet.gone.GoneReport;
+import org.bolabaden.outrider.fleet.holder.HolderReport;
 
 /**
  * What this node tells its peers about the names that it has.
@@ -13,12 +14,16 @@ import org.bolabaden.outrider.fleet.gone.GoneReport;
  * @param containers its containers with Outrider's own labels
  */
 public record OwnReport(
-        Optional<NodeOffers> offers, List<PublishedService> containers, AgeReport ages, GoneReport gone) {
+        Optional<NodeOffers> offers,
+        List<PublishedService> containers,
+        AgeReport ages,
+        GoneReport gone,
+        HolderReport holders) {
 
     static final OwnReport NONE = new OwnReport(Optional.empty(), List.of(), AgeReport.NONE);
 
     /** Creates the report of a node that knows of no gone name. */
     public OwnReport(Optional<NodeOffers> offers, List<PublishedService> containers, AgeReport ages) {
-        this(offers, containers, ages, GoneReport.NONE);
+        this(offers, containers, ages, GoneReport.NONE, HolderReport.EMPTY);
     }
 }

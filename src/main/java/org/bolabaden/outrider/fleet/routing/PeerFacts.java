@@ -8,6 +8,7 @@ import org.bolabaden.outrider.config.registry.NodeName;
 import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers;
 import org.bolabaden.outrider.fleet.docker.PublishedService;
 import org.bolabaden.outrider.fleet.gone.GoneReport;
+import org.bolabaden.outrider.fleet.holder.HeardHolders;
 
 /**
  * The last reports of the peers that were heard since this process began.
@@ -19,6 +20,7 @@ import org.bolabaden.outrider.fleet.gone.GoneReport;
  * @param unanswered the peers that have not answered the last request, and that no other node relays
  * @param removed true if the fleet has removed this node, which then serves only its own containers
  * @param formerNodes the addresses of removed nodes whose Traefik may still pass connections here
+ * @param holders what each says about holders
  */
 public record PeerFacts(
         Map<NodeName, Optional<NodeOffers>> offers,
@@ -27,7 +29,8 @@ public record PeerFacts(
         Map<NodeName, GoneReport> gone,
         Set<NodeName> unanswered,
         boolean removed,
-        Set<String> formerNodes) {
+        Set<String> formerNodes,
+        HeardHolders holders) {
 
     /** The facts before any peer has answered. */
     public static final PeerFacts NONE = new PeerFacts(Map.of(), Map.of(), Map.of(), Map.of(), Set.of());
@@ -39,11 +42,16 @@ public record PeerFacts(
             Map<NodeName, AgeReport> ages,
             Map<NodeName, GoneReport> gone,
             Set<NodeName> unanswered) {
-        this(offers, containers, ages, gone, unanswered, false, Set.of());
+        this(offers, containers, ages, gone, unanswered, false, Set.of(), HeardHolders.NONE);
     }
 
     /** Returns these facts with what is known of removals. */
     public PeerFacts within(boolean out, Set<String> former) {
-        return new PeerFacts(offers, containers, ages, gone, unanswered, out, former);
+        return new PeerFacts(offers, containers, ages, gone, unanswered, out, former, holders);
+    }
+
+    /** Returns these facts with what the peers say about holders. */
+    public PeerFacts with(HeardHolders heard) {
+        return new PeerFacts(offers, containers, ages, gone, unanswered, removed, formerNodes, heard);
     }
 }

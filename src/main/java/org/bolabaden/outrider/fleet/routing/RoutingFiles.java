@@ -11,6 +11,7 @@ import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers;
 import org.bolabaden.outrider.fleet.docker.KnownContainers;
 import org.bolabaden.outrider.fleet.gone.GoneFile;
 import org.bolabaden.outrider.fleet.gone.GoneLedger;
+import org.bolabaden.outrider.fleet.holder.HolderLedger;
 import org.bolabaden.outrider.support.files.StateWriter;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
@@ -24,7 +25,9 @@ final class RoutingFiles {
     private final StateWriter owners;
     private final StateWriter gone;
     private final StateWriter labels;
+    private final StateWriter holders;
     private SavedRouting written;
+    private HolderLedger writtenHolders;
 
     /** Reads what an earlier process saved. A file that cannot be read is reported, and counts as empty. */
     RoutingFiles(Path stateDirectory, EventSink events) {
@@ -36,6 +39,9 @@ final class RoutingFiles {
         this.owners =
                 new StateWriter(events, "after a restart, the names of dead nodes would go back to them for a while");
         this.gone = new StateWriter(events, "after a restart, stopped and forgotten names would not be known");
+        this.holders = new StateWriter(
+                events, "after a restart, clients could reach a former holder until another node answers");
+        this.writtenHolders = HoldersFile.read(stateDirectory, events);
         this.labels =
                 new StateWriter(events, "after a restart, Outrider's labels would not be known until Docker answers");
         Map<NodeName, NodeOffers> lastRoutes = readRoutes(stateDirectory, events);
@@ -45,7 +51,8 @@ final class RoutingFiles {
                 readContainers(stateDirectory, events),
                 lastOwners,
                 readGone(stateDirectory, events),
-                LabelsFile.read(stateDirectory, lastOwners.self().map(lastRoutes::get)));
+                LabelsFile.read(stateDirectory, lastOwners.self().map(lastRoutes::get)),
+                writtenHolders);
     }
 
     private static GoneLedger readGone(Path stateDirectory, EventSink events) {
@@ -83,8 +90,17 @@ final class RoutingFiles {
         return written;
     }
 
+    /** Writes the holders alone, if they have changed. */
+    void save(HolderLedger next) {
+        if (!next.equals(writtenHolders) || holders.isBehind()) {
+            holders.write(() -> HoldersFile.write(stateDirectory, next));
+        }
+        writtenHolders = next;
+    }
+
     /** Writes each file that has changed, or whose last write failed. */
     void save(SavedRouting next) {
+        save(next.holders());
         if (!next.labels().equals(written.labels()) || labels.isBehind()) {
             labels.write(() -> LabelsFile.write(stateDirectory, next.labels()));
         }

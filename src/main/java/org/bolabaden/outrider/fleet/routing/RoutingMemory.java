@@ -1,6 +1,7 @@
 package org.bolabaden.outrider.fleet.routing;
 
 import java.time.Instant;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -18,6 +19,7 @@ import org.bolabaden.outrider.fleet.discovery.services.NewPools;
 import org.bolabaden.outrider.fleet.docker.LabelledRouters;
 import org.bolabaden.outrider.fleet.docker.PublishedService;
 import org.bolabaden.outrider.fleet.gone.GoneName;
+import org.bolabaden.outrider.fleet.holder.Place;
 
 /** What one decision leaves to the next. Immutable. */
 public final class RoutingMemory {
@@ -34,6 +36,7 @@ public final class RoutingMemory {
     final Optional<DiscoveredState> state;
     final StepResults.Kept results;
     final GoneMemory gone;
+    final HolderStep holders;
 
     RoutingMemory(
             LabelledRouters labels,
@@ -47,7 +50,8 @@ public final class RoutingMemory {
             LastingFaults faults,
             Optional<DiscoveredState> state,
             StepResults.Kept results,
-            GoneMemory gone) {
+            GoneMemory gone,
+            HolderStep holders) {
         this.labels = labels;
         this.own = own;
         this.passedAges = passedAges;
@@ -60,6 +64,7 @@ public final class RoutingMemory {
         this.state = state;
         this.results = results;
         this.gone = gone;
+        this.holders = holders;
     }
 
     /**
@@ -84,17 +89,45 @@ public final class RoutingMemory {
                 LastingFaults.NONE,
                 Optional.empty(),
                 StepResults.Kept.NONE,
-                GoneMemory.restored(saved.gone()));
+                GoneMemory.restored(saved.gone()),
+                HolderStep.restored(saved, members.self()));
     }
 
     /** Returns this memory without the results that only save time, for a test that they do no more than that. */
     public RoutingMemory withoutResults() {
         return new RoutingMemory(
-                labels, own, passedAges, offers, ages, moves, ports, pools, faults, state, StepResults.Kept.NONE, gone);
+                labels,
+                own,
+                passedAges,
+                offers,
+                ages,
+                moves,
+                ports,
+                pools,
+                faults,
+                state,
+                StepResults.Kept.NONE,
+                gone,
+                holders);
     }
 
-    /** Returns this memory with a note that these names are forgotten. */
-    public RoutingMemory forgetting(List<GoneName> names, Instant now) {
+    /** Returns true if {@code outrider forget} has anything to end for this host, service or port. */
+    boolean canForget(String name) {
+        return !goneNames(name).isEmpty() || !holders.toForget(name).isEmpty();
+    }
+
+    private List<GoneName> goneNames(String name) {
+        return gone.names().map(known -> known.toForget(name)).orElse(List.of());
+    }
+
+    /** Returns this memory after {@code outrider forget}: the name's outage has ended, and its holder has given it up. */
+    public RoutingMemory forgetting(String name, Instant now) {
+        List<GoneName> names = goneNames(name);
+        Set<Place> places = new HashSet<>(holders.toForget(name));
+        names.forEach(one -> places.addAll(holders.toForget(
+                one.name().hasHost()
+                        ? one.name().host()
+                        : String.valueOf(one.name().port()))));
         return new RoutingMemory(
                 labels,
                 own,
@@ -107,6 +140,7 @@ public final class RoutingMemory {
                 faults,
                 state,
                 results,
-                gone.forgetting(names, now));
+                gone.forgetting(names, now),
+                holders.forgetting(places));
     }
 }

@@ -31,6 +31,8 @@ import org.bolabaden.outrider.fleet.docker.DroppedRouters;
 import org.bolabaden.outrider.fleet.docker.NodeContainers;
 import org.bolabaden.outrider.fleet.gone.GoneLedger;
 import org.bolabaden.outrider.fleet.gone.GoneNames;
+import org.bolabaden.outrider.fleet.holder.HolderLedger;
+import org.bolabaden.outrider.fleet.holder.HolderReport;
 import org.bolabaden.outrider.fleet.traefik.OwnFiles;
 import org.bolabaden.outrider.fleet.traefik.UserFile;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
@@ -48,25 +50,37 @@ record RoutingResults(FleetFacts facts, Configuration files, Members members, St
 
     private record LabelFaults(List<NameFault> all) {}
 
-    OwnReport report(OwnOffers own, PassedRouting passed, FleetOffers offers, FleetAges ages, GoneLedger gone) {
+    OwnReport report(
+            OwnOffers own,
+            PassedRouting passed,
+            FleetOffers offers,
+            FleetAges ages,
+            GoneLedger gone,
+            HolderReport holders) {
         AgeReport told = ages.report(facts.now());
         // The peers keep this node's last offers meanwhile. New ones would lack the leases that it has granted.
         Optional<NodeOffers> routes = facts.recovering() ? Optional.empty() : own.offers();
         return steps.of(
                 OwnReport.class,
-                List.of(routes, passed.offers(), offers, ages, told, gone),
+                List.of(routes, passed.offers(), offers, ages, told, gone, holders),
                 () -> new OwnReport(
                         routes.map(said -> ages.restored(said.with(passed.offers()))),
                         offers.containersOf(members.self()),
                         told,
-                        gone.report(members.self())));
+                        gone.report(members.self()),
+                        holders));
     }
 
     SavedRouting saved(
-            FleetOffers offers, OwnReport report, LabelledServices labelled, NewPools pools, GoneLedger gone) {
+            HolderLedger holders,
+            FleetOffers offers,
+            OwnReport report,
+            LabelledServices labelled,
+            NewPools pools,
+            GoneLedger gone) {
         OwnersFile owners =
                 new OwnersFile(Optional.of(members.self()), facts.links().dead(), pools.told());
-        return steps.of(SavedRouting.class, List.of(files, offers, report, labelled, owners, gone), () -> {
+        return steps.of(SavedRouting.class, List.of(holders, files, offers, report, labelled, owners, gone), () -> {
             Map<NodeName, NodeOffers> routes = new TreeMap<>(offers.routes());
             report.offers().ifPresent(own -> routes.put(members.self(), own));
             return new SavedRouting(
@@ -74,7 +88,8 @@ record RoutingResults(FleetFacts facts, Configuration files, Members members, St
                     labelled.known(),
                     owners,
                     gone,
-                    files.registry().discovery().labelled());
+                    files.registry().discovery().labelled(),
+                    holders);
         });
     }
 

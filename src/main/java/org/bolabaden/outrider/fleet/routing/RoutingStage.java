@@ -11,6 +11,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.BackendId;
@@ -31,7 +32,8 @@ import org.bolabaden.outrider.fleet.discovery.passthrough.PassedName;
 import org.bolabaden.outrider.fleet.discovery.services.WatchedBackend;
 import org.bolabaden.outrider.fleet.docker.Container;
 import org.bolabaden.outrider.fleet.docker.NodeContainers.NotReached;
-import org.bolabaden.outrider.fleet.gone.GoneName;
+import org.bolabaden.outrider.fleet.holder.CopyState;
+import org.bolabaden.outrider.fleet.holder.HolderLedger;
 import org.bolabaden.outrider.fleet.traefik.RouterWriter;
 import org.bolabaden.outrider.fleet.traefik.TraefikPoller;
 import org.bolabaden.outrider.health.drain.Drains;
@@ -80,6 +82,7 @@ public final class RoutingStage implements Stage, CauseSource {
      *
      * @param files supplies the configuration of the user's files
      * @param contact supplies which peers answer
+     * @param checked gives the state of a decision's copies; it is not called for the first decision
      * @param authoritiesFault supplies why HAProxy's copy of {@code discovery.ca_file} cannot be written
      * @param routers takes Outrider's own router to Traefik's API
      * @param visitors the event loop that answers public requests
@@ -89,6 +92,7 @@ public final class RoutingStage implements Stage, CauseSource {
             Supplier<PeerFacts> peers,
             Supplier<NodeContact> contact,
             Supplier<Drains> drains,
+            Function<Routing, Map<CopyState.Of, CopyState>> checked,
             Supplier<Optional<String>> authoritiesFault,
             RouterWriter routers,
             Path stateDirectory,
@@ -123,7 +127,7 @@ public final class RoutingStage implements Stage, CauseSource {
                 inputs.files().get(),
                 sources.rendered.mark().orElseGet(NodeMark::random),
                 clock.instant());
-        Routing first = FleetRouting.decide(sources.facts(memory), memory);
+        Routing first = FleetRouting.decide(sources.facts(memory, Map.of()), memory);
         first.discovered().stream()
                 .flatMap(now -> now.events(Optional.empty(), memory))
                 .forEach(events::emit);
@@ -152,7 +156,7 @@ public final class RoutingStage implements Stage, CauseSource {
         sources.ports.release();
     }
 
-    /** Tells this stage that a peer sent a report. Never blocks. */
+    /** Tells this stage that a peer sent a report, or that a verdict has changed. Never blocks. */
     public void heard() {
         worker.wake();
     }
@@ -181,13 +185,13 @@ public final class RoutingStage implements Stage, CauseSource {
     /**
      * Ends the outage of a host or service whose container or node is gone, for the whole fleet. Blocks until that is saved.
      *
-     * @return the copies that were forgotten; empty if none of that name is gone
+     * @return false if nothing of that name is gone
      */
-    public List<GoneName> forget(String name) {
-        List<GoneName> gone;
+    public boolean forget(String name) {
+        boolean gone;
         synchronized (deciding) {
-            gone = routing.planned().gone().toForget(name);
-            decide(routing.memory().forgetting(gone, clock.instant()));
+            gone = routing.memory().canForget(name);
+            decide(routing.memory().forgetting(name, clock.instant()));
         }
         save();
         worker.wake();
@@ -203,19 +207,33 @@ public final class RoutingStage implements Stage, CauseSource {
     private Routing decide(RoutingMemory memory) {
         synchronized (deciding) {
             Routing before = routing;
-            Routing next = FleetRouting.decide(sources.facts(memory), memory);
+            Map<CopyState.Of, CopyState> checked = inputs.checked().apply(before);
+            Routing next = FleetRouting.decide(sources.facts(memory, checked), memory);
             next.discovered().stream().flatMap(DiscoveredRouting::goneEvents).forEach(events::emit);
             if (next.discovered().map(sources::prepare).orElse(false)) {
-                next = FleetRouting.decide(sources.facts(next.memory()), next.memory());
+                next = FleetRouting.decide(sources.facts(next.memory(), checked), next.memory());
                 next.discovered().stream()
                         .flatMap(DiscoveredRouting::goneEvents)
                         .forEach(events::emit);
             }
-            routing = next;
+            publish(next);
             next.discovered().stream()
                     .flatMap(now -> now.events(before.discovered(), before.memory()))
                     .forEach(events::emit);
             return next;
+        }
+    }
+
+    /** A node that has given its turn away must still know that after a crash, so the holders are saved before any peer hears of them. */
+    private void publish(Routing next) {
+        HolderLedger holders = next.memory().holders.ledger();
+        if (holders.equals(routing.memory().holders.ledger())) {
+            routing = next;
+            return;
+        }
+        synchronized (disk) {
+            disk.save(holders);
+            routing = next;
         }
     }
 

@@ -11,6 +11,7 @@ import org.bolabaden.outrider.fleet.discovery.links.Links;
 import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers;
 import org.bolabaden.outrider.fleet.docker.KnownContainers;
 import org.bolabaden.outrider.fleet.gone.GoneLedger;
+import org.bolabaden.outrider.fleet.holder.HolderLedger;
 
 /**
  * The part of a decision that survives a restart, so that a restarted Outrider changes no route and still serves the names of a node
@@ -21,13 +22,15 @@ import org.bolabaden.outrider.fleet.gone.GoneLedger;
  * @param owners this node's name, the dead nodes, and the pools that were reported
  * @param gone the names that the nodes have lost, and those that were forgotten
  * @param labels what this node's labels say about copies of Traefik's routers
+ * @param holders who holds the ports, and the names whose copies are no pool
  */
 public record SavedRouting(
         Map<NodeName, NodeOffers> routes,
         KnownContainers containers,
         OwnersFile owners,
         GoneLedger gone,
-        Map<String, Copies> labels) {
+        Map<String, Copies> labels,
+        HolderLedger holders) {
 
     /** The state of a node that has saved nothing. */
     public static final SavedRouting NONE = new SavedRouting(
@@ -35,7 +38,8 @@ public record SavedRouting(
             KnownContainers.NONE,
             new OwnersFile(Optional.empty(), Map.of(), Map.of()),
             GoneLedger.EMPTY,
-            Map.of());
+            Map.of(),
+            HolderLedger.UNSAVED);
 
     /** Returns the routes with this node's entry under its present name, so that they keep their age when it is renamed. */
     Map<NodeName, NodeOffers> routesFor(NodeName self) {

@@ -34,10 +34,11 @@ public sealed interface DrainTarget {
         };
     }
 
-    /** Returns true if this target includes the given backend of the service. */
+    /** Returns true if this target includes the given backend of the service. A node's drain leaves out what is {@code single}. */
     default boolean covers(Service service, Backend backend) {
         return switch (this) {
-            case OfNode of -> backend.node().equals(of.node);
+            case OfNode of ->
+                backend.node().equals(of.node) && !service.copies().isSingle();
             case OfService of -> isOf(of.service, service);
             case OfBackend of ->
                 backend.id().endpoint().equals(of.backend.endpoint()) && isOf(of.backend.service(), service);

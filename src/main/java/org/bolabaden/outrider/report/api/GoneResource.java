@@ -45,7 +45,7 @@ public class GoneResource {
     @APIResponse(responseCode = "404", description = "No gone container or dead node has that name")
     public void forget(@Context HttpServerRequest request, @PathParam("name") String name) {
         guard.require(request);
-        if (operator.forget(name).isEmpty()) {
+        if (!operator.forget(name)) {
             throw new NotFoundException("'" + PrintableText.line(name, LONGEST_NAME)
                     + "' is no name whose container has stopped or whose node is dead; gone now: "
                     + listed(stages.discovery().routing().planned().gone()));

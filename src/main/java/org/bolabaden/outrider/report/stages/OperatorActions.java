@@ -15,7 +15,6 @@ import org.bolabaden.outrider.config.registry.BackendId;
 import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.ServiceName;
 import org.bolabaden.outrider.fleet.discovery.passthrough.PassedCopies;
-import org.bolabaden.outrider.fleet.gone.GoneName;
 import org.bolabaden.outrider.health.drain.Drain;
 import org.bolabaden.outrider.health.drain.DrainImpact;
 import org.bolabaden.outrider.health.drain.DrainRefusedException;
@@ -176,11 +175,11 @@ public record OperatorActions(Stages stages, Consumer<Boolean> taking) {
     /**
      * Forgets a host or service whose container or node is gone, on all nodes. Blocks as {@link #drain} does.
      *
-     * @return the copies that were forgotten; empty if none of that name is gone
+     * @return false if nothing of that name is gone
      */
-    public List<GoneName> forget(String name) {
-        List<GoneName> gone = stages.discovery().forget(name);
-        if (!gone.isEmpty()) {
+    public boolean forget(String name) {
+        boolean gone = stages.discovery().forget(name);
+        if (gone) {
             awaitNewPlan();
         }
         return gone;

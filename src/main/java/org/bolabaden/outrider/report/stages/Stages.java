@@ -231,6 +231,7 @@ public record Stages(
         return report.offering(own.offers(), own.containers(), deadProxies())
                 .remembering(own.ages())
                 .missing(own.gone())
+                .keeping(own.holders())
                 .at(frontDoor.ownAddresses())
                 .withHealthyRoutes(discovery.healthyRoutes().routes())
                 .withFaults(OwnFaults.of(this))

@@ -72,6 +72,7 @@ public final class EventNames {
             "haproxy_traffic_fault",
             "haproxy_up",
             "haproxy_worker_changed",
+            "holder_changed",
             "hop_lost",
             "hop_proven",
             "internal_fault",
@@ -195,6 +196,7 @@ public final class EventNames {
             "traefik_slow",
             "traefik_slow_ended",
             "traefik_up",
+            "turn_passed",
             "weight_changed");
 
     private EventNames() {}

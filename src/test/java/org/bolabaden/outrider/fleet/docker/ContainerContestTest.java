@@ -22,7 +22,7 @@ class ContainerContestTest {
     private static final ObjectMapper JSON = new ObjectMapper();
 
     private final Map<NodeName, List<PublishedService>> offers = new TreeMap<>();
-    private NodeStates nodes = NodeStates.ALL_ALIVE;
+    private final NodeStates nodes = NodeStates.ALL_ALIVE;
     private Instant now = Instant.parse("2026-01-01T00:00:00Z");
 
     private static String db(String project, String label, int published) {
@@ -47,7 +47,7 @@ class ContainerContestTest {
     }
 
     private List<String> services() {
-        return new ContainerServices(Registry.EMPTY, new NodeName("node3"), Set.of())
+        return new ContainerServices(Registry.EMPTY, new NodeName("node3"), Set.of(), Set.of())
                 .with(Contests.of(Registry.EMPTY, offers, nodes)).services().values().stream()
                         .map(service -> service.port().orElseThrow() + " " + service.backends())
                         .toList();
@@ -61,18 +61,6 @@ class ContainerContestTest {
 
         assertThat(services())
                 .containsExactly("5433 [blog-db/node1:15433, blog-db/node2:15433]", "5432 [db/node1:15432]");
-    }
-
-    @Test
-    void aDeadNodesPortGoesToTheProjectThatIsStartedAfterItsDeathAndToNoEarlierOne() throws IOException {
-        runs("node2", db("shop", "5432", 15432));
-        runs("node1", db("blog", "5432", 15432));
-        nodes = new NodeStates(Map.of(new NodeName("node2"), now.plusSeconds(1)), Map.of());
-        assertThat(services()).containsExactly("5432 [db/node2:15432]");
-
-        runs("node1", db("blog", "5432", 15432), db("shop-rescue", "5432", 15433));
-
-        assertThat(services()).containsExactly("5432 [db/node1:15433]");
     }
 
     @Test
@@ -115,7 +103,7 @@ class ContainerContestTest {
                 .singleElement()
                 .satisfies(pool -> {
                     assertThat(pool.description()).isEqualTo("the copies on node1, node2 share the clients of db");
-                    assertThat(pool.remedy()).contains("outrider.copies=one-at-a-time");
+                    assertThat(pool.remedy()).contains("outrider.copies=single");
                 });
 
         runs(
@@ -132,21 +120,7 @@ class ContainerContestTest {
     }
 
     @Test
-    void aProjectThatRestartsKeepsItsPortFromOneThatWaitsForIt() throws IOException {
-        runs("node2", db("shop", "5432", 15432));
-        runs("node1", db("blog", "5432", 15432));
-
-        runs("node2");
-        assertThat(services()).containsExactly("5432 [db/node2:15432]");
-
-        runs("node2", db("shop", "5432", 25432));
-        assertThat(services()).containsExactly("5432 [db/node2:25432]");
-    }
-
-    @Test
-    void aProjectThatIsRenamedOrChangesItsPortIsServedAtOnce() throws IOException {
-        runs("node1", db("shop", "5432", 15432));
-
+    void aProjectThatChangesItsPortIsServedAtOnce() throws IOException {
         runs("node1", db("store", "5432", 25432));
         assertThat(services()).containsExactly("5432 [db/node1:25432]");
 

@@ -50,7 +50,8 @@ class ContainerServicesTest {
                 tcp: {mail: {port: 25, backends: ["node1:2525"]}}
                 """);
         ConfigurationDirectory files = new ConfigurationDirectory(directory, Map.of());
-        return Contests.served(new ContainerServices(files.registry(files.settings()), ONE, Set.of(6379)), words);
+        return Contests.served(
+                new ContainerServices(files.registry(files.settings()), ONE, Set.of(6379), Set.of()), words);
     }
 
     @Test

@@ -8,6 +8,7 @@ import java.util.stream.Collectors;
 import org.bolabaden.outrider.config.registry.Copies;
 import org.bolabaden.outrider.config.registry.NodeName;
 import org.bolabaden.outrider.config.registry.Registry;
+import org.bolabaden.outrider.fleet.holder.Holdings;
 import org.bolabaden.outrider.fleet.ownership.NodeStates;
 import org.bolabaden.outrider.fleet.routing.HostOwners;
 
@@ -21,7 +22,7 @@ final class Contests {
                 files,
                 offers,
                 HostOwners.of(files, Map.of(), offers, nodes, Instant.EPOCH).ownership(),
-                nodes);
+                Holdings.NONE);
     }
 
     /** Returns the host names, and routers with their provider, that the labels keep to their node. */

@@ -28,6 +28,8 @@ import org.bolabaden.outrider.fleet.docker.NodeContainers;
 import org.bolabaden.outrider.fleet.docker.PublishedService;
 import org.bolabaden.outrider.fleet.docker.SimulatedDocker;
 import org.bolabaden.outrider.fleet.gone.GoneReportJson;
+import org.bolabaden.outrider.fleet.holder.HeardHolders;
+import org.bolabaden.outrider.fleet.holder.HolderReportJson;
 import org.bolabaden.outrider.fleet.traefik.TraefikPoller;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 import org.bolabaden.outrider.health.drain.Drains;
@@ -115,8 +117,8 @@ final class DecidingNode {
         return this;
     }
 
-    DecidingNode forgets(String service, Routing last, Instant now) {
-        memory = memory.forgetting(last.planned().gone().toForget(service), now);
+    DecidingNode forgets(String service, Instant now) {
+        memory = memory.forgetting(service, now);
         return this;
     }
 
@@ -130,7 +132,8 @@ final class DecidingNode {
                         report.offers(),
                         report.containers(),
                         AgeReportJson.read(ages),
-                        GoneReportJson.of(report.gone()).toReport()));
+                        GoneReportJson.of(report.gone()).toReport(),
+                        HolderReportJson.of(report.holders()).toReport()));
         return this;
     }
 
@@ -144,11 +147,15 @@ final class DecidingNode {
                 files,
                 new FleetFacts.OwnNode(traefik, docker, Set.of(5432), "", true, OptionalInt.empty()),
                 new PeerFacts(
-                        part(OwnReport::offers),
-                        part(OwnReport::containers),
-                        part(OwnReport::ages),
-                        part(OwnReport::gone),
-                        dead.keySet()),
+                                part(OwnReport::offers),
+                                part(OwnReport::containers),
+                                part(OwnReport::ages),
+                                part(OwnReport::gone),
+                                dead.keySet())
+                        .with(new HeardHolders(
+                                part(told -> Optional.of(told.holders())),
+                                dead.isEmpty() ? Set.copyOf(heard.keySet()) : Set.of(),
+                                Set.of())),
                 new FleetFacts.LinkFacts(KnownHops.NOTHING, Links.WHOLE, dead),
                 PassFacts.NONE,
                 Drains.NONE,

@@ -387,7 +387,7 @@ class GoneNamesTest {
         runsAndEnds(label, STOPPED);
         seconds(8);
         owner.up = false;
-        other.node.forgets(label.service, other.last, now);
+        other.node.forgets(label.service, now);
         seconds(1);
         other.restart();
         assertThat(other.down()).isEmpty();
@@ -409,7 +409,7 @@ class GoneNamesTest {
     void aNameThatIsForgottenAfterADayLeavesTheProxiesAndDoesNotReturn(Label label) throws Exception {
         runsAndEnds(label, CRASHED);
         after(A_DAY);
-        other.node.forgets(label.service, other.last, now);
+        other.node.forgets(label.service, now);
         after(A_DAY);
 
         for (Host host : List.of(owner, other)) {
@@ -427,7 +427,7 @@ class GoneNamesTest {
         after(A_DAY);
         assertThat(other.down()).containsExactly(label.service);
 
-        other.node.forgets(label.service, other.last, now);
+        other.node.forgets(label.service, now);
         after(Duration.ofDays(40));
         other.restart();
         seconds(1);

@@ -56,10 +56,6 @@ class LostStateTest {
         return new PublishedService(Section.TCP, "db", 5432, 15432, Optional.empty(), Optional.of(project), since);
     }
 
-    private static String serving(Routing decided) {
-        return decided.running().registry().backends().toString();
-    }
-
     @ParameterizedTest
     @CsvSource({"9, true", "11, false"})
     void aNodeKeepsItsAgeUnlessItWasDeadForLongAlsoIfItsFirstAnswerHasNoOffers(int minutesDead, boolean keepsItsAge) {
@@ -110,28 +106,6 @@ class LostStateTest {
     }
 
     @Test
-    void aDatabaseKeepsItsPortOnBothNodesAndSavesItsAge() throws Exception {
-        node2.runs(db("blog", AN_HOUR_AGO))
-                .hears(new OwnReport(Optional.empty(), List.of(db("shop", YESTERDAY)), AgeReport.NONE))
-                .decides(NOW);
-        DecidingNode node1 = new DecidingNode(HERE, directory, NOW);
-        Routing second = node2.hears(node1.decides(NOW).report()).decides(NOW);
-
-        Routing first = node1.runs(db("shop", NOW)).hears(second.report()).decides(NOW.plusSeconds(1));
-
-        assertThat(serving(first)).isEqualTo("[db/node1:15432 (local)]");
-        assertThat(serving(node2.hears(first.report()).decides(NOW.plusSeconds(2))))
-                .isEqualTo("[db/node1:15432]");
-        assertThat(first.discovered()
-                        .orElseThrow()
-                        .saved()
-                        .containers()
-                        .services()
-                        .get(HERE))
-                .containsExactly(db("shop", YESTERDAY));
-    }
-
-    @Test
     void aStoppedOwnerWithAGuardStillCompetesByItsAge() {
         OfferedRoute guarded = Offers.allowing(Offers.route("ledger.example.org"), "10.0.0.0/8");
         OfferedRoute stopped = guarded.since(YESTERDAY).gone(NOW);
@@ -139,22 +113,6 @@ class LostStateTest {
         PublishedService rival = new PublishedService(Section.HTTP, "ledger.example.org", 0, 8080, Optional.empty());
 
         assertThat(node2.runs(rival.since(AN_HOUR_AGO))
-                        .hears(node1)
-                        .decides(NOW)
-                        .report()
-                        .ages()
-                        .remembered())
-                .extracting(RememberedAge::since)
-                .containsExactly(YESTERDAY);
-    }
-
-    @Test
-    void aStoppedDatabaseStillCompetesForItsPortByItsAge() {
-        PublishedService stopped =
-                new PublishedService(Section.TCP, "db", 5432, 15432, Optional.of(NOW), Optional.of("shop"), YESTERDAY);
-        OwnReport node1 = new OwnReport(Optional.empty(), List.of(stopped), AgeReport.NONE);
-
-        assertThat(node2.runs(db("blog", AN_HOUR_AGO))
                         .hears(node1)
                         .decides(NOW)
                         .report()
@@ -178,17 +136,16 @@ class LostStateTest {
         assertThat(decided.report().containers()).containsExactly(db("shop", NOW));
     }
 
-    @ParameterizedTest
-    @CsvSource({"blog, 1", "shop, 0"})
-    void agesAreToldOnlyWhereTheyDecideWhoServes(String ownProject, int told) {
+    @Test
+    void noAgeIsToldForAPort() {
         OwnReport node1 = new OwnReport(Optional.empty(), List.of(db("shop", YESTERDAY)), AgeReport.NONE);
 
-        assertThat(node2.runs(db(ownProject, AN_HOUR_AGO))
+        assertThat(node2.runs(db("blog", AN_HOUR_AGO))
                         .hears(node1)
                         .decides(NOW)
                         .report()
                         .ages()
                         .remembered())
-                .hasSize(told);
+                .isEmpty();
     }
 }

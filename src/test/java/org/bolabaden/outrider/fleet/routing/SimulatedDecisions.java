@@ -1,7 +1,11 @@
 package org.bolabaden.outrider.fleet.routing;
 
 import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
 import org.bolabaden.outrider.fleet.discovery.services.SharedServices;
+import org.bolabaden.outrider.support.cause.Cause;
+import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
 
 /** Gives the simulation the parts of the routing that are not public. */
@@ -21,5 +25,18 @@ public final class SimulatedDecisions {
     /** Returns the routes that have won their hosts, and the claims that have lost. */
     public static SharedServices shared(Routing decided) {
         return decided.discovered().orElseThrow().state().shared();
+    }
+
+    /** Returns the causes that the decision adds to the verdict. */
+    public static List<Cause> findings(Routing decided, Instant now) {
+        return decided.discovered().orElseThrow().causes(now);
+    }
+
+    /** Returns the events for what has changed between two decisions. */
+    public static List<Event> events(Routing before, Routing after) {
+        return after.discovered()
+                .orElseThrow()
+                .events(before.discovered(), before.memory())
+                .toList();
     }
 }

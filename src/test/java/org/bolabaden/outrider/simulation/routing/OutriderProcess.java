@@ -63,7 +63,7 @@ final class OutriderProcess {
                 () -> wakes(sources.testLinks()),
                 this::decide,
                 this::save,
-                () -> outputs.check(last),
+                () -> wakes(outputs.check(last)),
                 () -> outputs.writeSmallFiles(last),
                 outputs::render));
         for (Machine peer : fleet.peersOf(machine)) {
@@ -102,18 +102,24 @@ final class OutriderProcess {
         if (!due) {
             return false;
         }
+        Decision before = last;
         last = decideFrom(last.routing().memory());
         due = false;
         if (saveLeases()) {
             last = decideFrom(last.routing().memory());
             due = saveLeases();
         }
+        if (!last.routing().report().holders().equals(before.routing().report().holders())) {
+            save();
+            due = true;
+        }
+        due |= !outputs.checked(last).equals(last.facts().checked());
         report = reportOf(last.routing().report());
         return true;
     }
 
     private Decision decideFrom(RoutingMemory memory) {
-        FleetFacts facts = sources.facts();
+        FleetFacts facts = sources.facts(last == null ? Map.of() : outputs.checked(last));
         Routing decided = FleetRouting.decide(facts, memory);
         if (fleet.checksKeptResults()) {
             RoutingRules.requireSameRouting(machine, decided, FleetRouting.decide(facts, memory.withoutResults()));
@@ -149,7 +155,8 @@ final class OutriderProcess {
         return new String(
                 NodeReportJson.write(bare.offering(own.offers(), own.containers(), Map.of())
                         .remembering(own.ages())
-                        .missing(own.gone())),
+                        .missing(own.gone())
+                        .keeping(own.holders())),
                 StandardCharsets.UTF_8);
     }
 }

@@ -103,11 +103,11 @@ final class RoutingRules {
     /** Checks that each name is served for which a container asks, once no stopped container can hold it any more. */
     void afterLongRest(List<Instance> running) {
         // A container for one path may have the whole host, so the front page may stay without any.
-        for (Target target : List.of(Target.ADMIN_PAGE, Target.DATABASE)) {
-            if (running.stream().anyMatch(one -> target.isWantedBy(one.image()))
-                    && reached(target, fleet.witness()).isEmpty()) {
-                throw new BrokenRule(RoutingRule.SAME_OWNERS, target + " is not served, though these run: " + running);
-            }
+        // A port stays with its holder for any time.
+        Target target = Target.ADMIN_PAGE;
+        if (running.stream().anyMatch(one -> target.isWantedBy(one.image()))
+                && reached(target, fleet.witness()).isEmpty()) {
+            throw new BrokenRule(RoutingRule.SAME_OWNERS, target + " is not served, though these run: " + running);
         }
     }
 

@@ -15,6 +15,7 @@ import org.bolabaden.outrider.config.registry.DiscoveredRoute;
 import org.bolabaden.outrider.config.registry.NodeSettings;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.Service;
+import org.bolabaden.outrider.fleet.holder.CopyState;
 import org.bolabaden.outrider.fleet.routing.PlannedRouting;
 import org.bolabaden.outrider.fleet.traefik.OwnRouters;
 import org.bolabaden.outrider.fleet.traefik.PassedRouters;
@@ -22,6 +23,7 @@ import org.bolabaden.outrider.fleet.traefik.RouterFile;
 import org.bolabaden.outrider.fleet.traefik.model.Rule;
 import org.bolabaden.outrider.health.drain.Drains;
 import org.bolabaden.outrider.health.verdicts.Verdict;
+import org.bolabaden.outrider.plan.CheckedCopies;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.plan.PlanInput;
 import org.bolabaden.outrider.plan.Planner;
@@ -74,6 +76,14 @@ final class SimulatedOutputs {
         }
         verdicts = next;
         return !next.equals(before);
+    }
+
+    Map<CopyState.Of, CopyState> checked(OutriderProcess.Decision decided) {
+        return CheckedCopies.of(
+                decided.routing(),
+                id -> Optional.ofNullable(verdicts.get(id)),
+                decided.facts().drains(),
+                fleet.now());
     }
 
     private Verdict.Status status(Service service, Backend backend) {

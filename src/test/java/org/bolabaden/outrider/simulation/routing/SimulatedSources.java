@@ -13,6 +13,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.bolabaden.outrider.config.registry.EdgeScheme;
 import org.bolabaden.outrider.config.registry.NodeName;
 import org.bolabaden.outrider.config.registry.NodeSettings;
@@ -27,6 +28,8 @@ import org.bolabaden.outrider.fleet.discovery.passthrough.PassFacts;
 import org.bolabaden.outrider.fleet.docker.NodeContainers;
 import org.bolabaden.outrider.fleet.docker.PublishedService;
 import org.bolabaden.outrider.fleet.docker.SimulatedDocker;
+import org.bolabaden.outrider.fleet.holder.CopyState;
+import org.bolabaden.outrider.fleet.holder.HeardHolders;
 import org.bolabaden.outrider.fleet.peers.NodeReport;
 import org.bolabaden.outrider.fleet.peers.NodeReportJson;
 import org.bolabaden.outrider.fleet.routing.AgeReport;
@@ -68,18 +71,20 @@ final class SimulatedSources {
     private PassedPortTests.Results ports;
     private OptionalLong loaded = OptionalLong.empty();
     private boolean purging;
+    private List<NodeName> answering;
 
     SimulatedSources(Machine machine, SimulatedFleet fleet) {
         this.machine = machine;
         this.fleet = fleet;
         this.begun = fleet.now();
+        this.answering = fleet.peersOf(machine).stream().map(peer -> peer.name).toList();
         this.dead = machine.state.routing.owners().dead();
         this.ports = new PassedPortTests.Results(machine.state.leases.proven(), Set.of());
         this.purging = machine.state.leases.leases().serial() == 0
                 && machine.written.passesTo().isPresent();
     }
 
-    FleetFacts facts() {
+    FleetFacts facts(Map<CopyState.Of, CopyState> checked) {
         readingWasUsed = true;
         return new FleetFacts(
                 machine.files,
@@ -90,7 +95,9 @@ final class SimulatedSources {
                 heard.values().stream()
                         .map(report -> report.drains().drains())
                         .reduce(machine.state.drains, Drains::and),
-                fleet.now());
+                fleet.now(),
+                false,
+                checked);
     }
 
     private PeerFacts peers() {
@@ -101,12 +108,18 @@ final class SimulatedSources {
                 part(NodeReport::gone),
                 Set.of());
         if (!fleet.has(PlantedFault.CHANGES_FACTS_IN_PLACE)) {
-            return now;
+            return now.with(holders());
         }
         reused.offers().putAll(now.offers());
         reused.containers().putAll(now.containers());
         reused.ages().putAll(now.ages());
         return reused;
+    }
+
+    private HeardHolders holders() {
+        Map<Boolean, Set<NodeName>> byHeard =
+                answering.stream().collect(Collectors.partitioningBy(heard::containsKey, Collectors.toSet()));
+        return new HeardHolders(part(NodeReport::holders), byHeard.get(true), byHeard.get(false));
     }
 
     private <T> Map<NodeName, T> part(Function<NodeReport, T> of) {
@@ -209,7 +222,11 @@ final class SimulatedSources {
 
     /** Connects to each peer's Traefik: this finds the dead nodes, and tests the hops and the ports for passed names. */
     boolean testLinks() {
-        List<Object> before = List.of(dead, ports, machine.state.hops);
+        List<Object> before = List.of(answering, dead, ports, machine.state.hops);
+        answering = fleet.peersOf(machine).stream()
+                .filter(peer -> fleet.reaches(machine, peer) && peer.outrider.isPresent())
+                .map(peer -> peer.name)
+                .toList();
         Map<NodeName, Instant> nextDead = new TreeMap<>();
         Set<PassedPortTests.Port> trusting = new HashSet<>(ports.trusting());
         Set<PassedPortTests.Port> silent = new HashSet<>();
@@ -228,6 +245,6 @@ final class SimulatedSources {
         dead = nextDead;
         ports = new PassedPortTests.Results(trusting, silent);
         machine.state.hops = new KnownHops("key", Map.of(), results, "", results.keySet(), Map.of());
-        return !before.equals(List.of(dead, ports, machine.state.hops));
+        return !before.equals(List.of(answering, dead, ports, machine.state.hops));
     }
 }

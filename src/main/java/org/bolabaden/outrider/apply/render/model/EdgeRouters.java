@@ -18,6 +18,7 @@ import org.bolabaden.outrider.config.registry.NodeName;
 import org.bolabaden.outrider.config.registry.NodeSettings;
 import org.bolabaden.outrider.config.registry.RouteVariant;
 import org.bolabaden.outrider.config.registry.Service;
+import org.bolabaden.outrider.config.registry.Turn;
 import org.bolabaden.outrider.fleet.gone.GoneNames;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.plan.ServerPlan;
@@ -138,14 +139,17 @@ final class EdgeRouters {
     private EdgeRouter router(
             ServicePlan plan, DiscoveredRoute route, RouteVariant variant, EdgeEntryPoint entryPoint) {
         List<ServerPlan> others = others(plan, variant);
-        Optional<Forwarding.Listener> listener =
-                variant.hopKind() == RouteVariant.HopKind.HEADERS || hasLostAllCopies(plan)
-                        ? Optional.empty()
-                        : forwarding.listener();
+        Optional<Forwarding.Listener> listener = variant.hopKind() == RouteVariant.HopKind.HEADERS
+                        || hasLostAllCopies(plan)
+                        || (isOutOfTurn(plan) && others.isEmpty())
+                ? Optional.empty()
+                : forwarding.listener();
         List<EdgeRouter.Place> places = listener.map(
                         own -> List.of(new EdgeRouter.Place(written(own.url(), route.http2()), 1, "")))
                 .orElseGet(() -> places(others, route, variant));
-        boolean raised = isPassedOver(plan) && others.stream().anyMatch(EdgeRouters::isUp);
+        boolean raised = isPassedOver(plan)
+                && (others.stream().anyMatch(EdgeRouters::isUp)
+                        || (isOutOfTurn(plan) && plan.service().hasLocal()));
         boolean dead = areDead(others);
         boolean onlyHere = variant.edges().isEmpty() && !hasLostAllCopies(plan);
         RuleForms.OfRoute tls =
@@ -188,7 +192,10 @@ final class EdgeRouters {
         String pool = service.name().value().equals(route.host())
                 ? HopNames.byHost(variant.scheme())
                 : HopNames.ofPool(service.name(), variant.scheme());
-        NodeName first = variant.edges().keySet().iterator().next();
+        NodeName first = service.turn()
+                .flatMap(Turn::node)
+                .filter(variant.edges()::containsKey)
+                .orElseGet(() -> variant.edges().keySet().iterator().next());
         String node = HopNames.ofNode(first, variant.scheme(), route.http2());
         return HopNames.request(listener.key(), dead ? HopNames.whileDead(node) : node, pool);
     }
@@ -219,7 +226,7 @@ final class EdgeRouters {
             return Optional.empty();
         }
         return others.stream()
-                .filter(EdgeRouters::isUp)
+                .filter(server -> isUp(server) || isOutOfTurn(plan))
                 .findFirst()
                 .flatMap(server -> Optional.ofNullable(
                         forwarding.marks().byNode().get(server.backend().node())));
@@ -237,7 +244,21 @@ final class EdgeRouters {
         return plan.servers().stream()
                 .filter(server -> variant.edges().containsKey(server.backend().node()))
                 .filter(server -> !server.caveats().contains(Caveat.FORBIDDEN))
+                .filter(server -> !isOutOfTurn(plan)
+                        || plan.service()
+                                .turn()
+                                .orElseThrow()
+                                .isAt(server.backend().node()))
                 .toList();
+    }
+
+    /** Returns true if the fleet's turn is not with this node, which then passes requests to the copy in turn or to none. */
+    private static boolean isOutOfTurn(ServicePlan plan) {
+        return plan.service()
+                .turn()
+                .filter(turn -> plan.service().backends().stream()
+                        .noneMatch(backend -> backend.local() && turn.isAt(backend.node())))
+                .isPresent();
     }
 
     /**

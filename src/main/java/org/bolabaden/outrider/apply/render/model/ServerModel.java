@@ -60,6 +60,27 @@ public record ServerModel(
         return !HostName.isAddress(serverName);
     }
 
+    /** Stands in a site that has no server, since templates need one. It is disabled, and its port refuses connections at once. */
+    static final ServerModel NONE = new ServerModel(
+            "none",
+            "127.0.0.1",
+            "127.0.0.1",
+            true,
+            false,
+            1,
+            "",
+            false,
+            false,
+            false,
+            false,
+            "maint",
+            0,
+            1,
+            "",
+            false,
+            "",
+            "no container may serve");
+
     static final ServerModel ANY = new ServerModel(
             "any:1", "any", "any", false, false, 1, "any", false, false, true, false, "ready", 1, 1, "", false, "", "");
 

@@ -3,9 +3,11 @@ package org.bolabaden.outrider.apply.render.model;
 import java.net.InetAddress;
 import java.util.List;
 import org.bolabaden.outrider.config.registry.Backend;
+import org.bolabaden.outrider.config.registry.Section;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.plan.ServerPlan;
 import org.bolabaden.outrider.plan.ServerPlan.Caveat;
+import org.bolabaden.outrider.plan.ServicePlan;
 import org.bolabaden.outrider.support.names.HostName;
 
 /** Makes the models of a service's servers and their pools. */
@@ -18,8 +20,15 @@ final class ServerModels {
 
     /** Returns the pools that have servers, in the order in which they are asked. */
     static List<PoolModel> pools(Service service, List<ServerModel> servers) {
-        if (service.primary().isPresent()) {
+        if (service.isExclusive()) {
             return List.of(primary(servers));
+        }
+        if (hasChosenCopy(service)) {
+            List<ServerModel> serving = servers.stream()
+                    .filter(server -> server.up() && server.weight() > 0)
+                    .toList();
+            return List.of(new PoolModel(
+                    "primary", !serving.isEmpty(), serving.isEmpty() ? List.of(ServerModel.NONE) : serving));
         }
         if (service.site().sticky()) {
             return List.of(pool(PoolModel.ALL, servers));
@@ -32,6 +41,24 @@ final class ServerModels {
             return List.of(local.servers().isEmpty() ? peers : local);
         }
         return local.up() || !peers.up() ? List.of(local, peers) : List.of(peers, local);
+    }
+
+    /** Returns true for a site whose proxy must not fall back on another copy by its own checks. */
+    static boolean hasChosenCopy(Service service) {
+        return service.copies().takesTurns()
+                && service.turn()
+                        .map(turn -> service.backends().size() > 1
+                                || service.backends().stream().noneMatch(backend -> turn.isAt(backend.node())))
+                        .orElse(false);
+    }
+
+    /** Returns the models of a service's servers. */
+    static List<ServerModel> servers(ServicePlan plan, boolean localFirst) {
+        return plan.servers().isEmpty() && plan.service().section() == Section.HTTP
+                ? List.of(ServerModel.NONE)
+                : plan.servers().stream()
+                        .map(server -> server(server, localFirst))
+                        .toList();
     }
 
     /** Returns the pool of the primary. It may be empty, because a server that is not ready must get no traffic. */

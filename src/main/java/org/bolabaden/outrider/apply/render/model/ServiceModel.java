@@ -79,7 +79,9 @@ public record ServiceModel(
     }
 
     private List<ServerModel> held() {
-        return servers.stream().filter(ServerModel::held).toList();
+        return first.name().equals("primary")
+                ? List.of()
+                : servers.stream().filter(ServerModel::held).toList();
     }
 
     /**

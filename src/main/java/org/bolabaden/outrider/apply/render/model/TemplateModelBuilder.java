@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import org.bolabaden.outrider.config.registry.Check;
+import org.bolabaden.outrider.config.registry.DiscoveryRules;
 import org.bolabaden.outrider.config.registry.HostPattern;
 import org.bolabaden.outrider.config.registry.NodeSettings;
 import org.bolabaden.outrider.config.registry.NodeSettings.Template;
@@ -20,6 +21,7 @@ import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.ServiceName;
 import org.bolabaden.outrider.config.registry.Site;
 import org.bolabaden.outrider.config.registry.StatusRanges;
+import org.bolabaden.outrider.fleet.docker.ContainerServices;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.plan.ServerPlan.Caveat;
 import org.bolabaden.outrider.plan.ServicePlan;
@@ -211,16 +213,14 @@ public final class TemplateModelBuilder {
     }
 
     private static boolean isLocalFirst(Service service) {
-        return service.hasLocal() && service.primary().isEmpty();
+        return service.hasLocal() && !service.isExclusive() && !ServerModels.hasChosenCopy(service);
     }
 
     private static ServiceModel service(ServicePlan plan, String directHost, SiteModel site, RoutersModel routers) {
         Service service = plan.service();
-        boolean primary = service.primary().isPresent();
+        boolean primary = service.isExclusive();
         boolean localFirst = isLocalFirst(service);
-        List<ServerModel> servers = plan.servers().stream()
-                .map(server -> ServerModels.server(server, localFirst))
-                .toList();
+        List<ServerModel> servers = ServerModels.servers(plan, localFirst);
         List<PoolModel> pools = ServerModels.pools(service, servers).stream()
                 .map(pool -> plan.countedApart() ? pool.countedApart() : pool)
                 .toList();
@@ -285,7 +285,9 @@ public final class TemplateModelBuilder {
 
     private static CheckModel check(ServicePlan plan) {
         Service service = plan.service();
-        Check check = service.backends().getFirst().check();
+        Check check = service.backends().isEmpty()
+                ? ContainerServices.check(service.section(), DiscoveryRules.ALL.schedule())
+                : service.backends().getFirst().check();
         long interval = check.schedule().interval().toMillis();
         long timeout = check.schedule().timeout().toMillis();
         CheckModel connection = new CheckModel("tcp", "", "", "", "", "", false, interval, timeout);

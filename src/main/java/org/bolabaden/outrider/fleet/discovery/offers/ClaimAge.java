@@ -15,7 +15,7 @@ import org.bolabaden.outrider.fleet.ownership.Claim;
  * nodes remember this for the node.
  *
  * @param claim identifies the claim among those of the node
- * @param wanted the host name, service name or port that it competes for
+ * @param wanted the host name that it competes for
  * @param turn the claims to one name with the same turn are a pool, in which age decides nothing; empty for a claim that pools with none
  */
 public record ClaimAge(NodeName node, String claim, String wanted, String turn, Instant since) {
@@ -41,7 +41,7 @@ public record ClaimAge(NodeName node, String claim, String wanted, String turn, 
     }
 
     private static String turn(OfferedRoute route) {
-        return route.copies().takesTurns() ? "" : route.application() + route.protection();
+        return route.application() + route.protection();
     }
 
     private static String key(SniName name) {

@@ -60,7 +60,7 @@ record CopiesLabels(Map<String, Copies> said, Map<String, String> kept) {
         Optional<Copies> copies = Copies.of(setting);
         String label = "the router " + router.shortName() + " sets " + Copies.HEADER;
         if (copies.isEmpty()) {
-            keep(router, label + " to an unknown word, expected pool, one-at-a-time or this-node-only");
+            keep(router, label + " to an unknown word, expected pool, one-at-a-time, single or this-node-only");
         } else if (copies.get().staysAtHome()) {
             keep(router, label + ": " + Copies.THIS_NODE_ONLY.word());
         } else {

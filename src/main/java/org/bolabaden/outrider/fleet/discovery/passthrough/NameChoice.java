@@ -4,6 +4,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Copies;
+import org.bolabaden.outrider.config.registry.Turn;
+import org.bolabaden.outrider.fleet.holder.Place;
 
 /**
  * Decides what this node does with the connections for one name. Pure.
@@ -36,12 +38,39 @@ record NameChoice(SniName name, Optional<NameClaim> own, List<Claimant> others, 
      * certificates is always served by its local container.
      */
     boolean isServedHere() {
+        if (turn().isPresent()) {
+            return own.isPresent() && !isKeptOut();
+        }
         return !isStandingBy()
                 && own.filter(claim ->
                                 !(claim.standing() == NameClaim.Standing.DOWN || fleet.isRefused(fleet.self(), name))
                                         || claim.kind() == NameClaim.Kind.CLIENT_CERTIFICATE
                                         || others.stream().noneMatch(other -> other.is(NameClaim.Standing.SERVING)))
                         .isPresent();
+    }
+
+    /** Returns the fleet's choice among the copies. It does not count while a {@code one-at-a-time} copy in turn has no router, or is no twin. */
+    private Optional<Turn> turn() {
+        return fleet.outages()
+                .holdings()
+                .at(Place.passed(name.host(), name.port()))
+                .filter(_ -> own.map(NameClaim::isShared).orElse(true))
+                .flatMap(holding -> holding.turn()
+                        .filter(turn -> holding.copies().isSingle()
+                                || turn.node().isEmpty()
+                                || (copies().takesTurns()
+                                        && ((own.isPresent() && turn.isAt(fleet.self()))
+                                                || shared().anyMatch(other -> turn.isAt(other.node()))))));
+    }
+
+    /** Returns true if this node's TCP router must get no connection, even if no other copy can be reached. */
+    boolean isKeptOut() {
+        return own.filter(claim -> claim.kind() == NameClaim.Kind.TCP).isPresent()
+                && turn().filter(turn -> !turn.isAt(fleet.self())).isPresent();
+    }
+
+    private List<Claimant> inTurn(Turn turn) {
+        return shared().filter(other -> turn.isAt(other.node())).toList();
     }
 
     /** Returns the strictest setting for copies that any claimant has. */
@@ -54,6 +83,9 @@ record NameChoice(SniName name, Optional<NameClaim> own, List<Claimant> others, 
     List<Claimant> earlierInTurn() {
         if (own.filter(NameClaim::isShared).isEmpty() || !copies().takesTurns()) {
             return List.of();
+        }
+        if (turn().isPresent()) {
+            return inTurn(turn().orElseThrow());
         }
         return shared().filter(other ->
                         other.is(NameClaim.Standing.SERVING) && !fleet.outages().isUnreachable(other))
@@ -113,6 +145,9 @@ record NameChoice(SniName name, Optional<NameClaim> own, List<Claimant> others, 
         if (isServedHere() || whyNotPassed().isPresent()) {
             return List.of();
         }
+        if (turn().isPresent()) {
+            return inTurn(turn().orElseThrow());
+        }
         if (isStandingBy()) {
             return earlierInTurn();
         }
@@ -126,7 +161,12 @@ record NameChoice(SniName name, Optional<NameClaim> own, List<Claimant> others, 
      * reachable and agrees.
      */
     Optional<String> whyNotPassed() {
-        return whyNoRouter().or(() -> entryPoint().flatMap(this::refusal));
+        return whyNoRouter()
+                .or(() -> entryPoint().flatMap(this::refusal))
+                .or(() -> turn().filter(turn -> inTurn(turn).isEmpty())
+                        .map(turn -> turn.node()
+                                .map(node -> "its holder on " + node + " does not serve it now")
+                                .orElse(turn.whyNone())));
     }
 
     private Optional<String> refusal(PassEntryPoint at) {

@@ -60,7 +60,10 @@ record NameRouting(NameChoice choice, Leases leases, Set<NodeName> granted, Pass
                         .map(claim -> router(at, claim, at.standingIn(host, rank(claim))))
                         .or(() -> choice.own()
                                 .filter(NameClaim::isShared)
-                                .map(claim -> router(at, claim, at.belowOwn(host)))));
+                                .map(claim -> router(
+                                        at,
+                                        claim,
+                                        choice.isKeptOut() ? at.standingIn(host, rank(claim)) : at.belowOwn(host)))));
     }
 
     private PassedRouters.Tcp router(PassEntryPoint at, NameClaim claim, int priority) {
@@ -121,6 +124,11 @@ record NameRouting(NameChoice choice, Leases leases, Set<NodeName> granted, Pass
                         choice.own().map(any -> self).stream(),
                         choice.others().stream().map(Claimant::node))
                 .toList();
+        if (foreign().isEmpty() && choice.isKeptOut()) {
+            return choice.own()
+                    .map(claim -> new PassedName(
+                            claim.name(), claim.kind(), claim.rule(), nodes, Optional.empty(), whyNoTarget()));
+        }
         if (foreign().isEmpty()) {
             return choice.own()
                     .filter(claim -> claim.isShared() || !choice.others().isEmpty())
@@ -134,10 +142,11 @@ record NameRouting(NameChoice choice, Leases leases, Set<NodeName> granted, Pass
                         owner.claim().rule(),
                         nodes,
                         target().map(Claimant::node),
-                        target().isPresent()
-                                ? ""
-                                : choice.whyNotPassed()
-                                        .orElseGet(() -> lacking(choice.wanted().getFirst()))));
+                        target().isPresent() ? "" : whyNoTarget()));
+    }
+
+    private String whyNoTarget() {
+        return choice.whyNotPassed().orElseGet(() -> lacking(choice.wanted().getFirst()));
     }
 
     /** Returns the state of each copy; empty if the name stays at home, or this node is not set up to pass it on. */
@@ -148,14 +157,15 @@ record NameRouting(NameChoice choice, Leases leases, Set<NodeName> granted, Pass
         }
         Optional<NodeName> chosen = target().map(Claimant::node);
         List<PassedCopies.Copy> all = Stream.concat(
-                        own.map(claim -> ownCopy(claim, chosen.isEmpty())).stream(),
+                        own.map(claim -> ownCopy(claim, chosen.isEmpty() && !choice.isKeptOut())).stream(),
                         choice.others().stream()
                                 .filter(other -> other.claim().isShared())
                                 .map(other -> copy(other, chosen)))
                 .toList();
-        Optional<String> outOfTurn = chosen.isPresent()
-                ? Optional.empty()
-                : choice.earlierInTurn().stream().findFirst().map(this::whyOutOfTurn);
+        Optional<String> outOfTurn =
+                chosen.isPresent() || (choice.isKeptOut() && choice.entryPoint().isPresent())
+                        ? Optional.empty()
+                        : choice.earlierInTurn().stream().findFirst().map(this::whyOutOfTurn);
         return all.isEmpty()
                 ? Optional.empty()
                 : Optional.of(new PassedCopies(choice.name(), choice.copies(), all, outOfTurn));

@@ -7,6 +7,8 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.BackendId;
 import org.bolabaden.outrider.config.registry.NodeName;
 import org.bolabaden.outrider.fleet.discovery.links.PassedPortTests;
+import org.bolabaden.outrider.fleet.holder.Holdings;
+import org.bolabaden.outrider.fleet.holder.Place;
 import org.bolabaden.outrider.health.drain.DrainTarget;
 import org.bolabaden.outrider.support.names.Endpoint;
 
@@ -19,10 +21,14 @@ import org.bolabaden.outrider.support.names.Endpoint;
  * @param waiting the open copies that wait for a stopped owner with a guard, each with that owner's node
  */
 public record Outages(
-        Set<DrainTarget> drained, Set<NodeName> dead, Set<PassedPortTests.Port> silent, Map<Copy, NodeName> waiting) {
+        Set<DrainTarget> drained,
+        Set<NodeName> dead,
+        Set<PassedPortTests.Port> silent,
+        Map<Copy, NodeName> waiting,
+        Holdings holdings) {
 
     /** The state in which nothing is out. */
-    public static final Outages NONE = new Outages(Set.of(), Set.of(), Set.of(), Map.of());
+    public static final Outages NONE = new Outages(Set.of(), Set.of(), Set.of(), Map.of(), Holdings.NONE);
 
     /** One node's container for a passed name. */
     public record Copy(NodeName node, SniName name) {}
@@ -45,7 +51,10 @@ public record Outages(
 
     boolean isDrained(NodeName node, SniName name) {
         return !drained.isEmpty()
-                && (drained.contains(new DrainTarget.OfNode(node))
+                && ((drained.contains(new DrainTarget.OfNode(node))
+                                && holdings.at(Place.passed(name.host(), name.port()))
+                                        .filter(held -> held.copies().isSingle())
+                                        .isEmpty())
                         || name.serviceNames().stream()
                                 .flatMap(service -> Stream.of(
                                         new DrainTarget.OfService(service),

@@ -1,10 +1,12 @@
 package org.bolabaden.outrider.fleet.discovery.services;
 
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Forwarding;
 import org.bolabaden.outrider.config.registry.NodeName;
+import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.fleet.discovery.offers.LocalOnlyRouter;
 import org.bolabaden.outrider.fleet.discovery.offers.OfferedRoute;
 import org.bolabaden.outrider.fleet.ownership.Claim;
@@ -32,7 +34,7 @@ public record RefusedClaims(NodeName self, List<SharedRoute> routes, List<Refusa
         refused.stream()
                 .filter(refusal -> !refusal.claim().node().equals(self))
                 .filter(refusal -> switch (refusal.kind()) {
-                    case REPLACED, NODE_NAME, GUARDED -> true;
+                    case REPLACED, NODE_NAME, GUARDED, SECOND_COPY -> true;
                     case NOT_LISTED -> !wouldBeOpened(refusal.claim());
                     case WRITTEN, CONTESTED -> false;
                 })
@@ -40,6 +42,24 @@ public record RefusedClaims(NodeName self, List<SharedRoute> routes, List<Refusa
                 .forEach(claim -> hosts.computeIfPresent(
                         claim.host(),
                         (_, host) -> host.without(claim.node(), claim.requests().rule())));
+    }
+
+    /** Returns routers that refuse the visitors of this node's second copies, where no route leads them to the holder. */
+    Stream<Forwarding.Closed> secondCopies(Collection<Service> served) {
+        return refused.stream()
+                .filter(refusal -> refusal.kind() == Refusal.Kind.SECOND_COPY
+                        && refusal.claim().node().equals(self))
+                .flatMap(refusal -> closed(refusal.claim()))
+                .filter(own -> served.stream()
+                        .flatMap(service -> service.route().stream())
+                        .filter(route -> route.rule().equals(own.rule()))
+                        .flatMap(route -> route.variants().stream())
+                        .noneMatch(variant -> variant.scheme() == own.scheme() && variant.priority() > own.priority()))
+                .map(own -> new Forwarding.Closed(
+                        own.host(),
+                        own.rule(),
+                        own.scheme(),
+                        Math.clamp(own.priority() + 1L, Integer.MIN_VALUE, Integer.MAX_VALUE)));
     }
 
     private boolean wouldBeOpened(Claim claim) {

@@ -17,7 +17,7 @@ import org.bolabaden.outrider.fleet.discovery.offers.OfferedRoute;
  * @param owners the nodes that have the route, each with its offer; if none has it, those that had it last. With
  *     {@code one-at-a-time} they are in failover order
  * @param apart the nodes that have another application under the same name, each with its offer
- * @param listed the nodes that services.yaml gives the host to; empty if it names none
+ * @param listed the nodes that services.yaml gives the host to, or the node of a single holder that has a second copy; else empty
  * @param copies the owners' {@code X-Outrider-Copies} setting for the host
  */
 public record SharedRoute(

@@ -57,7 +57,11 @@ public record SharedRoutes(List<SharedRoute> routes, List<Refusal> refused) {
                     name,
                     byNode(twins, offered, said.takesTurns() ? new LinkedHashMap<>() : new TreeMap<>()),
                     byNode(apart(twins, refused.getOrDefault(host, List.of())), offered, new TreeMap<>()),
-                    files.discovery().of(host).nodes(),
+                    refused.getOrDefault(host, List.of()).stream()
+                                    .anyMatch(refusal -> refusal.kind() == Refusal.Kind.SECOND_COPY
+                                            && refusal.claim().hasRuleOf(twins.getFirst()))
+                            ? twins.stream().map(Claim::node).toList()
+                            : files.discovery().of(host).nodes(),
                     said));
         }
         routes.sort(Comparator.comparing(SharedRoute::name));

@@ -95,9 +95,10 @@ public record SharedServices(
         Stream<Forwarding.Closed> shadows = hosts.entrySet().stream()
                 .filter(host -> !host.getValue().home().isEmpty() && owners.isLeftToLabels(host.getKey()))
                 .flatMap(host -> new HomeShadows(hops.self(), host.getValue()).closed());
-        List<Forwarding.Closed> closed =
-                distinct(Stream.concat(unserved.stream().map(Unserved::requests), shadows)
-                        .filter(one -> !tcp.take(one.host(), one.scheme())));
+        List<Forwarding.Closed> closed = distinct(Stream.concat(
+                        unserved.stream().map(Unserved::requests),
+                        Stream.concat(shadows, refused.secondCopies(discovered.values())))
+                .filter(one -> !tcp.take(one.host(), one.scheme())));
         unserved.addAll(yielded);
         return new SharedServices(
                 routes, unserved, all.refused(), with(files, discovered, forwarding(settings, hops, closed, known)));

@@ -19,6 +19,7 @@ import org.bolabaden.outrider.config.registry.NodeName;
 import org.bolabaden.outrider.fleet.discovery.links.PassedPortTests;
 import org.bolabaden.outrider.fleet.discovery.passthrough.NameClaim.Kind;
 import org.bolabaden.outrider.fleet.discovery.passthrough.NameClaim.Standing;
+import org.bolabaden.outrider.fleet.holder.Holdings;
 import org.bolabaden.outrider.fleet.traefik.PassedRouters;
 import org.bolabaden.outrider.support.names.Endpoint;
 
@@ -166,7 +167,7 @@ final class VisitedNode {
                         peers,
                         refused,
                         List.of("10.8.0.1", "10.8.0.9"),
-                        new Outages(Set.of(), Set.of(), silent, Map.of())));
+                        new Outages(Set.of(), Set.of(), silent, Map.of(), Holdings.NONE)));
     }
 
     private PassFleet.Peer peer(NodeName node, List<NameClaim> theirs, Leases asked) {

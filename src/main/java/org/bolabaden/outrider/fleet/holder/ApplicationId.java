@@ -1,0 +1,31 @@
+package org.bolabaden.outrider.fleet.holder;
+
+import java.util.Optional;
+
+/**
+ * What the copies of an application have in common.
+ *
+ * @param name the name of its service by Outrider's labels, or of its router in Traefik
+ * @param project its Compose project. An empty Optional matches any: routers have none, and early releases tell none
+ */
+public record ApplicationId(String name, Optional<String> project) {
+    /** Stands for all containers of a node that could not be asked. */
+    static final ApplicationId ANY = of("*");
+
+    public static ApplicationId of(String name) {
+        return new ApplicationId(name, Optional.empty());
+    }
+
+    boolean matches(ApplicationId other) {
+        return name.equalsIgnoreCase(other.name)
+                && (project.isEmpty() || other.project.isEmpty() || project.equals(other.project));
+    }
+
+    @Override
+    public String toString() {
+        return name
+                + project.filter(text -> !text.isEmpty())
+                        .map(text -> " of the project " + text)
+                        .orElse("");
+    }
+}

@@ -1,0 +1,17 @@
+package org.bolabaden.outrider.fleet.holder;
+
+import org.bolabaden.outrider.config.registry.NodeName;
+import org.bolabaden.outrider.support.observe.Worded;
+
+/** How fit a node finds one copy to have the turn, from the best to the worst. A copy that is not checked yet has no state. */
+public enum CopyState implements Worded {
+    UP,
+    /** The copy answers here, but the same container is down or drained at another of its places. */
+    PARTLY_UP,
+    /** The copy answers, and a drain or a maintenance window wants it out. */
+    DRAINED,
+    DOWN;
+
+    /** One node's copy at one place. */
+    public record Of(Place place, NodeName node) {}
+}

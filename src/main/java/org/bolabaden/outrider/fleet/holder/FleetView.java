@@ -1,0 +1,67 @@
+package org.bolabaden.outrider.fleet.holder;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.bolabaden.outrider.config.registry.NodeName;
+
+/**
+ * The fleet as this node sees it now, which limits what it may decide.
+ *
+ * @param addresses the nodes' addresses in services.yaml
+ * @param drained the nodes that an operator has drained
+ * @param recovering true if the proxies' files show that this node has lost its state
+ */
+public record FleetView(
+        NodeName self,
+        Set<NodeName> peers,
+        Map<NodeName, String> addresses,
+        HeardHolders heard,
+        Set<NodeName> drained,
+        boolean recovering) {
+    boolean isMember(NodeName node) {
+        return node.equals(self) || peers.contains(node);
+    }
+
+    boolean hears(NodeName node) {
+        return node.equals(self) || (peers.contains(node) && heard.answering().contains(node));
+    }
+
+    /** Returns true once each peer has answered or has failed to. Before that, this node's records may be out of date. */
+    boolean hasAskedAll() {
+        return peers.stream().noneMatch(heard.pending()::contains);
+    }
+
+    boolean isMajority(long nodes) {
+        return 2 * nodes > peers.size() + 1;
+    }
+
+    boolean hearsMajority() {
+        return isMajority(1 + peers.stream().filter(this::hears).count());
+    }
+
+    /** Returns true if the nodes that do not answer are enough to decide without this one. */
+    boolean isOutnumbered() {
+        return isMajority(peers.stream()
+                .filter(peer -> !hears(peer) && !heard.pending().contains(peer))
+                .count());
+    }
+
+    boolean runsEarlierRelease(NodeName node) {
+        return heard.reports().containsKey(node) && report(node).isEmpty();
+    }
+
+    List<NodeName> ofEarlierRelease() {
+        return peers.stream().filter(this::runsEarlierRelease).sorted().toList();
+    }
+
+    /** A node records what happens to its own containers. For a node of an earlier release, those that hear it do. */
+    boolean speaksFor(NodeName node) {
+        return node.equals(self) || (runsEarlierRelease(node) && hears(node));
+    }
+
+    Optional<HolderReport> report(NodeName node) {
+        return heard.reports().getOrDefault(node, Optional.empty());
+    }
+}

@@ -1,0 +1,185 @@
+package org.bolabaden.outrider.fleet.holder;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import org.bolabaden.outrider.config.registry.Copies;
+import org.bolabaden.outrider.config.registry.NodeName;
+import org.bolabaden.outrider.support.observe.Worded;
+
+/**
+ * The stored fact of who holds one place. Every node keeps it and tells it on. Of two records for a place the one with the higher
+ * counters is right, so all nodes end with the same one, in whichever order they hear of them. Immutable.
+ *
+ * @param term counts the holders of the place; 0 for a {@linkplain FirstHolders guess}, which no other node takes over
+ * @param revision counts the changes within a term
+ * @param copies the word in the holder's labels
+ * @param waiting the containers that asked for the place before the holder was removed
+ * @param names what the holder is called
+ */
+public record Holder(
+        Place place,
+        long term,
+        long revision,
+        CopyId id,
+        Copies copies,
+        Standing standing,
+        Set<CopyId> waiting,
+        Names names,
+        InTurn turn) {
+    private static final Comparator<Holder> BY_TERM = Comparator.comparingLong(Holder::term)
+            .thenComparing(holder -> holder.standing != Standing.FORGOTTEN)
+            .thenComparing(Holder::node, Comparator.reverseOrder());
+    private static final Comparator<Holder> BY_REVISION = Comparator.comparingLong(Holder::revision)
+            .thenComparing(Holder::standing, Comparator.reverseOrder())
+            .thenComparing(holder -> holder.id + " " + holder.names + holder.copies + holder.sortedWaiting());
+
+    /** How firmly the place is held. */
+    public enum Standing implements Worded {
+        /** The container exists, whether it runs or not, and whether its node lives or not. */
+        HOLDS,
+        /** The container was removed on purpose, so a new one may take over. */
+        REMOVED,
+        /** An operator has given the place up, so a container that waited may take over too. */
+        FORGOTTEN,
+        /** This node has to hear its peers before it can tell who holds the place. */
+        UNDECIDED
+    }
+
+    /**
+     * The node whose copy gets the clients of a {@code one-at-a-time} application.
+     *
+     * @param count counts the changes of turn within a term
+     */
+    public record InTurn(NodeName node, long count) {
+        private static final Comparator<InTurn> ORDER =
+                Comparator.comparingLong(InTurn::count).thenComparing(InTurn::node);
+    }
+
+    /**
+     * The names of a holder, each empty until its node has recorded it.
+     *
+     * @param service the name of a port's service. It stays, since HAProxy leads from a port to its servers by that name
+     * @param container Docker's name for the container, by which all its places are forgotten together
+     */
+    public record Names(String service, String container) {}
+
+    public Holder {
+        waiting = Set.copyOf(waiting);
+    }
+
+    static Holder first(Place place, long term, CopyId id, Copies copies, Standing standing) {
+        return new Holder(place, term, 0, id, copies, standing, Set.of(), new Names("", ""), new InTurn(id.node(), 0));
+    }
+
+    public NodeName node() {
+        return id.node();
+    }
+
+    String service() {
+        return names.service();
+    }
+
+    boolean sharesContainerWith(Holder other) {
+        return node().equals(other.node())
+                && !names.container().isEmpty()
+                && names.container().equals(other.names.container());
+    }
+
+    boolean isAgreed() {
+        return term > 0;
+    }
+
+    boolean hasEnded() {
+        return standing == Standing.REMOVED || standing == Standing.FORGOTTEN;
+    }
+
+    /** A node has one router for a rule, whatever it is called, but several projects may ask for a port there. */
+    boolean is(Contender one) {
+        return one.node().equals(node()) && (!place.isPort() || one.isOf(id.application()));
+    }
+
+    /** Returns true for the holder and for its copies. Routers that both have the word may differ in their names. */
+    boolean hasCopy(Contender one) {
+        return is(one)
+                || one.isOf(id.application())
+                || (!place.isPort() && copies.takesTurns() && one.copies().takesTurns());
+    }
+
+    boolean keepsWaiting(Contender one) {
+        return waiting.stream().anyMatch(known -> known.covers(one.id()));
+    }
+
+    List<CopyId> sortedWaiting() {
+        return waiting.stream().sorted(Comparator.comparing(CopyId::toString)).toList();
+    }
+
+    /** Returns the newer of two records. The turn counts apart, since other nodes than the holder's pass it on. */
+    Holder merge(Holder other) {
+        int order = BY_TERM.compare(this, other);
+        if (order != 0) {
+            return order > 0 ? this : other;
+        }
+        return (BY_REVISION.compare(this, other) >= 0 ? this : other)
+                .with(InTurn.ORDER.compare(turn, other.turn) >= 0 ? turn : other.turn);
+    }
+
+    private Holder with(InTurn next) {
+        return new Holder(place, term, revision, id, copies, standing, waiting, names, next);
+    }
+
+    Holder passingTurnTo(NodeName next) {
+        return next.equals(turn.node()) ? this : with(new InTurn(next, turn.count() + 1));
+    }
+
+    /** Returns the record with what the running holder is called and labelled now. */
+    Holder confirmed(Contender own, String name) {
+        return revised(
+                own.id(),
+                own.copies(),
+                Standing.HOLDS,
+                Set.of(),
+                new Names(name, own.container().orElse(names.container())));
+    }
+
+    Holder removed(Set<CopyId> others) {
+        return revised(id, copies, Standing.REMOVED, others, names);
+    }
+
+    private Holder revised(CopyId who, Copies word, Standing next, Set<CopyId> others, Names name) {
+        return equals(new Holder(place, term, revision, who, word, next, others, name, turn))
+                ? this
+                : new Holder(place, term, revision + 1, who, word, next, others, name, turn);
+    }
+
+    /** A forgotten guess skips a term, since the holder's node may have begun the first one unheard. */
+    Holder forgotten() {
+        return new Holder(place, Math.max(term, 1) + 1, 0, id, copies, Standing.FORGOTTEN, Set.of(), names, turn);
+    }
+
+    Holder succeededBy(Contender next, NodeName inTurn) {
+        return new Holder(
+                place, term + 1, 0, next.id(), next.copies(), Standing.HOLDS, Set.of(), names, new InTurn(inTurn, 0));
+    }
+
+    Holder inNextTerm() {
+        return new Holder(place, term + 1, 0, id, copies, standing, waiting, names, turn);
+    }
+
+    /** Returns the same fact with other names for its nodes. */
+    Holder renamed(UnaryOperator<NodeName> name) {
+        UnaryOperator<CopyId> moved = one -> new CopyId(name.apply(one.node()), one.application());
+        return new Holder(
+                place,
+                term,
+                revision,
+                moved.apply(id),
+                copies,
+                standing,
+                waiting.stream().map(moved).collect(Collectors.toSet()),
+                names,
+                new InTurn(name.apply(turn.node()), turn.count()));
+    }
+}

@@ -1,0 +1,175 @@
+package org.bolabaden.outrider.fleet.holder;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.BiPredicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.Copies;
+import org.bolabaden.outrider.config.registry.Turn;
+
+/**
+ * One step of the routing decision: it merges the peers' records with the stored ones, and adds what this node may decide.
+ *
+ * @param ledger what has to be on the disk before the report is told
+ * @param checked the results of this node's checks
+ */
+public record HolderDecision(
+        HolderLedger ledger, FleetView fleet, Contenders contenders, Map<CopyState.Of, CopyState> checked) {
+    /** Records of places that nothing asks for outvote a node that returns with older ones. Previews would add to them without end. */
+    private static final int MOST_ENDED = 500;
+
+    /**
+     * What the step needs beside the present facts.
+     *
+     * @param contenders the contenders at the last decision
+     * @param names the name that the last decision gave the service at each port
+     */
+    public record Before(HolderLedger ledger, Contenders contenders, Map<Place, String> names) {}
+
+    /**
+     * Decides the holders.
+     *
+     * @param removedHere tells whether Docker no longer has a container of this node that asked for a place
+     */
+    public static HolderDecision of(
+            Before before,
+            FleetView fleet,
+            Contenders contenders,
+            Map<CopyState.Of, CopyState> checked,
+            BiPredicate<Place, CopyId> removedHere) {
+        HolderLedger heard = before.ledger().hearing(fleet);
+        Map<Place, Holder> all = new TreeMap<>(heard.holders());
+        all.values()
+                .removeIf(holder -> !holder.isAgreed() && !contenders.byPlace().containsKey(holder.place()));
+        FirstHolders first = new FirstHolders(
+                fleet, contenders, heard.knowledge(), before.ledger().knowledge() == HolderLedger.Knowledge.INHERITED);
+        for (Place place : contenders.byPlace().keySet()) {
+            Holder known = all.get(place);
+            if (known == null || !known.isAgreed()) {
+                first.of(place, all).ifPresentOrElse(holder -> all.put(place, holder), () -> all.remove(place));
+            }
+        }
+        if (fleet.hasAskedAll()) {
+            Takeovers takeovers = new Takeovers(fleet, contenders, before.contenders(), removedHere, before.names());
+            Turns turns = new Turns(fleet, contenders, checked);
+            all.replaceAll((_, holder) -> holder.isAgreed() ? takeovers.after(holder) : holder);
+            all.replaceAll((_, holder) -> turns.applyTo(holder) ? turns.after(holder) : holder);
+        }
+        all.values().stream()
+                .filter(holder -> holder.hasEnded() && !contenders.byPlace().containsKey(holder.place()))
+                .skip(MOST_ENDED)
+                .map(Holder::place)
+                .toList()
+                .forEach(all::remove);
+        return new HolderDecision(
+                new HolderLedger(heard.knowledge(), all, heard.addresses()), fleet, contenders, checked);
+    }
+
+    Turns turns() {
+        return new Turns(fleet, contenders, checked);
+    }
+
+    Stream<Holder> holders() {
+        return ledger.holders().values().stream();
+    }
+
+    public HolderReport report() {
+        List<Holder> agreed = holders().filter(Holder::isAgreed).toList();
+        return agreed.isEmpty()
+                ? HolderReport.EMPTY
+                : new HolderReport(agreed, ledger.addresses(), turns().toTell(agreed));
+    }
+
+    /** Returns what follows for the services. */
+    public Holdings holdings() {
+        return new Holdings(holders()
+                .filter(holder -> contenders.byPlace().containsKey(holder.place()))
+                .collect(Collectors.toMap(Holder::place, this::holding)));
+    }
+
+    private Holdings.Holding holding(Holder holder) {
+        Map<CopyId, Holdings.Refused> refused = new HashMap<>();
+        contenders
+                .at(holder.place())
+                .filter(one -> refuses(holder, one))
+                .forEach(one -> refused.put(
+                        one.id(),
+                        new Holdings.Refused(
+                                holder.hasCopy(one) && holder.standing() != Holder.Standing.UNDECIDED,
+                                new HolderWords(this, holder).whyRefused(one))));
+        Copies word = contenders.word(holder);
+        Optional<Turn> turn = turn(holder, word);
+        return new Holdings.Holding(
+                word,
+                holder.service(),
+                refused,
+                turn,
+                turn.isPresent() ? turns().order(holder).toList() : List.of());
+    }
+
+    /** Rivals for a host that is not {@code single} are left to the rules for names, which know their guards and priorities. */
+    boolean refuses(Holder holder, Contender one) {
+        if (contenders.word(holder).isSingle()) {
+            return !holder.is(one)
+                    || (holder.standing() != Holder.Standing.HOLDS
+                            && (one.runs() || one.ended().isEmpty()));
+        }
+        return holder.place().isPort() && (!holder.hasCopy(one) || holder.standing() == Holder.Standing.UNDECIDED);
+    }
+
+    /** Nodes of an earlier release go by their own checks, so all nodes do while the fleet has one. */
+    private Optional<Turn> turn(Holder holder, Copies word) {
+        if (word.isSingle()) {
+            return Optional.of(
+                    holder.standing() == Holder.Standing.HOLDS
+                            ? Turn.of(holder.node())
+                            : Turn.none(new HolderWords(this, holder).state()));
+        }
+        if (!turns().applyTo(holder) || !fleet.ofEarlierRelease().isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                turns().mayBeOutvoted(holder)
+                        ? Turn.none(HolderWords.OUTVOTED)
+                        : Turn.of(holder.turn().node()));
+    }
+
+    /** Returns true if a stopped container has to stay among its node's offers, because it must not count as new when it starts again. */
+    public boolean remembers(Place place, CopyId id) {
+        Holder holder = ledger.holders().get(place);
+        return holder != null
+                && contenders
+                        .at(place)
+                        .anyMatch(one -> one.id().equals(id)
+                                && one.presence() == Contender.Presence.STOPPED
+                                && (contenders.word(holder).takesTurns() || refuses(holder, one)));
+    }
+
+    /** Returns the places that {@code outrider forget} gives up for a service, a host or a port: none whose holder runs. */
+    public Set<Place> toForget(String name) {
+        List<Holder> called = holders()
+                .filter(holder -> new HolderWords(this, holder).isCalled(name))
+                .toList();
+        return called.stream()
+                .filter(this::canBeForgotten)
+                .flatMap(holder -> holders()
+                        .filter(other ->
+                                other.equals(holder) || (other.sharesContainerWith(holder) && canBeForgotten(other))))
+                .map(Holder::place)
+                .collect(Collectors.toSet());
+    }
+
+    boolean canBeForgotten(Holder holder) {
+        boolean pool = !contenders.word(holder).takesTurns();
+        return switch (holder.standing()) {
+            case HOLDS -> contenders.copiesOf(holder).noneMatch(one -> one.lives() && (pool || holder.is(one)));
+            case REMOVED -> contenders.at(holder.place()).anyMatch(Contender::exists);
+            case FORGOTTEN, UNDECIDED -> false;
+        };
+    }
+}

@@ -1,0 +1,137 @@
+package org.bolabaden.outrider.fleet.holder;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.NodeName;
+import org.bolabaden.outrider.support.cause.Cause;
+import org.bolabaden.outrider.support.cause.Condition;
+import org.bolabaden.outrider.support.observe.Event;
+
+/** Turns a decision on the holders into causes for the verdict, and into events. */
+public record HolderFindings(HolderDecision decision) {
+    /** Returns the causes, which begin at that time. */
+    public Stream<Cause> causes(Instant since) {
+        return decision
+                .holders()
+                .flatMap(holder -> decision.contenders().word(holder).isSingle()
+                        ? secondCopies(holder, since)
+                        : Stream.concat(stuckTurn(holder, since).stream(), standIn(holder, since).stream()))
+                .collect(Collectors.toMap(Cause::key, cause -> cause, (first, _) -> first, TreeMap::new))
+                .values()
+                .stream();
+    }
+
+    /** Another application at a port has a cause of its own. */
+    private Stream<Cause> secondCopies(Holder holder, Instant since) {
+        HolderWords words = new HolderWords(decision, holder);
+        String earlier = decision.fleet().ofEarlierRelease().stream()
+                .findFirst()
+                .map(node -> "; " + node + " runs an earlier release, which may send its clients to this copy")
+                .orElse("");
+        return decision.contenders()
+                .at(holder.place())
+                .filter(one -> one.lives() && decision.refuses(holder, one))
+                .filter(one -> !holder.place().isPort() || (holder.hasCopy(one) && holder.isAgreed()))
+                .map(one -> Cause.ofConfiguration(
+                        "second_copy",
+                        words.name() + " " + one.node(),
+                        (holder.is(one) ? "the" : "a second") + " copy of " + words.name() + " on " + one.node()
+                                + " is refused",
+                        words.whyRefused(one) + earlier,
+                        holder.isAgreed()
+                                ? "Run 'docker compose down' for each copy that lacks the data. If that includes the one on "
+                                        + holder.node() + ", or that node is lost, then type " + words.forget() + "."
+                                : "'outrider peers' shows which nodes do not answer.",
+                        since));
+    }
+
+    private Optional<Cause> stuckTurn(Holder holder, Instant since) {
+        Turns turns = decision.turns();
+        FleetView fleet = decision.fleet();
+        if (!turns.applyTo(holder)
+                || !fleet.hasAskedAll()
+                || fleet.hearsMajority()
+                || !fleet.ofEarlierRelease().isEmpty()
+                || turns.order(holder).noneMatch(fleet::hears)) {
+            return Optional.empty();
+        }
+        List<NodeName> unreached = turns.unreached(holder).toList();
+        NodeName inTurn = holder.turn().node();
+        boolean away = unreached.contains(inTurn) && (holder.place().isByOwnLabel() || turns.runs(holder, inTurn));
+        if (!away && !turns.mayBeOutvoted(holder)) {
+            return Optional.empty();
+        }
+        String name = new HolderWords(decision, holder).name();
+        return Optional.of(Cause.ofOutage(
+                "turn",
+                name,
+                name + " is refused at this node",
+                away
+                        ? "the copy on " + inTurn
+                                + " has the turn, and without a majority this node cannot tell a dead node from a cut link"
+                        : HolderWords.OUTVOTED,
+                "Mend the link. If the other side is really off, type "
+                        + unreached.stream()
+                                .map(node -> "'outrider drain " + node + "'")
+                                .collect(Collectors.joining(" and "))
+                        + " here.",
+                since,
+                List.of(name)));
+    }
+
+    private Optional<Cause> standIn(Holder holder, Instant since) {
+        List<NodeName> nodes = decision.turns().order(holder).toList();
+        boolean tcp = holder.place().isPort() || holder.place().kind() == Place.Kind.PASSED;
+        if (!tcp || !decision.contenders().word(holder).standsIn() || nodes.size() < 2) {
+            return Optional.empty();
+        }
+        String name = new HolderWords(decision, holder).name();
+        return Optional.of(new Cause(
+                "stand_in",
+                name,
+                Condition.WELL,
+                name + " has a copy that stands in",
+                "",
+                "with one-at-a-time, the copy on " + nodes.get(1) + " takes the writes while that on "
+                        + nodes.getFirst() + " is down or drained, and Outrider copies no data between them",
+                "If each copy has its own data, as databases do, write outrider.copies: single. Then no other copy ever stands in.",
+                since,
+                Cause.About.CONFIGURATION,
+                List.of()));
+    }
+
+    /** Returns an event for each holder and each turn that has changed since those records. */
+    public Stream<Event> eventsSince(HolderLedger before) {
+        return decision.holders()
+                .filter(Holder::isAgreed)
+                .flatMap(holder -> Stream.ofNullable(before.holders().get(holder.place()))
+                        .filter(last -> last.isAgreed() && !last.equals(holder))
+                        .flatMap(last -> changes(last, holder)));
+    }
+
+    private Stream<Event> changes(Holder last, Holder holder) {
+        String name = new HolderWords(decision, holder).name();
+        Stream.Builder<Event> events = Stream.builder();
+        boolean withinPool = !decision.contenders().word(holder).takesTurns()
+                && last.id().application().matches(holder.id().application());
+        if (!last.id().covers(holder.id()) && !withinPool) {
+            events.add(Event.info("holder_changed")
+                    .service(name)
+                    .change(last.node().value(), holder.node().value())
+                    .reason(holder.id() + " holds " + holder.place() + ", after " + last.id()));
+        }
+        NodeName inTurn = holder.turn().node();
+        if (decision.turns().applyTo(holder) && !last.turn().node().equals(inTurn)) {
+            events.add(Event.info("turn_passed")
+                    .service(name)
+                    .change(last.turn().node().value(), inTurn.value())
+                    .reason("the copy on " + inTurn
+                            + (inTurn.equals(holder.node()) ? " is the first, and serves" : " stands in")));
+        }
+        return events.build();
+    }
+}

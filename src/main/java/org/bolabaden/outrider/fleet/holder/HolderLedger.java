@@ -1,0 +1,98 @@
+package org.bolabaden.outrider.fleet.holder;
+
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.NodeName;
+import org.bolabaden.outrider.support.observe.Worded;
+
+/**
+ * The holders that this node has stored. Immutable.
+ *
+ * @param addresses the addresses of the nodes, by the names that the records have for them
+ */
+public record HolderLedger(Knowledge knowledge, Map<Place, Holder> holders, Map<NodeName, String> addresses) {
+    /** The ledger of a node that has no file of holders. */
+    public static final HolderLedger UNSAVED = empty(Knowledge.UNSAVED);
+
+    /** Whether a place without a record has no holder, or only one that this node has not heard of. */
+    public enum Knowledge implements Worded {
+        /** There is no file, and no decision was made yet. */
+        UNSAVED,
+        /** The state is that of a release without holders, whose choices the first decision takes over. */
+        INHERITED,
+        /** The node has never heard a peer. */
+        NEW,
+        /** The node has lost its records, and has heard no peer since. */
+        LOST,
+        INFORMED
+    }
+
+    public HolderLedger {
+        holders = Collections.unmodifiableMap(new TreeMap<>(holders));
+    }
+
+    public static HolderLedger empty(Knowledge knowledge) {
+        return new HolderLedger(knowledge, Map.of(), Map.of());
+    }
+
+    public static HolderLedger of(Knowledge knowledge, HolderReport stored) {
+        return new HolderLedger(knowledge, byPlace(stored.holders().stream()), stored.addresses());
+    }
+
+    public HolderReport stored() {
+        return new HolderReport(List.copyOf(holders.values()), addresses, Map.of());
+    }
+
+    /** Returns the ledger with the newest record that any peer has of each place. */
+    HolderLedger hearing(FleetView fleet) {
+        Stream<Holder> told = fleet.peers().stream()
+                .flatMap(peer -> fleet.report(peer).stream())
+                .flatMap(report -> report.holdersAmong(fleet.addresses()))
+                .filter(Holder::isAgreed);
+        return new HolderLedger(
+                knowledgeIn(fleet),
+                byPlace(Stream.concat(stored().holdersAmong(fleet.addresses()), told)),
+                fleet.addresses());
+    }
+
+    private static Map<Place, Holder> byPlace(Stream<Holder> all) {
+        return all.collect(Collectors.toMap(Holder::place, one -> one, Holder::merge));
+    }
+
+    private Knowledge knowledgeIn(FleetView fleet) {
+        if (fleet.peers().isEmpty()
+                || (fleet.hasAskedAll() && fleet.peers().stream().anyMatch(fleet::hears))) {
+            return Knowledge.INFORMED;
+        }
+        return switch (knowledge) {
+            case UNSAVED -> fleet.recovering() ? Knowledge.LOST : Knowledge.NEW;
+            case INHERITED -> Knowledge.INFORMED;
+            case NEW, LOST, INFORMED -> knowledge;
+        };
+    }
+
+    /** Returns the ledger after {@code outrider forget} for these places. */
+    public HolderLedger forgetting(Set<Place> places) {
+        return changed(one -> places.contains(one.place()) ? one.forgotten() : one);
+    }
+
+    /** Returns the ledger of a node that starts under a new name. If it has no address, its peers can only learn that from a new term. */
+    public HolderLedger renaming(NodeName former, NodeName self) {
+        return former.equals(self) || addresses.containsKey(former)
+                ? this
+                : changed(one -> {
+                    Holder renamed = one.renamed(node -> node.equals(former) ? self : node);
+                    return renamed.equals(one) || !one.isAgreed() ? renamed : renamed.inNextTerm();
+                });
+    }
+
+    private HolderLedger changed(UnaryOperator<Holder> change) {
+        return new HolderLedger(knowledge, byPlace(holders.values().stream().map(change)), addresses);
+    }
+}

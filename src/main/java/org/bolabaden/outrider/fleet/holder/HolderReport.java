@@ -1,0 +1,33 @@
+package org.bolabaden.outrider.fleet.holder;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.NodeName;
+
+/**
+ * What a node tells its peers about holders.
+ *
+ * @param addresses the addresses of the nodes, by the names that the records have for them
+ * @param states the state of each copy of its own that takes turns, and the other nodes' copies that it finds down
+ */
+public record HolderReport(List<Holder> holders, Map<NodeName, String> addresses, Map<CopyState.Of, CopyState> states) {
+    /** The report of a node that knows no holder. */
+    public static final HolderReport EMPTY = new HolderReport(List.of(), Map.of(), Map.of());
+
+    /** Returns the records with the reader's names for the nodes. A renamed node is known by its address, and the nodes learn its name one by one. */
+    Stream<Holder> holdersAmong(Map<NodeName, String> nodes) {
+        if (addresses.equals(nodes)) {
+            return holders.stream();
+        }
+        return holders.stream()
+                .map(holder -> holder.renamed(name -> nodes.entrySet().stream()
+                        .filter(node -> !nodes.containsKey(name)
+                                && !addresses.containsKey(node.getKey())
+                                && node.getValue().equals(addresses.get(name)))
+                        .map(Map.Entry::getKey)
+                        .min(Comparator.naturalOrder())
+                        .orElse(name)));
+    }
+}

@@ -1,0 +1,147 @@
+package org.bolabaden.outrider.fleet.holder;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import io.quarkus.runtime.annotations.RegisterForReflection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.Copies;
+import org.bolabaden.outrider.config.registry.NodeName;
+import org.bolabaden.outrider.support.json.JsonRecord;
+import org.bolabaden.outrider.support.json.SkippableRecord;
+import org.bolabaden.outrider.support.names.HostName;
+import org.bolabaden.outrider.support.observe.PrintableText;
+import org.bolabaden.outrider.support.observe.Worded;
+
+/** A {@link HolderReport} as JSON. An invalid entry is left out, and the others hold. Equal reports give equal text. */
+@RegisterForReflection(ignoreNested = false)
+public record HolderReportJson(
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<HeldPlace> places,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, String> addresses,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<CheckedCopy> states)
+        implements JsonRecord {
+    private static final int MOST = 20_000;
+    private static final int LONGEST_TEXT = 600;
+    // A counter at the end of the range would overflow at its next change.
+    private static final long HIGHEST_COUNT = 1L << 52;
+
+    record PlaceJson(String kind, String host, String detail) {
+        static PlaceJson of(Place place) {
+            return new PlaceJson(place.kind().word(), place.host(), place.detail());
+        }
+
+        Stream<Place> read() {
+            return Worded.of(Place.Kind.values(), kind).stream()
+                    .map(known -> new Place(known, line(host), line(detail)));
+        }
+    }
+
+    record CopyIdJson(String node, String name, Optional<String> project) {
+        static CopyIdJson of(CopyId id) {
+            return new CopyIdJson(
+                    id.node().value(), id.application().name(), id.application().project());
+        }
+
+        CopyId read() {
+            return new CopyId(new NodeName(node), new ApplicationId(line(name), project.map(HolderReportJson::line)));
+        }
+    }
+
+    record HeldPlace(
+            PlaceJson place,
+            long term,
+            long revision,
+            CopyIdJson holder,
+            String copies,
+            String standing,
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) List<CopyIdJson> waiting,
+            String service,
+            String container,
+            String turn,
+            long turns)
+            implements SkippableRecord {
+        static HeldPlace of(Holder one) {
+            return new HeldPlace(
+                    PlaceJson.of(one.place()),
+                    one.term(),
+                    one.revision(),
+                    CopyIdJson.of(one.id()),
+                    one.copies().isSaid() ? one.copies().word() : "",
+                    one.standing().word(),
+                    one.sortedWaiting().stream().map(CopyIdJson::of).toList(),
+                    one.service(),
+                    one.names().container(),
+                    one.turn().node().value(),
+                    one.turn().count());
+        }
+
+        Stream<Holder> read() {
+            boolean valid = Stream.concat(
+                                    Stream.of(holder.node(), turn),
+                                    waiting.stream().map(CopyIdJson::node))
+                            .allMatch(HostName::isValid)
+                    && Stream.of(term, revision, turns).allMatch(count -> count >= 0 && count < HIGHEST_COUNT);
+            return !valid
+                    ? Stream.empty()
+                    : place.read()
+                            .map(known -> new Holder(
+                                    known,
+                                    term,
+                                    revision,
+                                    holder.read(),
+                                    Copies.reported(copies),
+                                    Worded.of(Holder.Standing.values(), standing)
+                                            .orElse(Holder.Standing.HOLDS),
+                                    waiting.stream().map(CopyIdJson::read).collect(Collectors.toSet()),
+                                    new Holder.Names(line(service), line(container)),
+                                    new Holder.InTurn(new NodeName(turn), turns)));
+        }
+    }
+
+    record CheckedCopy(PlaceJson place, String node, String state) implements SkippableRecord {}
+
+    private static String line(String text) {
+        return PrintableText.line(text, LONGEST_TEXT);
+    }
+
+    public static HolderReportJson of(HolderReport report) {
+        Map<String, String> addresses = new TreeMap<>();
+        report.addresses().forEach((node, address) -> addresses.put(node.value(), address));
+        return new HolderReportJson(
+                report.holders().stream().map(HeldPlace::of).toList(),
+                addresses,
+                report.states().entrySet().stream()
+                        .sorted(Map.Entry.comparingByKey(
+                                Comparator.comparing(CopyState.Of::place).thenComparing(CopyState.Of::node)))
+                        .map(one -> new CheckedCopy(
+                                PlaceJson.of(one.getKey().place()),
+                                one.getKey().node().value(),
+                                one.getValue().word()))
+                        .toList());
+    }
+
+    public HolderReport toReport() {
+        Map<NodeName, String> nodes = new HashMap<>();
+        addresses.forEach((node, address) -> {
+            if (HostName.isValid(node)) {
+                nodes.put(new NodeName(node), address);
+            }
+        });
+        Map<CopyState.Of, CopyState> checked = new HashMap<>();
+        states.stream()
+                .limit(MOST)
+                .filter(one -> HostName.isValid(one.node()))
+                .forEach(one -> one.place()
+                        .read()
+                        .forEach(place -> checked.put(
+                                new CopyState.Of(place, new NodeName(one.node())),
+                                Worded.of(CopyState.values(), one.state()).orElse(CopyState.DOWN))));
+        return new HolderReport(
+                places.stream().limit(MOST).flatMap(HeldPlace::read).toList(), nodes, checked);
+    }
+}

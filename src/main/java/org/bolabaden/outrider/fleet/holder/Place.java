@@ -1,0 +1,73 @@
+package org.bolabaden.outrider.fleet.holder;
+
+import java.util.Comparator;
+import java.util.Locale;
+import org.bolabaden.outrider.config.registry.Service;
+import org.bolabaden.outrider.support.observe.Worded;
+
+/**
+ * A port or a name that one application holds.
+ *
+ * @param host the host name; empty for a port
+ * @param detail the port, or a hash of a route's rule, which may have a secret in it
+ */
+public record Place(Kind kind, String host, String detail) implements Comparable<Place> {
+    private static final Comparator<Place> ORDER =
+            Comparator.comparing(Place::kind).thenComparing(Place::host).thenComparing(Place::detail);
+
+    /** The kinds of label that ask for a place. */
+    public enum Kind implements Worded {
+        /** The label {@code outrider.tcp}. */
+        PORT,
+        /** The label {@code outrider.http}. */
+        SITE,
+        /** An HTTP router of Traefik. */
+        ROUTE,
+        /** A router whose connections are passed through. */
+        PASSED
+    }
+
+    public static Place port(int port) {
+        return new Place(Kind.PORT, "", String.valueOf(port));
+    }
+
+    public static Place site(String host) {
+        return new Place(Kind.SITE, host.toLowerCase(Locale.ROOT), "");
+    }
+
+    public static Place route(String host, String rule) {
+        return new Place(Kind.ROUTE, host, Integer.toHexString(rule.hashCode()));
+    }
+
+    public static Place passed(String host, int port) {
+        return new Place(Kind.PASSED, host, String.valueOf(port));
+    }
+
+    /** Returns the place of a service that containers' labels have made. */
+    public static Place of(Service service) {
+        return service.route()
+                .map(route -> route(route.host(), route.rule()))
+                .orElseGet(() -> service.port().isPresent()
+                        ? port(service.port().getAsInt())
+                        : site(service.name().value()));
+    }
+
+    public boolean isPort() {
+        return kind == Kind.PORT;
+    }
+
+    /** Returns true if Docker tells of the claims to this place, and false if Traefik does. */
+    public boolean isByOwnLabel() {
+        return kind == Kind.PORT || kind == Kind.SITE;
+    }
+
+    @Override
+    public int compareTo(Place other) {
+        return ORDER.compare(this, other);
+    }
+
+    @Override
+    public String toString() {
+        return isPort() ? "port " + detail : host;
+    }
+}

@@ -1,0 +1,110 @@
+package org.bolabaden.outrider.fleet.routing;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.NodeName;
+import org.bolabaden.outrider.config.registry.Registry;
+import org.bolabaden.outrider.fleet.holder.Contenders;
+import org.bolabaden.outrider.fleet.holder.FleetView;
+import org.bolabaden.outrider.fleet.holder.HeardHolders;
+import org.bolabaden.outrider.fleet.holder.HolderDecision;
+import org.bolabaden.outrider.fleet.holder.HolderFindings;
+import org.bolabaden.outrider.fleet.holder.HolderLedger;
+import org.bolabaden.outrider.fleet.holder.HolderReport;
+import org.bolabaden.outrider.fleet.holder.Holdings;
+import org.bolabaden.outrider.fleet.holder.Place;
+
+/**
+ * The result of the step that decides the holders, which the next decision starts from. Immutable and pure.
+ *
+ * @param decision empty before the first decision of this process
+ * @param kept the ids of this node's stopped names that stay among its offers
+ */
+record HolderStep(
+        HolderLedger ledger,
+        Optional<HolderDecision> decision,
+        Holdings holdings,
+        HolderReport report,
+        Set<String> kept) {
+    static HolderStep restored(SavedRouting saved, NodeName self) {
+        boolean ofEarlierRelease = saved.holders().equals(HolderLedger.UNSAVED)
+                && !(saved.routes().isEmpty() && saved.containers().services().isEmpty());
+        return of(
+                ofEarlierRelease
+                        ? HolderLedger.empty(HolderLedger.Knowledge.INHERITED)
+                        : saved.holders().renaming(saved.owners().self().orElse(self), self));
+    }
+
+    private static HolderStep of(HolderLedger ledger) {
+        return new HolderStep(ledger, Optional.empty(), Holdings.NONE, HolderReport.EMPTY, Set.of());
+    }
+
+    /**
+     * Decides the holders.
+     *
+     * @param last the services of the last decision
+     */
+    HolderStep after(
+            FleetFacts facts, Members members, FleetContenders offers, Optional<Registry> last, StepResults steps) {
+        List<Boolean> read =
+                List.of(Recovery.lacksContainers(facts), facts.own().traefik().isPresent(), facts.recovering());
+        return steps.of(
+                HolderStep.class,
+                List.of(this, members, offers, last, facts.peers().holders(), facts.checked(), facts.drains(), read),
+                () -> decided(facts, members, offers, last));
+    }
+
+    private HolderStep decided(FleetFacts facts, Members members, FleetContenders offers, Optional<Registry> last) {
+        HeardHolders heard = facts.peers().holders();
+        Set<String> held = Stream.concat(
+                        ledger.holders().values().stream(),
+                        heard.reports().values().stream()
+                                .flatMap(Optional::stream)
+                                .flatMap(told -> told.holders().stream()))
+                .map(holder -> holder.place().host())
+                .collect(Collectors.toSet());
+        Contenders contenders = offers.all(
+                held, !Recovery.lacksContainers(facts), facts.own().traefik().isPresent());
+        Map<Place, String> names = new HashMap<>();
+        last.stream()
+                .flatMap(registry -> registry.services().values().stream())
+                .filter(service -> service.port().isPresent()
+                        && offers.files().service(service.name()).isEmpty())
+                .forEach(service -> names.put(Place.of(service), service.name().value()));
+        HolderDecision next = HolderDecision.of(
+                new HolderDecision.Before(
+                        ledger, decision.map(HolderDecision::contenders).orElse(contenders), names),
+                view(facts, members),
+                contenders,
+                facts.checked(),
+                offers::isRemoved);
+        return new HolderStep(next.ledger(), Optional.of(next), next.holdings(), next.report(), offers.kept(next));
+    }
+
+    private static FleetView view(FleetFacts facts, Members members) {
+        Map<NodeName, String> addresses = new HashMap<>();
+        members.nodes().forEach((name, node) -> node.address().ifPresent(address -> addresses.put(name, address)));
+        Set<NodeName> drained = Stream.concat(Stream.of(members.self()), members.peers().stream())
+                .filter(node -> facts.drains().ofNode(node::equals))
+                .collect(Collectors.toSet());
+        return new FleetView(
+                members.self(), members.peers(), addresses, facts.peers().holders(), drained, facts.recovering());
+    }
+
+    Set<Place> toForget(String name) {
+        return decision.map(last -> last.toForget(name)).orElse(Set.of());
+    }
+
+    HolderStep forgetting(Set<Place> places) {
+        return new HolderStep(ledger.forgetting(places), decision, holdings, report, kept);
+    }
+
+    Stream<HolderFindings> findings() {
+        return decision.map(HolderFindings::new).stream();
+    }
+}

@@ -1,0 +1,47 @@
+package org.bolabaden.outrider.fleet.routing;
+
+import io.quarkus.runtime.annotations.RegisterForReflection;
+import java.io.IOException;
+import java.nio.file.Path;
+import org.bolabaden.outrider.fleet.holder.HolderLedger;
+import org.bolabaden.outrider.fleet.holder.HolderReportJson;
+import org.bolabaden.outrider.support.files.StateFile;
+import org.bolabaden.outrider.support.json.JsonRecord;
+import org.bolabaden.outrider.support.observe.Event;
+import org.bolabaden.outrider.support.observe.EventSink;
+import org.bolabaden.outrider.support.observe.Worded;
+
+/** The file {@code holders.json} in the state directory, which holds a {@link HolderLedger}. */
+final class HoldersFile {
+    private static final String NAME = "holders.json";
+    private static final StateFile<Stored> FILE = StateFile.of(Stored.class, "holders");
+
+    private HoldersFile() {}
+
+    @RegisterForReflection
+    private record Stored(String knowledge, HolderReportJson holders) implements JsonRecord {
+        HolderLedger toLedger() {
+            return HolderLedger.of(
+                    Worded.of(HolderLedger.Knowledge.values(), knowledge).orElse(HolderLedger.Knowledge.LOST),
+                    holders.toReport());
+        }
+    }
+
+    /** Reads the file. One that cannot be read is reported, and counts as lost. */
+    static HolderLedger read(Path stateDirectory, EventSink events) {
+        try {
+            return FILE.read(stateDirectory.resolve(NAME), Stored::toLedger).orElse(HolderLedger.UNSAVED);
+        } catch (IOException unreadable) {
+            events.emit(Event.warn("state_unreadable")
+                    .reason(unreadable.getMessage() + "; the holders of ports are known once a node answers"));
+            return HolderLedger.empty(HolderLedger.Knowledge.LOST);
+        }
+    }
+
+    /** Writes the file atomically. It is on the disk when this method returns. */
+    static void write(Path stateDirectory, HolderLedger ledger) throws IOException {
+        FILE.write(
+                stateDirectory.resolve(NAME),
+                new Stored(ledger.knowledge().word(), HolderReportJson.of(ledger.stored())));
+    }
+}

@@ -1,0 +1,66 @@
+package org.bolabaden.outrider.plan;
+
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BinaryOperator;
+import java.util.function.Function;
+import org.bolabaden.outrider.config.registry.Backend;
+import org.bolabaden.outrider.config.registry.BackendId;
+import org.bolabaden.outrider.config.registry.Registry;
+import org.bolabaden.outrider.fleet.holder.CopyState;
+import org.bolabaden.outrider.fleet.holder.Place;
+import org.bolabaden.outrider.fleet.routing.PassedService;
+import org.bolabaden.outrider.fleet.routing.Routing;
+import org.bolabaden.outrider.health.drain.Drains;
+import org.bolabaden.outrider.health.verdicts.Verdict;
+
+/** Tells the routing what this node's checks, drains and windows say of the copies that take turns. Pure. */
+public final class CheckedCopies {
+    private CheckedCopies() {}
+
+    /** Returns the state of each copy of that decision which has been checked. One that is held for flapping answers, and so is up. */
+    public static Map<CopyState.Of, CopyState> of(
+            Routing decided, Function<BackendId, Optional<Verdict>> verdicts, Drains drains, Instant now) {
+        Registry registry = decided.running().registry();
+        Map<CopyState.Of, CopyState> states = new HashMap<>();
+        registry.services().values().stream()
+                .filter(service -> service.copies().standsIn())
+                .forEach(service -> {
+                    for (Backend backend : service.backends()) {
+                        boolean drained = drains.covering(service, backend).isPresent()
+                                || ActiveMaintenance.draining(registry, backend, service.maintenance(), now)
+                                        .isPresent();
+                        verdicts.apply(backend.id())
+                                .flatMap(verdict -> state(verdict.status(), drained))
+                                .ifPresent(state -> states.merge(
+                                        new CopyState.Of(Place.of(service), backend.node()),
+                                        state,
+                                        BinaryOperator.minBy(Comparator.naturalOrder())));
+                    }
+                });
+        decided.planned().passed().stream()
+                .map(PassedService::copies)
+                .filter(copies -> copies.setting().standsIn())
+                .forEach(copies -> copies.all()
+                        .forEach(copy -> state(copy.status(), copy.drained())
+                                .ifPresent(state -> states.put(
+                                        new CopyState.Of(
+                                                Place.passed(
+                                                        copies.name().host(),
+                                                        copies.name().port()),
+                                                copy.node()),
+                                        state))));
+        return states;
+    }
+
+    private static Optional<CopyState> state(Verdict.Status status, boolean drained) {
+        return switch (status) {
+            case UP, HELD -> Optional.of(drained ? CopyState.DRAINED : CopyState.UP);
+            case DOWN, ABSENT -> Optional.of(CopyState.DOWN);
+            case UNVERIFIED -> Optional.empty();
+        };
+    }
+}

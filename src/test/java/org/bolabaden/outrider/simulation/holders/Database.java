@@ -1,0 +1,62 @@
+package org.bolabaden.outrider.simulation.holders;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.List;
+import java.util.Set;
+
+/** A container with data of its own, which asks for two ports unless its label says otherwise. */
+final class Database {
+    static final List<Integer> PORTS = List.of(5432, 9187);
+
+    final DatabaseHost host;
+    final String project;
+    final int published;
+    String copies;
+    String ports = "5432,9187";
+    boolean runs = true;
+    boolean oneOff;
+    /** The ports at which the running container does not answer. */
+    Set<Integer> closed = Set.of();
+
+    Database(DatabaseHost host, String project, String copies, int published) {
+        this.host = host;
+        this.project = project;
+        this.copies = copies;
+        this.published = published;
+    }
+
+    boolean answersAt(int port) {
+        return runs
+                && host.on
+                && host.containers.contains(this)
+                && (port == published || port == published + 1)
+                && !closed.contains(PORTS.get(port - published));
+    }
+
+    /** Adds the container's entry to Docker's list. */
+    void listIn(ArrayNode list) {
+        ObjectNode entry = list.addObject()
+                .put("State", runs ? "running" : "exited")
+                .put("Status", runs ? "Up 1 hour" : "Exited (1) 1 second ago");
+        entry.putArray("Names").add("/" + project + (oneOff ? "-db-run" : "-db-1"));
+        ObjectNode labels = entry.putObject("Labels")
+                .put("com.docker.compose.project", project)
+                .put("com.docker.compose.service", "db")
+                .put("com.docker.compose.oneoff", oneOff ? "True" : "False");
+        if (!ports.isEmpty()) {
+            labels.put("outrider.tcp", ports).put("outrider.copies", copies);
+        }
+        for (int at = 0; runs && at < PORTS.size(); at++) {
+            entry.withArrayProperty("Ports")
+                    .addObject()
+                    .put("PrivatePort", PORTS.get(at))
+                    .put("PublicPort", published + at);
+        }
+    }
+
+    @Override
+    public String toString() {
+        return project + "@" + host.name;
+    }
+}

@@ -1,0 +1,122 @@
+package org.bolabaden.outrider.simulation.holders;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import org.bolabaden.outrider.health.drain.Drain;
+import org.bolabaden.outrider.health.drain.DrainTarget;
+import org.bolabaden.outrider.health.drain.Drains;
+import org.bolabaden.outrider.support.names.Endpoint;
+
+/** Nodes with databases, the links between them, and the time. A seed chooses the order of all their steps. */
+final class DatabaseFleet {
+    private static final int MOST_ROUNDS = 100;
+
+    final List<DatabaseHost> hosts;
+    final HolderFault planted;
+    final Set<Set<DatabaseHost>> cuts = new HashSet<>();
+    Instant now = Instant.parse("2030-01-01T00:00:00Z");
+    Drains drains = Drains.NONE;
+
+    private final Random random;
+    private final Consumer<DatabaseFleet> afterEachStep;
+    private int published = 15_000;
+
+    DatabaseFleet(int nodes, long seed, HolderFault planted, Consumer<DatabaseFleet> afterEachStep) {
+        this.planted = planted;
+        this.random = new Random(seed);
+        this.afterEachStep = afterEachStep;
+        this.hosts = IntStream.rangeClosed(1, nodes)
+                .mapToObj(number -> new DatabaseHost(this, number))
+                .toList();
+        hosts.forEach(DatabaseHost::readFiles);
+        hosts.forEach(DatabaseHost::startOutrider);
+    }
+
+    Database up(DatabaseHost host, String project, String copies) {
+        published += 2;
+        Database container = new Database(host, project, copies, published);
+        host.containers.add(container);
+        return container;
+    }
+
+    void down(Database container) {
+        container.host.containers.remove(container);
+    }
+
+    /** Starts a container without labels at the address that a removed one has had. */
+    Database reuseAddressOf(Database removed) {
+        Database other = new Database(removed.host, "dump", "", removed.published);
+        other.ports = "";
+        other.host.containers.add(other);
+        return other;
+    }
+
+    void cutOff(DatabaseHost host) {
+        hosts.stream().filter(other -> other != host).forEach(other -> cuts.add(Set.of(host, other)));
+    }
+
+    void drain(DatabaseHost host, boolean forced) {
+        drains = drains.with(new Drain(
+                new DrainTarget.OfNode(host.name), Optional.empty(), now, Optional.empty(), forced, host.name));
+    }
+
+    boolean reaches(DatabaseHost from, DatabaseHost to) {
+        return from.on && to.on && (from == to || !cuts.contains(Set.of(from, to)));
+    }
+
+    Optional<Database> answering(DatabaseHost from, Endpoint server) {
+        return hosts.stream()
+                .filter(to -> to.address.equals(server.host()) && reaches(from, to))
+                .flatMap(to -> to.containers.stream())
+                .filter(one -> one.answersAt(server.port()))
+                .findFirst();
+    }
+
+    void pass(Duration time) {
+        settle();
+        now = now.plus(time);
+        settle();
+    }
+
+    void settle() {
+        assertThat(rounds(MOST_ROUNDS)).as("the nodes come to rest").isTrue();
+    }
+
+    /** Runs each step of each node at most that often, and returns true if the nodes have come to rest. */
+    boolean rounds(int most) {
+        hosts.forEach(host -> host.outrider.ifPresent(outrider -> outrider.wakes(true)));
+        for (int round = 0; round < most; round++) {
+            if (!round()) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private boolean round() {
+        List<BooleanSupplier> steps = new ArrayList<>();
+        hosts.forEach(host -> host.outrider.ifPresent(outrider -> steps.addAll(outrider.steps())));
+        Collections.shuffle(steps, random);
+        boolean changed = false;
+        for (BooleanSupplier step : steps) {
+            if (step.getAsBoolean()) {
+                changed = true;
+                now = now.plusMillis(5);
+                afterEachStep.accept(this);
+            }
+        }
+        return changed;
+    }
+}

@@ -1,0 +1,145 @@
+package org.bolabaden.outrider.simulation.holders;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.Configuration;
+import org.bolabaden.outrider.config.registry.NodeName;
+import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
+import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
+import org.bolabaden.outrider.fleet.routing.Routing;
+import org.bolabaden.outrider.fleet.routing.SavedRouting;
+import org.bolabaden.outrider.fleet.routing.SimulatedDecisions;
+import org.bolabaden.outrider.plan.Plan;
+import org.bolabaden.outrider.plan.ServerPlan;
+import org.bolabaden.outrider.plan.ServicePlan;
+import org.bolabaden.outrider.simulation.disk.Disk;
+import org.bolabaden.outrider.simulation.disk.DiskSystem;
+import org.bolabaden.outrider.support.cause.Cause;
+import org.bolabaden.outrider.support.names.Endpoint;
+import org.bolabaden.outrider.support.observe.Event;
+
+/** One node with its containers, its disk, its HAProxy and a client that keeps its connections. */
+final class DatabaseHost {
+    final String address;
+    final List<Database> containers = new ArrayList<>();
+    NodeName name;
+    Configuration files;
+    boolean on = true;
+    Duration clockError = Duration.ZERO;
+    SavedRouting saved = SavedRouting.NONE;
+    boolean lostState;
+    Optional<HostOutrider> outrider = Optional.empty();
+    final List<Event> events = new ArrayList<>();
+
+    private final DatabaseFleet fleet;
+    private final Map<Integer, Endpoint> sessions = new HashMap<>();
+    private List<ServicePlan> inHaproxy = List.of();
+
+    DatabaseHost(DatabaseFleet fleet, int number) {
+        this.fleet = fleet;
+        this.name = new NodeName("node" + number);
+        this.address = "10.8.0." + number;
+    }
+
+    static Path root(Disk disk) {
+        return new DiskSystem(disk, () -> true, () -> {}).getPath("/");
+    }
+
+    /** Reads the user's files, with the names that the nodes have now. */
+    void readFiles() {
+        Disk disk = new Disk(new Random(0));
+        disk.put("/etc/watcher.yaml", "node: " + name + "\ndiscovery: {docker: /run/docker.sock}\n");
+        disk.put(
+                "/etc/services.yaml",
+                fleet.hosts.stream()
+                        .map(host -> "  %s: {address: %s}\n".formatted(host.name, host.address))
+                        .collect(Collectors.joining("", "version: 1\nnodes:\n", "")));
+        ConfigurationDirectory read = new ConfigurationDirectory(root(disk).resolve("etc"), Map.of());
+        try {
+            files = new Configuration(read.settings(), read.registry(read.settings()), Instant.EPOCH);
+        } catch (ConfigurationException refused) {
+            throw new IllegalStateException(refused);
+        }
+    }
+
+    Instant now() {
+        return fleet.now.plus(clockError);
+    }
+
+    void startOutrider() {
+        if (on) {
+            outrider = Optional.of(new HostOutrider(this, fleet));
+        }
+    }
+
+    void loseState() {
+        saved = SavedRouting.NONE;
+        lostState = true;
+        startOutrider();
+    }
+
+    void powerOff() {
+        on = false;
+        outrider = Optional.empty();
+        sessions.clear();
+    }
+
+    void powerOn() {
+        on = true;
+        startOutrider();
+    }
+
+    /** HAProxy ends the sessions of a server in maintenance, and in an exclusive service also those of a server that has left it. */
+    void apply(Plan plan) {
+        inHaproxy = List.copyOf(plan.services().values());
+        if (fleet.planted != HolderFault.CUTS_NO_SESSIONS) {
+            sessions.entrySet()
+                    .removeIf(session -> at(session.getKey())
+                            .anyMatch(service -> service.servers().stream()
+                                    .filter(server -> server.backend().address().equals(session.getValue()))
+                                    .findFirst()
+                                    .map(server -> server.admin() == ServerPlan.Admin.MAINT)
+                                    .orElse(service.exclusive())));
+        }
+    }
+
+    private Stream<ServicePlan> at(int port) {
+        return inHaproxy.stream().filter(service -> service.service().port().orElseThrow() == port);
+    }
+
+    /** Returns the containers that take a write of this node's client, over its kept connection and over new ones. */
+    Set<Database> write(int port) {
+        List<Endpoint> servers = at(port).flatMap(service -> service.servers().stream())
+                .filter(ServerPlan::serving)
+                .map(server -> server.backend().address())
+                .filter(server -> fleet.answering(this, server).isPresent())
+                .toList();
+        sessions.values().removeIf(server -> fleet.answering(this, server).isEmpty());
+        servers.forEach(server -> sessions.putIfAbsent(port, server));
+        return Stream.concat(Stream.ofNullable(sessions.get(port)), servers.stream())
+                .flatMap(server -> fleet.answering(this, server).stream())
+                .collect(Collectors.toSet());
+    }
+
+    Routing decided() {
+        return outrider.orElseThrow().last;
+    }
+
+    List<Cause> causes() {
+        return SimulatedDecisions.findings(decided(), now());
+    }
+
+    void forget(String service) {
+        outrider.orElseThrow().forget(service);
+    }
+}

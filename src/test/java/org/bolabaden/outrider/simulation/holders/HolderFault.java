@@ -1,0 +1,16 @@
+package org.bolabaden.outrider.simulation.holders;
+
+/** The faults that can be planted in each simulated Outrider, to see that the writing clients find them. */
+enum HolderFault {
+    NONE,
+    /** The holders are not read from the disk. */
+    FORGETS_HOLDERS_AT_A_RESTART,
+    /** A node tells only the records of its own containers. */
+    DOES_NOT_REPEAT_THE_PEERS,
+    /** Docker is asked only for running containers, so that a crash looks like a removal. */
+    TAKES_A_CRASH_FOR_A_REMOVAL,
+    /** A node chooses the copy by its own checks. */
+    IGNORES_THE_TURN,
+    /** A copy that has lost the turn keeps its sessions. */
+    CUTS_NO_SESSIONS
+}

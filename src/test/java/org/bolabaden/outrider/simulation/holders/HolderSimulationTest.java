@@ -1,0 +1,48 @@
+package org.bolabaden.outrider.simulation.holders;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/**
+ * Clients write to a database in a simulated fleet, under restarts, renames, moves, partitions, wrong clocks, long nights and lost state.
+ *
+ * <p>One seed again: {@code -Doutrider.simulation.seed=N}. More seeds: {@code -Doutrider.simulation.schedules=N}.
+ */
+@Tag("untimed")
+class HolderSimulationTest {
+    private static final int ENOUGH_TO_FIND = 100;
+
+    @Test
+    void everyWriteReachesTheRightDatabaseOrNone() {
+        Long only = Long.getLong("outrider.simulation.seed");
+        LongStream seeds = only != null
+                ? LongStream.of(only)
+                : LongStream.rangeClosed(1, Long.getLong("outrider.simulation.schedules", 20));
+
+        assertThat(seeds.boxed()
+                        .flatMap(seed -> WritingClients.failure(seed, HolderFault.NONE).stream())
+                        .limit(5))
+                .isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "FORGETS_HOLDERS_AT_A_RESTART, a write reaches",
+        "DOES_NOT_REPEAT_THE_PEERS, a write reaches",
+        "TAKES_A_CRASH_FOR_A_REMOVAL, a write reaches",
+        "IGNORES_THE_TURN, two copies",
+        "CUTS_NO_SESSIONS, two copies"
+    })
+    void aPlantedFaultSendsAWriteAstray(HolderFault fault, String rule) {
+        assertThat(LongStream.rangeClosed(1, ENOUGH_TO_FIND)
+                        .anyMatch(seed -> WritingClients.failure(seed, fault)
+                                .filter(broken -> broken.startsWith(rule))
+                                .isPresent()))
+                .isTrue();
+    }
+}

@@ -1,0 +1,247 @@
+package org.bolabaden.outrider.simulation.holders;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.bolabaden.outrider.config.registry.ServiceName;
+import org.bolabaden.outrider.support.cause.Cause;
+import org.bolabaden.outrider.support.cause.Condition;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Who takes the writes of each node's client, in the situations that the manual describes. */
+@Tag("slow")
+class HoldersTest {
+    private static final String IN_TURN = "one-at-a-time";
+    private static final String SINGLE = "single";
+
+    private DatabaseFleet fleet = fleetOf(3);
+
+    private static DatabaseFleet fleetOf(int nodes) {
+        return new DatabaseFleet(nodes, 1, HolderFault.NONE, all -> all.hosts.forEach(host -> host.write(5432)));
+    }
+
+    private DatabaseHost node(int number) {
+        return fleet.hosts.get(number - 1);
+    }
+
+    private Database up(int node, String project, String word) {
+        return up(node, project, word, "5432");
+    }
+
+    private Database up(int node, String project, String word, String ports) {
+        fleet.settle();
+        Database container = fleet.up(node(node), project, word);
+        container.ports = ports;
+        fleet.settle();
+        return container;
+    }
+
+    private List<String> writes() {
+        return writes(5432);
+    }
+
+    /** Returns for each node who takes its writes, over kept and new connections. */
+    private List<String> writes(int port) {
+        fleet.settle();
+        return fleet.hosts.stream()
+                .map(host -> host.write(port).stream()
+                        .map(Database::toString)
+                        .sorted()
+                        .collect(Collectors.joining(" and ")))
+                .toList();
+    }
+
+    @Test
+    void aKeptConnectionFollowsTheTurnThereAndBackAndEachChangeIsAnEvent() {
+        Database first = up(1, "shop", IN_TURN);
+        up(2, "shop", IN_TURN);
+
+        first.runs = false;
+        assertThat(writes()).containsOnly("shop@node2");
+        first.runs = true;
+        assertThat(writes()).containsOnly("shop@node1");
+        fleet.drain(node(1), false);
+        assertThat(writes()).containsOnly("shop@node2");
+
+        assertThat(node(3).events)
+                .filteredOn(event -> event.name().equals("turn_passed"))
+                .hasSize(3);
+        assertThat(node(3).causes())
+                .singleElement()
+                .matches(note ->
+                        note.condition() == Condition.WELL && note.next().contains("outrider.copies: single"));
+    }
+
+    @Test
+    void aNodeThatAloneCannotReachTheHolderRefusesItsClients() {
+        up(1, "shop", IN_TURN);
+        up(2, "shop", IN_TURN);
+
+        fleet.cuts.add(Set.of(node(1), node(3)));
+        assertThat(writes()).containsExactly("shop@node1", "shop@node1", "");
+        fleet.cutOff(node(1));
+        assertThat(writes()).containsExactly("", "shop@node2", "shop@node2");
+    }
+
+    @Test
+    void ofTwoNodesTheTurnStaysUntilTheLostOneIsDrained() {
+        fleet = fleetOf(2);
+        up(1, "shop", IN_TURN);
+        up(2, "shop", IN_TURN);
+
+        fleet.cutOff(node(1));
+        assertThat(writes()).containsExactly("shop@node1", "");
+        assertThat(node(2).causes()).anyMatch(cause -> cause.next().contains("'outrider drain node1'"));
+
+        node(1).powerOff();
+        fleet.drain(node(1), false);
+        assertThat(writes()).containsExactly("", "shop@node2");
+    }
+
+    @Test
+    void theFirstCopyHasItsClientsAgainAfterANightInWhichItStartedLast() {
+        Database first = up(2, "shop", IN_TURN);
+        up(1, "shop", IN_TURN);
+        first.runs = false;
+        fleet.settle();
+        fleet.hosts.forEach(DatabaseHost::powerOff);
+        fleet.pass(Duration.ofHours(8));
+
+        fleet.hosts.forEach(DatabaseHost::powerOn);
+        fleet.pass(Duration.ofHours(1));
+        first.runs = true;
+
+        assertThat(writes()).containsOnly("shop@node2");
+    }
+
+    @Test
+    void allPortsOfAContainerChangeTheirTurnTogether() {
+        Database first = up(1, "shop", IN_TURN, "5432,9187");
+        up(2, "shop", IN_TURN, "5432,9187");
+
+        first.closed = Set.of(5432);
+
+        assertThat(writes(9187)).containsOnly("shop@node2");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {SINGLE, IN_TURN, "pool"})
+    void aCrashedHolderKeepsItsPortUntilItIsForgotten(String word) {
+        up(1, "shop", word).runs = false;
+        up(2, "blog", word);
+        fleet.pass(Duration.ofDays(40));
+
+        assertThat(writes()).containsOnly("");
+        assertThat(node(3).causes())
+                .anyMatch(cause -> cause.title().equals("db is down"))
+                .anyMatch(cause -> cause.why().contains("'outrider forget db'"));
+
+        node(3).forget("db");
+        assertThat(writes()).containsOnly("blog@node2");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {SINGLE, IN_TURN, "pool"})
+    void aRemovedHoldersPortLeadsNowhereUntilANewContainerTakesOverForGood(String word) {
+        Database shop = up(1, "shop", word);
+        up(2, "blog", word);
+        fleet.down(shop);
+        fleet.settle();
+        fleet.reuseAddressOf(shop);
+        assertThat(writes()).containsOnly("");
+        fleet.pass(Duration.ofDays(1));
+        assertThat(writes()).containsOnly("");
+
+        up(3, "store", word);
+        fleet.pass(Duration.ofDays(1));
+        node(3).loseState();
+
+        assertThat(writes()).containsOnly("store@node3");
+    }
+
+    @Test
+    void aProjectThatIsRenamedBetweenTwoListsOfDockerTakesOver() {
+        fleet.down(up(1, "shop", SINGLE));
+        fleet.up(node(1), "store", SINGLE);
+
+        assertThat(writes()).containsOnly("store@node1");
+    }
+
+    @Test
+    void aSingleDatabaseServesThroughADrainAndItsOldCopyIsRefusedAndNamed() {
+        up(1, "shop", SINGLE);
+        fleet.drain(node(1), true);
+        assertThat(writes()).containsOnly("shop@node1");
+
+        node(1).powerOff();
+        up(2, "shop", SINGLE);
+        assertThat(writes()).containsOnly("");
+        node(3).forget("db");
+        fleet.settle();
+        node(1).powerOn();
+
+        assertThat(writes()).containsOnly("shop@node2");
+        assertThat(node(1).causes())
+                .extracting(Cause::title)
+                .containsExactly("a second copy of db on node1 is refused");
+    }
+
+    @Test
+    void forgettingChoosesNeitherOfTwoSingleCopiesAndLeavesARunningHolderAlone() {
+        up(1, "shop", SINGLE);
+        Database stray = up(2, "shop", SINGLE);
+        up(3, "shop", SINGLE);
+        node(3).forget("db");
+        assertThat(writes()).containsOnly("shop@node1");
+
+        node(1).powerOff();
+        fleet.settle();
+        node(3).forget("db");
+        assertThat(writes()).containsOnly("");
+
+        fleet.down(stray);
+        assertThat(writes()).containsExactly("", "shop@node3", "shop@node3");
+    }
+
+    @Test
+    void aOneOffContainerDoesNotTakeOver() {
+        fleet.down(up(1, "shop", SINGLE));
+        fleet.settle();
+
+        fleet.up(node(2), "shop", SINGLE).oneOff = true;
+
+        assertThat(writes()).containsOnly("");
+    }
+
+    /** HAProxy would lead shop's port to the servers of the service with shop's name until it is reloaded. */
+    @Test
+    void aServiceDoesNotTakeTheNameOfOneThatHasEnded() {
+        Database shop = up(1, "shop", SINGLE);
+        up(2, "blog", SINGLE, "5433:5432");
+
+        fleet.down(shop);
+        fleet.pass(Duration.ofDays(1));
+
+        assertThat(node(3).decided().running().registry().services()).containsOnlyKeys(new ServiceName("blog-db"));
+    }
+
+    @Test
+    void stateWithoutHoldersServesTheOlderProjectBeforeAnyPeerAnswers() {
+        Database shop = up(2, "shop", IN_TURN);
+        up(1, "blog", IN_TURN);
+
+        for (DatabaseHost host : fleet.hosts) {
+            host.saved = HostOutrider.withoutHolders(host.saved);
+            host.startOutrider();
+            assertThat(host.write(5432)).containsExactly(shop);
+        }
+
+        assertThat(writes()).containsOnly("shop@node2");
+    }
+}

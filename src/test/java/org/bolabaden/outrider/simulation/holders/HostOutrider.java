@@ -1,0 +1,251 @@
+package org.bolabaden.outrider.simulation.holders;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Random;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import org.bolabaden.outrider.config.registry.Backend;
+import org.bolabaden.outrider.config.registry.BackendId;
+import org.bolabaden.outrider.config.registry.NodeMark;
+import org.bolabaden.outrider.config.registry.NodeName;
+import org.bolabaden.outrider.config.registry.PoolRules;
+import org.bolabaden.outrider.config.registry.Registry;
+import org.bolabaden.outrider.config.registry.Service;
+import org.bolabaden.outrider.config.registry.ServiceName;
+import org.bolabaden.outrider.fleet.discovery.links.KnownHops;
+import org.bolabaden.outrider.fleet.discovery.links.Links;
+import org.bolabaden.outrider.fleet.discovery.passthrough.PassFacts;
+import org.bolabaden.outrider.fleet.docker.NodeContainers;
+import org.bolabaden.outrider.fleet.docker.SimulatedDocker;
+import org.bolabaden.outrider.fleet.holder.CopyState;
+import org.bolabaden.outrider.fleet.holder.HeardHolders;
+import org.bolabaden.outrider.fleet.holder.HolderLedger;
+import org.bolabaden.outrider.fleet.holder.HolderReport;
+import org.bolabaden.outrider.fleet.peers.NodeReport;
+import org.bolabaden.outrider.fleet.peers.NodeReportJson;
+import org.bolabaden.outrider.fleet.routing.FleetFacts;
+import org.bolabaden.outrider.fleet.routing.FleetRouting;
+import org.bolabaden.outrider.fleet.routing.OwnReport;
+import org.bolabaden.outrider.fleet.routing.PeerFacts;
+import org.bolabaden.outrider.fleet.routing.Routing;
+import org.bolabaden.outrider.fleet.routing.RoutingMemory;
+import org.bolabaden.outrider.fleet.routing.SavedRouting;
+import org.bolabaden.outrider.fleet.routing.SimulatedDecisions;
+import org.bolabaden.outrider.health.drain.LocalDrains;
+import org.bolabaden.outrider.health.verdicts.Verdict;
+import org.bolabaden.outrider.plan.CheckedCopies;
+import org.bolabaden.outrider.plan.PlanInput;
+import org.bolabaden.outrider.plan.Planner;
+import org.bolabaden.outrider.simulation.disk.Disk;
+import org.bolabaden.outrider.support.json.JsonTrees;
+
+/** One run of a node's Outrider, with the product's routing, planner, reports and state files. Each step returns true if it has changed something. */
+final class HostOutrider {
+    Routing last;
+
+    private final DatabaseHost host;
+    private final DatabaseFleet fleet;
+    private final Map<NodeName, NodeReport> heard = new TreeMap<>();
+    private final Map<NodeName, Boolean> answers = new TreeMap<>();
+    private final Map<NodeName, Instant> dead;
+    private Optional<NodeContainers> docker = Optional.empty();
+    private Map<BackendId, Verdict> verdicts = Map.of();
+    private NodeReport report;
+    private boolean due = true;
+
+    HostOutrider(DatabaseHost host, DatabaseFleet fleet) {
+        this.host = host;
+        this.fleet = fleet;
+        SavedRouting saved = SimulatedDecisions.reopened(
+                host.saved, DatabaseHost.root(new Disk(new Random(0))).resolve("state"));
+        if (fleet.planted == HolderFault.FORGETS_HOLDERS_AT_A_RESTART) {
+            saved = withoutHolders(saved);
+        }
+        dead = new TreeMap<>(saved.owners().dead());
+        decide(RoutingMemory.of(saved, host.files, new NodeMark("0".repeat(32)), host.now()), Map.of());
+        host.lostState = false;
+    }
+
+    /** Returns the state as a release without holders has it. */
+    static SavedRouting withoutHolders(SavedRouting saved) {
+        return new SavedRouting(
+                saved.routes(), saved.containers(), saved.owners(), saved.gone(), saved.labels(), HolderLedger.UNSAVED);
+    }
+
+    List<BooleanSupplier> steps() {
+        List<BooleanSupplier> steps =
+                new ArrayList<>(List.of(() -> wakes(readDocker()), () -> wakes(check()), this::decide));
+        fleet.hosts.stream().filter(peer -> peer != host).forEach(peer -> steps.add(() -> wakes(ask(peer))));
+        return steps;
+    }
+
+    boolean wakes(boolean changed) {
+        due |= changed;
+        return changed;
+    }
+
+    void forget(String service) {
+        decide(last.memory().forgetting(service, host.now()), checked());
+    }
+
+    private boolean readDocker() {
+        ArrayNode list = JsonTrees.array();
+        host.containers.stream()
+                .filter(one -> one.runs || fleet.planted != HolderFault.TAKES_A_CRASH_FOR_A_REMOVAL)
+                .forEach(one -> one.listIn(list));
+        Optional<NodeContainers> before = docker;
+        try {
+            docker = Optional.of(SimulatedDocker.listed(
+                    list,
+                    before.map(NodeContainers::offers).orElse(last.report().containers()),
+                    host.now()));
+        } catch (IOException noList) {
+            throw new UncheckedIOException(noList);
+        }
+        return !docker.equals(before);
+    }
+
+    private boolean check() {
+        Map<BackendId, Verdict> before = verdicts;
+        verdicts = last.running().registry().backends().stream()
+                .collect(Collectors.toMap(
+                        Backend::id,
+                        backend -> new Verdict(
+                                fleet.answering(host, backend.address()).isPresent()
+                                        ? Verdict.Status.UP
+                                        : Verdict.Status.DOWN,
+                                Instant.EPOCH,
+                                "",
+                                Optional.empty())));
+        return !verdicts.equals(before);
+    }
+
+    private boolean ask(DatabaseHost peer) {
+        NodeName name = host.files.registry().nodes().values().stream()
+                .filter(node -> node.address().orElseThrow().equals(peer.address))
+                .findFirst()
+                .orElseThrow()
+                .name();
+        List<Object> before = Arrays.asList(heard.get(name), answers.get(name), dead.get(name));
+        Optional<NodeReport> answer = peer.outrider
+                .map(other -> other.report)
+                .filter(told -> fleet.reaches(host, peer) && told.node().equals(name));
+        answer.ifPresent(told -> heard.put(name, told));
+        answers.put(name, answer.isPresent());
+        dead.compute(
+                name, (_, since) -> fleet.reaches(host, peer) ? null : Objects.requireNonNullElse(since, host.now()));
+        return !before.equals(Arrays.asList(heard.get(name), answers.get(name), dead.get(name)));
+    }
+
+    private Map<CopyState.Of, CopyState> checked() {
+        return CheckedCopies.of(last, id -> Optional.ofNullable(verdicts.get(id)), fleet.drains, host.now());
+    }
+
+    private boolean decide() {
+        if (!due) {
+            return false;
+        }
+        decide(last.memory(), checked());
+        return true;
+    }
+
+    private void decide(RoutingMemory memory, Map<CopyState.Of, CopyState> checked) {
+        Routing before = last;
+        last = FleetRouting.decide(
+                new FleetFacts(
+                        host.files,
+                        new FleetFacts.OwnNode(
+                                Optional.empty(), docker, Set.of(5432, 5433, 9187), "", true, OptionalInt.empty()),
+                        peers(),
+                        new FleetFacts.LinkFacts(KnownHops.NOTHING, Links.WHOLE, Map.copyOf(dead)),
+                        PassFacts.NONE,
+                        fleet.drains,
+                        host.now(),
+                        host.lostState,
+                        checked),
+                memory);
+        host.saved = last.discovered().orElseThrow().saved();
+        due = before == null
+                || !last.report().equals(before.report())
+                || !last.running().equals(before.running());
+        if (due) {
+            report = told(last.report());
+        }
+        if (before != null) {
+            host.events.addAll(SimulatedDecisions.events(before, last));
+        }
+        host.apply(Planner.plan(
+                        0, PlanInput.judged(registry(), PoolRules.NONE, verdicts, Map.of(), fleet.drains, host.now()))
+                .plan());
+    }
+
+    private Registry registry() {
+        Registry running = last.running().registry();
+        Map<ServiceName, Service> all = new LinkedHashMap<>(running.services());
+        if (fleet.planted == HolderFault.IGNORES_THE_TURN) {
+            all.replaceAll((_, service) -> service.with(service.copies(), Optional.empty(), service.backends()));
+        }
+        return running.with(all, "planned");
+    }
+
+    private PeerFacts peers() {
+        return new PeerFacts(
+                        part(NodeReport::offers),
+                        part(NodeReport::containers),
+                        part(NodeReport::ages),
+                        part(NodeReport::gone),
+                        those(Boolean.FALSE::equals))
+                .with(new HeardHolders(part(NodeReport::holders), those(Boolean.TRUE::equals), those(Objects::isNull)));
+    }
+
+    private Set<NodeName> those(Predicate<Boolean> answer) {
+        return host.files.registry().nodes().keySet().stream()
+                .filter(node -> answer.test(answers.get(node)))
+                .collect(Collectors.toSet());
+    }
+
+    private <T> Map<NodeName, T> part(Function<NodeReport, T> of) {
+        return heard.entrySet().stream()
+                .collect(Collectors.toMap(Map.Entry::getKey, node -> of.apply(node.getValue())));
+    }
+
+    private NodeReport told(OwnReport own) {
+        HolderReport holders = new HolderReport(
+                own.holders().holders().stream()
+                        .filter(one -> fleet.planted != HolderFault.DOES_NOT_REPEAT_THE_PEERS
+                                || one.node().equals(host.name))
+                        .toList(),
+                own.holders().addresses(),
+                own.holders().states());
+        NodeReport bare = new NodeReport(
+                host.name,
+                "simulated",
+                "1",
+                Instant.EPOCH,
+                Optional.empty(),
+                0,
+                Map.of(),
+                LocalDrains.NONE,
+                Map.of(),
+                Map.of());
+        return NodeReportJson.read(NodeReportJson.write(bare.offering(own.offers(), own.containers(), Map.of())
+                .remembering(own.ages())
+                .missing(own.gone())
+                .keeping(holders)));
+    }
+}

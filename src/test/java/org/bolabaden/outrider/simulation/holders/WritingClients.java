@@ -1,0 +1,318 @@
+package org.bolabaden.outrider.simulation.holders;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import org.bolabaden.outrider.config.registry.NodeName;
+import org.bolabaden.outrider.health.drain.Drains;
+
+/**
+ * One generated history of the shop's database, while a client on each node writes after every step. The rules know only what the
+ * operator has done, and nothing of the product's records.
+ */
+final class WritingClients {
+    static final String OTHER_APPLICATION = "a write reaches another application";
+    static final String SECOND_COPY = "a write reaches a second copy";
+    static final String SPLIT = "two copies take writes";
+    private static final int EPISODES = 6;
+
+    private final Random random;
+    private final DatabaseFleet fleet;
+    private final String word;
+    private final List<String> story = new ArrayList<>();
+    private Database withData;
+    private boolean stateWasLost;
+    /** A node that was dead while its database was restored. Its HAProxy boots with its old file. */
+    private Optional<DatabaseHost> uninformed = Optional.empty();
+
+    private enum Disturbance {
+        CRASH_OR_START,
+        DATABASE_CRASHES,
+        SECOND_COPY,
+        SECOND_PROJECT,
+        ONE_OFF,
+        OUTRIDER_STOPS,
+        OUTRIDER_RESTARTS,
+        STATE_LOST,
+        POWER,
+        NIGHT,
+        LINK_CUT,
+        CUT_OFF,
+        WRONG_CLOCK,
+        DRAIN
+    }
+
+    private enum Operation {
+        NOTHING,
+        MOVE,
+        RENAME,
+        DOWN_FOR_A_DAY,
+        RESTORE,
+        RENAME_NODE
+    }
+
+    private WritingClients(long seed, HolderFault planted) {
+        random = new Random(new SplittableRandom(seed).nextLong());
+        word = List.of("single", "one-at-a-time", "single", "one-at-a-time", "pool")
+                .get((int) (seed % 5));
+        fleet = new DatabaseFleet(2 + random.nextInt(3), seed, planted, _ -> write());
+        withData = fleet.up(any(fleet.hosts), "shop", word);
+        story.add("seed %d: %d nodes, and %s is %s".formatted(seed, fleet.hosts.size(), withData, word));
+    }
+
+    /** Returns the first broken rule with the history that led to it; empty if all rules held. */
+    static Optional<String> failure(long seed, HolderFault planted) {
+        WritingClients run = new WritingClients(seed, planted);
+        try {
+            run.all();
+            return Optional.empty();
+        } catch (AssertionError broken) {
+            return Optional.of(broken.getMessage() + "\n  " + String.join("\n  ", run.story));
+        }
+    }
+
+    private void all() {
+        rest();
+        for (int episode = 0; episode < EPISODES; episode++) {
+            for (int left = 2 + random.nextInt(5); left > 0; left--) {
+                happen(any(List.of(Disturbance.values())), any(fleet.hosts));
+                fleet.rounds(random.nextInt(6));
+            }
+            requireOneTurn();
+            operate(any(List.of(Operation.values())), any(fleet.hosts));
+            rest();
+        }
+    }
+
+    private <T> T any(List<T> all) {
+        return all.get(random.nextInt(all.size()));
+    }
+
+    private List<Database> containers() {
+        return fleet.hosts.stream().flatMap(host -> host.containers.stream()).toList();
+    }
+
+    private boolean isSingle() {
+        return word.equals("single");
+    }
+
+    private boolean isWhole() {
+        return fleet.cuts.isEmpty() && fleet.hosts.stream().allMatch(host -> host.outrider.isPresent());
+    }
+
+    private void happen(Disturbance what, DatabaseHost host) {
+        story.add(what + " " + host.name);
+        switch (what) {
+            case CRASH_OR_START -> host.containers.forEach(one -> one.runs = random.nextBoolean());
+            case DATABASE_CRASHES -> withData.runs = false;
+            case SECOND_COPY -> secondCopy(host);
+            case SECOND_PROJECT -> startOnce(host, "blog");
+            case ONE_OFF -> fleet.up(host, withData.project, word).oneOff = true;
+            case OUTRIDER_STOPS -> host.outrider = Optional.empty();
+            case OUTRIDER_RESTARTS -> host.startOutrider();
+            case STATE_LOST -> loseState(host);
+            case POWER -> host.powerOff();
+            case NIGHT -> night();
+            case LINK_CUT ->
+                fleet.cuts.add(Set.of(
+                        host,
+                        any(fleet.hosts.stream().filter(other -> other != host).toList())));
+            case CUT_OFF -> fleet.cutOff(host);
+            case WRONG_CLOCK -> host.clockError = Duration.ofHours(random.nextInt(-2_000, 2_000));
+            case DRAIN -> fleet.drain(host, false);
+        }
+    }
+
+    /** A node that is cut off cannot know of a standby that is started meanwhile, so one is started only in a whole fleet. */
+    private void secondCopy(DatabaseHost host) {
+        if (isSingle()) {
+            startOnce(host, withData.project);
+        } else if (isWhole()) {
+            startOnce(host, withData.project);
+            fleet.settle();
+        }
+    }
+
+    private void startOnce(DatabaseHost host, String project) {
+        if (host.containers.stream().noneMatch(one -> one.project.equals(project) && !one.oneOff)) {
+            fleet.up(host, project, word);
+        }
+    }
+
+    private void loseState(DatabaseHost host) {
+        if (!stateWasLost) {
+            stateWasLost = true;
+            host.loseState();
+        }
+    }
+
+    /** All nodes are off for hours. They boot in any order, and the database starts last. */
+    private void night() {
+        fleet.hosts.forEach(DatabaseHost::powerOff);
+        withData.runs = false;
+        fleet.pass(Duration.ofHours(9));
+        List<DatabaseHost> booting = new ArrayList<>(fleet.hosts);
+        Collections.shuffle(booting, random);
+        for (DatabaseHost host : booting) {
+            host.powerOn();
+            fleet.rounds(random.nextInt(8));
+        }
+        withData.runs = true;
+    }
+
+    private void operate(Operation what, DatabaseHost host) {
+        story.add(what + " " + host.name + " among " + containers());
+        switch (what) {
+            case NOTHING -> fleet.pass(Duration.ofMinutes(11));
+            case MOVE -> replace(host, withData.project);
+            case RENAME -> replace(withData.host, withData.project + "x");
+            case DOWN_FOR_A_DAY -> downForADay();
+            case RESTORE -> restore(host);
+            case RENAME_NODE -> renameNode(host);
+        }
+    }
+
+    /** Removes the database, while the other nodes have the faults that they have. */
+    private void takeDown() {
+        if (withData.host.outrider.isEmpty()) {
+            withData.host.powerOn();
+        }
+        if (stateWasLost) {
+            rest();
+        }
+        fleet.settle();
+        fleet.down(withData);
+        fleet.settle();
+    }
+
+    /** In a whole fleet the new container must take over by itself. Otherwise the operator may have to do what the cause says. */
+    private void replace(DatabaseHost host, String project) {
+        removeCopies(one -> one.host == host || !one.project.equals(project));
+        boolean byItself = isWhole();
+        takeDown();
+        withData = fleet.up(host, project, word);
+        fleet.rounds(random.nextInt(8));
+        mend();
+        if (!byItself && !host.write(5432).contains(withData)) {
+            story.add("all others are removed");
+            containers().stream().filter(one -> one != withData).forEach(fleet::down);
+            fleet.settle();
+        }
+        if (!byItself) {
+            host.forget("5432");
+        }
+    }
+
+    private void removeCopies(Predicate<Database> which) {
+        containers().stream()
+                .filter(one -> one != withData && one.project.startsWith("shop"))
+                .filter(which)
+                .forEach(fleet::down);
+    }
+
+    private void downForADay() {
+        takeDown();
+        mend();
+        Database dump = fleet.reuseAddressOf(withData);
+        fleet.pass(Duration.ofDays(1));
+        fleet.hosts.forEach(DatabaseHost::startOutrider);
+        fleet.settle();
+        fleet.down(dump);
+        withData.host.containers.add(withData);
+    }
+
+    /** The database's node dies, a backup is restored on another one, and the node returns with its old copy. */
+    private void restore(DatabaseHost host) {
+        DatabaseHost dead = withData.host;
+        if (host == dead) {
+            return;
+        }
+        removeCopies(_ -> true);
+        rest();
+        dead.powerOff();
+        withData = fleet.up(host, withData.project, word);
+        fleet.settle();
+        host.forget("5432");
+        fleet.settle();
+        assertThat(host.write(5432)).as("the restored database serves").containsExactly(withData);
+        uninformed = Optional.of(dead);
+        mend();
+        uninformed = Optional.empty();
+    }
+
+    private void renameNode(DatabaseHost host) {
+        rest();
+        host.name = new NodeName(host.name + "x");
+        host.readFiles();
+        host.startOutrider();
+        for (DatabaseHost other : fleet.hosts) {
+            fleet.rounds(random.nextInt(4));
+            other.readFiles();
+        }
+    }
+
+    private void mend() {
+        fleet.cuts.clear();
+        fleet.drains = Drains.NONE;
+        fleet.hosts.stream().filter(host -> host.outrider.isEmpty()).forEach(DatabaseHost::powerOn);
+        fleet.settle();
+    }
+
+    private void rest() {
+        story.add("all is mended");
+        withData.runs = true;
+        mend();
+        stateWasLost = false;
+        for (DatabaseHost host : fleet.hosts) {
+            for (int port : Database.PORTS) {
+                Set<Database> takers = host.write(port);
+                if (word.equals("pool") ? takers.isEmpty() : !takers.equals(Set.of(withData))) {
+                    throw new AssertionError("%s: %s writes at %d to %s, not to %s"
+                            .formatted(
+                                    takers.size() > 1 ? SPLIT : "the database lacks its clients",
+                                    host.name,
+                                    port,
+                                    takers,
+                                    withData));
+                }
+            }
+        }
+    }
+
+    private void write() {
+        for (DatabaseHost host : fleet.hosts) {
+            Database.PORTS.stream().flatMap(port -> host.write(port).stream()).forEach(taker -> {
+                if (!taker.project.startsWith("shop") || taker.oneOff) {
+                    throw new AssertionError(OTHER_APPLICATION + ": " + host.name + " to " + taker);
+                }
+                if (isSingle() && taker != withData && !uninformed.equals(Optional.of(host))) {
+                    throw new AssertionError(SECOND_COPY + ": " + host.name + " to " + taker);
+                }
+            });
+        }
+    }
+
+    /** A HAProxy without its Outrider stays as it was, and a drain is the operator's word that a node which is not heard is off. */
+    private void requireOneTurn() {
+        fleet.settle();
+        if (word.equals("pool") || (!fleet.drains.isEmpty() && !isWhole())) {
+            return;
+        }
+        Set<Database> takers = fleet.hosts.stream()
+                .filter(host -> host.outrider.isPresent())
+                .flatMap(host -> Database.PORTS.stream().flatMap(port -> host.write(port).stream()))
+                .collect(Collectors.toSet());
+        if (takers.size() > 1) {
+            throw new AssertionError(SPLIT + ": " + takers);
+        }
+    }
+}
