@@ -44,7 +44,7 @@ record Takeovers(
     private Holder withOwnNews(Holder holder) {
         Optional<Contender> running = contenders
                 .at(holder.place())
-                .filter(one -> holder.is(one) && one.runs())
+                .filter(one -> holder.is(one) && one.runs() && !outlivesItsContainer(holder, one))
                 .findFirst();
         if (running.isPresent()) {
             boolean maybeReplaced = holder.hasEnded() && holder.copies().isSingle() && fleet.isOutnumbered();
@@ -58,6 +58,11 @@ record Takeovers(
                             keepsName ? holder.service() : names.getOrDefault(holder.place(), holder.service()));
         }
         return !holder.hasEnded() && isRemoved(holder) ? holder.removed(waitingNow(holder)) : holder;
+    }
+
+    /** Traefik drops a router seconds after Docker has removed its container. A container that starts meanwhile is a new one. */
+    private boolean outlivesItsContainer(Holder holder, Contender own) {
+        return own.id().equals(holder.id()) && !holder.names().container().isEmpty() && isRemoved(holder);
     }
 
     private boolean isRemoved(Holder holder) {
@@ -110,7 +115,8 @@ record Takeovers(
         boolean pool = !contenders.word(holder).takesTurns();
         return contenders
                 .at(holder.place())
-                .filter(one -> pool && holder.hasCopy(one) ? one.exists() : one.lives() && !holder.keepsWaiting(one))
+                .filter(one ->
+                        (pool && holder.hasCopy(one)) ? one.exists() : (one.lives() && !holder.keepsWaiting(one)))
                 .min(Comparator.comparing((Contender one) -> !holder.is(one))
                         .thenComparing(one -> !holder.hasCopy(one)))
                 .filter(one -> fleet.speaksFor(one.node()) && !holder.is(one))

@@ -273,4 +273,76 @@ class ADatabaseOnAnotherNode {
         all.forEach(ADatabaseOnAnotherNode::givePublicAddress);
         noSuchPortIsOpenAtAPublicAddress();
     }
+
+    /** node1 has the old copy from before the move, and another project. Both have the table, and so would acknowledge a write. */
+    @Test
+    @Order(11)
+    void everyAcknowledgedWriteIsInTheOneDatabaseBesideAStrayCopyAndASecondProject() {
+        DockerHost strays = named("node1");
+        DockerHost holder = named("node3");
+        strays.sh(onOwnDisk("""
+        mkdir /srv/blog; sed 's/^name: db/name: blog/; s/15432/15433/' /srv/db/compose.yaml | tee /srv/blog/compose.yaml
+        for project in db blog; do docker compose -f /srv/$project/compose.yaml up -d; done
+        """));
+        createTable(holder, "db-db-1");
+        createTable(strays, "db-db-1");
+        createTable(strays, "blog-db-1");
+        awaitCause(client, "a second copy of db on node1.example.org is refused");
+        NumberedWrites writes = new NumberedWrites(all);
+        writes.start();
+        writes.awaitMore(all);
+
+        holder.sh("docker stop db-db-1");
+        all.forEach(node -> awaitCause(node, "db is down"));
+        holder.sh("docker start db-db-1");
+        writes.assertAllAreOn(holder, "a restart");
+
+        all.forEach(node -> node.sh("docker update --restart always bolabaden-outrider-1"));
+        all.forEach(DockerHost::crash);
+        strays.boot();
+        client.boot();
+        awaitWords(strays, "cat /var/lib/bolabaden/outrider/owners.json", holder.name());
+        holder.boot();
+        writes.assertAllAreOn(holder, "a power cut of all");
+
+        all.forEach(node -> awaitOutput(
+                node,
+                overview(node),
+                said -> assertThat(said).contains("a second copy of db").doesNotContain("no direct link")));
+        String rule = " INPUT -s " + holder.address() + " -j DROP";
+        strays.sh("iptables -I" + rule);
+        awaitCause(strays, "no direct link");
+        writes.awaitMore(List.of(client, holder));
+        strays.sh("iptables -D" + rule);
+        writes.assertAllAreOn(holder, "a cut link");
+
+        moveToNode2(holder);
+        writes.assertAllAreOn(client, "a move");
+        assertThat(NumberedWrites.rows(strays, "db-db-1")).isEmpty();
+        assertThat(NumberedWrites.rows(strays, "blog-db-1")).isEmpty();
+    }
+
+    private static void createTable(DockerHost node, String container) {
+        awaitWords(node, NumberedWrites.sql(container, "create table if not exists writes (id text)"), "CREATE TABLE");
+    }
+
+    private static String overview(DockerHost node) {
+        return "curl -s -m 10 --noproxy '*' http://" + node.address() + ":9180/api/v1/overview";
+    }
+
+    private static void awaitCause(DockerHost node, String words) {
+        awaitWords(node, overview(node), words);
+    }
+
+    private static void moveToNode2(DockerHost from) {
+        assertThat(type(from, """
+        set -e
+        tar -C /srv -c db | ssh root@10.8.0.2 tar -C /srv -x
+        ssh -n root@10.8.0.2 'sed -i s/10.8.0.3:/10.8.0.2:/ /srv/db/compose.yaml; docker compose -f /srv/db/compose.yaml create'
+        docker compose -f /srv/db/compose.yaml down --timeout 120
+        docker run --rm -v db_data:/data:ro debian:bookworm-slim tar -C /data -c . |
+            ssh root@10.8.0.2 docker run --rm -i -v db_data:/data debian:bookworm-slim tar -C /data --numeric-owner -x
+        """)).doesNotContain("\nexit ");
+        client.sh(onOwnDisk("docker compose -f /srv/db/compose.yaml up -d"));
+    }
 }
