@@ -123,6 +123,12 @@ unpack() {
         (cd "$WORK/etc" && xargs -r -d '\n' rm -f --) <"$ETC/.brought"
     fi
     readdress_backup
+    # Outrider would otherwise take the containers that this host lacks for removed.
+    if [ -d "$WORK/state/outrider" ]; then
+        rm -f "$WORK/state/outrider/restored.json"
+        echo '{"pending": true}' >"$WORK/state/outrider/restored.json"
+        chown --reference="$WORK/state/outrider" "$WORK/state/outrider/restored.json"
+    fi
     node_env_with_options "$WORK/etc/node.env" >"$WORK/node.env"
     rm "$WORK/etc/node.env"
     mkdir -p "$ETC" "$STATE"

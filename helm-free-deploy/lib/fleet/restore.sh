@@ -45,7 +45,7 @@ start_restored_node() { # TARGET FILE
 # The restored node has none of the user's containers, so the fleet takes their sites for removed.
 say_what_was_down() { # NAME
     if [ ! -s "$WORK/failed" ]; then return; fi
-    say "status no longer lists a site whose only container was on $1. Before the restore it said:"
+    say "status no longer lists a site that came to $1 after the backup. Before the restore it said:"
     sed 's/^/    /' "$WORK/failed"
 }
 

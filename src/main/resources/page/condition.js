@@ -53,7 +53,9 @@ export function condition(cell) {
 
 /** Returns a service's severity: 3 the service is down, 2 a backend is down, 1 something is unusual, 0 all is well. */
 export function trouble(service) {
-  return Math.max(CONDITIONS[service.condition].trouble, ...service.backends.map((cell) => condition(cell).trouble));
+  // A service that is merely not verified is no trouble. If more is unknown, its backends show that.
+  const own = service.condition === "unknown" ? 0 : CONDITIONS[service.condition].trouble;
+  return Math.max(own, ...service.backends.map((cell) => condition(cell).trouble));
 }
 
 const FAULTS = { connect_timeout: "no connection", response_timeout: "no answer", body_mismatch: "unexpected body" };

@@ -33,6 +33,7 @@ import org.bolabaden.outrider.fleet.docker.LoginNotes;
 import org.bolabaden.outrider.fleet.peers.PeerStage;
 import org.bolabaden.outrider.fleet.peers.SealedFetch;
 import org.bolabaden.outrider.fleet.routing.DiscoveredRouting;
+import org.bolabaden.outrider.fleet.routing.RestoredNames;
 import org.bolabaden.outrider.fleet.routing.RoutingStage;
 import org.bolabaden.outrider.fleet.traefik.RouterCounts;
 import org.bolabaden.outrider.fleet.traefik.TraefikPoller;
@@ -110,6 +111,7 @@ class SidecarWiring {
                 OtlpExport.start(settings, version, events, new OtlpExport.Series(prometheus, this::series), clock);
         boolean upgraded = EarlierRelease.ranHere(settings.stateDir());
 
+        RestoredNames.keepWanted(settings.stateDir(), events, clock.instant());
         StageContext context = new StageContext(settings, clock, events, meters, vertx, readers);
         ConfigurationStages configuration = ConfigurationStages.of(
                 context,

@@ -300,7 +300,7 @@ class SentinelIT {
                         && event.path("backend").asText().equals(primary.endpoint()))
                 .isNotEmpty()
                 .allSatisfy(event -> assertThat(event.path("level").asText()).isEqualTo("info"));
-        assertThat(readPoolsCondition()).isEqualTo("well");
+        await().atMost(Sidecar.PATIENCE).until(this::readPoolsCondition, "well"::equals);
         assertThat(sidecar.get("/api/v1/status").json().path("unhealthy")).isEmpty();
         assertThat(sidecar.get("/metrics", "text/plain").body().lines())
                 .filteredOn(line -> line.startsWith("outrider_backend_up{"))

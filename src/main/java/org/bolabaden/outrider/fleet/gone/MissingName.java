@@ -9,4 +9,16 @@ import java.time.Instant;
  * @param why a sentence for the operator, in Docker's words if it has any
  * @param container the name of the container; empty if it is not known
  */
-public record MissingName(OfferedName name, Absence absence, Instant since, String why, String container) {}
+public record MissingName(OfferedName name, Absence absence, Instant since, String why, String container) {
+
+    private static final String NOT_RESTORED = "the node was restored without its container";
+
+    /** Returns a name that a restored node has yet to get back. It counts as stopped, which the peers of every release know. */
+    public static MissingName notRestored(OfferedName name, Instant now) {
+        return new MissingName(name, Absence.STOPPED, now, NOT_RESTORED, "");
+    }
+
+    boolean isNotRestored() {
+        return why.equals(NOT_RESTORED);
+    }
+}

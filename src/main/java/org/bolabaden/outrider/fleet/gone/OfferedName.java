@@ -6,6 +6,7 @@ import org.bolabaden.outrider.fleet.discovery.offers.OfferedRoute;
 import org.bolabaden.outrider.fleet.discovery.passthrough.NameClaim;
 import org.bolabaden.outrider.fleet.discovery.passthrough.SniName;
 import org.bolabaden.outrider.fleet.docker.PublishedService;
+import org.bolabaden.outrider.fleet.traefik.model.LabelAdapter;
 import org.bolabaden.outrider.support.observe.Worded;
 
 /**
@@ -54,5 +55,10 @@ public record OfferedName(Kind kind, String host, int port, String asker) {
     /** Returns false for a container with {@code outrider.tcp}, which has a port and no host name. */
     public boolean hasHost() {
         return kind != Kind.OWN_LABEL || port == 0;
+    }
+
+    /** Returns true if a container's label asks for the name, and not a file of Traefik. */
+    public boolean isOfDocker() {
+        return kind == Kind.OWN_LABEL || asker.endsWith("@" + LabelAdapter.PROVIDER);
     }
 }

@@ -11,7 +11,6 @@ import java.util.stream.Collectors;
 import org.bolabaden.outrider.fleet.discovery.offers.OfferHistory;
 import org.bolabaden.outrider.fleet.docker.ContainerState;
 import org.bolabaden.outrider.fleet.docker.ContainerStates;
-import org.bolabaden.outrider.fleet.traefik.model.LabelAdapter;
 
 /**
  * Finds out from Docker why this node has lost names. Pure.
@@ -37,8 +36,9 @@ public record OwnMissingNames(
         lacking.forEach((name, since) -> all.put(name.id(), unknown(name, since)));
         before.forEach(known -> all.put(known.name().id(), known));
         return all.values().stream()
-                .filter(one -> !present.contains(one.name().id()))
                 .map(one -> judged(one, now))
+                .filter(one ->
+                        one.isNotRestored() || !present.contains(one.name().id()))
                 .filter(one -> offered.contains(one.name().id())
                         || (outlastsItsOffer(one) && (isAwaited(one) || !OfferHistory.isOver(one.since(), now))))
                 .sorted(Comparator.comparing(one -> one.name().id()))
@@ -48,6 +48,7 @@ public record OwnMissingNames(
     /** Another name is missing only while it is among the offers. It may have left them because it now stays at home. */
     private static boolean outlastsItsOffer(MissingName one) {
         return one.name().kind() == OfferedName.Kind.PASSED
+                || one.isNotRestored()
                 || one.absence() == Absence.CRASHED
                 || one.absence().isOnPurpose();
     }
@@ -58,9 +59,8 @@ public record OwnMissingNames(
 
     private MissingName judged(MissingName known, Instant now) {
         OfferedName name = known.name();
-        boolean ofDocker =
-                name.kind() == OfferedName.Kind.OWN_LABEL || name.asker().endsWith("@" + LabelAdapter.PROVIDER);
-        if (!asksDocker || !ofDocker) {
+
+        if (!asksDocker || !name.isOfDocker()) {
             return unknown(name, known.since());
         }
         if (docker.isEmpty()) {
@@ -69,6 +69,9 @@ public record OwnMissingNames(
         Optional<ContainerState> state = name.kind() == OfferedName.Kind.OWN_LABEL
                 ? docker.get().ofRequest(name.asker())
                 : docker.get().ofRouter(name.asker(), name.host());
+        if (state.isEmpty() && known.isNotRestored()) {
+            return known;
+        }
         // The removal of a container that has long been stopped is told for ten minutes too, so that every node hears
         // of it.
         Instant removed = known.absence().keepsClaim() ? now : known.since();

@@ -139,7 +139,7 @@ final class TraefikWays {
                 .filter(route -> route.guard() != RouteGuard.NONE)
                 .isPresent();
         return way.dependingOn(settingsOf(middlewares), templates)
-                .with(Trait.MAY_WAKE, guarded)
+                .with(Trait.ONLY_IN_DOUBT, guarded)
                 .countedAs(VisitorCounts.ofService(visited.name()))
                 .passing(WayWords.of(middlewares, visited.addresses()));
     }
@@ -175,7 +175,7 @@ final class TraefikWays {
                 .filter(_ -> callsOut)
                 .map(visit -> way.asking(visit.ifOpen(ports)))
                 .orElse(way)
-                .with(Trait.MAY_WAKE, types.contains("plugin") || (callsOut && ports.isEmpty()))
+                .with(Trait.ONLY_IN_DOUBT, types.contains("plugin") || (callsOut && ports.isEmpty()))
                 .dependingOn(
                         router.definition(),
                         settingsOf(middlewares),

@@ -76,6 +76,9 @@ record VisitedService(Service service, List<Backend> serving, String path) {
         return way.asking(visit)
                 .servedBy(first)
                 .with(Way.Trait.UNSURE, http2 || pageOf(first.check()).isEmpty())
+
+                // Visitors who come by a tunnel have the same address as this request, and so share its rate limit.
+                .with(Way.Trait.ONLY_IN_DOUBT, service.site().access().rate().isPresent())
                 .dependingOn(
                         service.site(),
                         service.middlewares(),

@@ -33,8 +33,8 @@ record Way(
         UNSURE,
         /** The user's rules in HAProxy may lead elsewhere, so the service's backend must have counted a request. */
         HAND_WRITTEN,
-        /** The request could wake an application, so it is sent only after visitors have failed. */
-        MAY_WAKE,
+        /** The request could wake an application or use up a rate limit, so it is sent only after visitors have failed. */
+        ONLY_IN_DOUBT,
         /** The connection goes to the server of a TCP router, because only its clients know what to say to the router. */
         DIRECT,
         /** The way ends at a container of this node that the peers use too, so they are told of a failure. */

@@ -90,7 +90,7 @@ final class WayRecord {
     }
 
     private void askAgain(Instant at) {
-        boolean asks = visit().isPresent() && (suspected || !way.is(Trait.MAY_WAKE));
+        boolean asks = visit().isPresent() && (suspected || !way.is(Trait.ONLY_IN_DOUBT));
         due = asks ? Collections.min(List.of(due, at)) : Instant.MAX;
         if (shown.result().passes() && graceEnd.equals(Instant.MIN)) {
             graceEnd = at.plus(GRACE);
@@ -157,7 +157,7 @@ final class WayRecord {
         failsBesideVisitors = servesVisitors(answer, now);
         if (isFailure(visit, answer)) {
             due = now.plus(failsBesideVisitors ? WHILE_UNCLEAR.first() : WHILE_FAILING.after(failures));
-        } else if (!way.is(Trait.MAY_WAKE) && visit.awake().isEmpty()) {
+        } else if (!way.is(Trait.ONLY_IN_DOUBT) && visit.awake().isEmpty()) {
             boolean costsNothing = answer.hadNoConnection() || (answer.kind() != Kind.UNCLEAR && failures < 3);
             due = now.plus(
                     (costsNothing ? WHILE_UNCONNECTED : WHILE_UNCLEAR).after(costsNothing ? failures : failures - 2));
@@ -211,8 +211,8 @@ final class WayRecord {
     private WayEvidence withoutAnswer(Instant now) {
         WayEvidence known = way.known();
         if (visit().isPresent()) {
-            return way.is(Trait.MAY_WAKE) && !suspected
-                    ? plain(Result.SPARED, "a request could wake the application")
+            return way.is(Trait.ONLY_IN_DOUBT) && !suspected
+                    ? plain(Result.SPARED, "it gets a request only when visitors fail")
                     : pending();
         }
         if (known.result() == Result.UNVERIFIED && counts.served() > 0 && way.is(Trait.HAND_WRITTEN)) {

@@ -252,6 +252,36 @@ class GoneNamesTest {
 
     @ParameterizedTest
     @EnumSource
+    void aSiteThatARestoreHasNotBroughtBackStaysDownUntilItRunsAgain(Label label) throws Exception {
+        owner.has(shop(label, RUNS));
+        seconds(3);
+        Path state = Files.createDirectory(directory.resolve("backup"));
+        new RoutingFiles(state, _ -> {})
+                .save(owner.last.discovered().orElseThrow().saved());
+        Files.writeString(state.resolve("restored.json"), "{\"pending\": true}");
+
+        RestoredNames.keepWanted(state, _ -> {}, now);
+        owner.last = owner.node
+                .restarted(new RoutingFiles(state, _ -> {}).last(), now)
+                .unread()
+                .decides(now);
+        owner.has();
+        after(A_DAY);
+
+        assertThat(state.resolve("restored.json")).content().doesNotContain("true");
+        assertThat(other.down()).containsExactly(label.service);
+        assertThat(other.causes())
+                .singleElement()
+                .extracting(Cause::why)
+                .asString()
+                .contains("restored without its container");
+        owner.has(shop(label, RUNS));
+        seconds(3);
+        assertThat(other.gone().all()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @EnumSource
     void aContainerThatIsStoppedAndRemovedEndsWithoutAnAlarm(Label label) throws Exception {
         runsAndEnds(label, STOPPED);
         seconds(3);

@@ -84,7 +84,7 @@ class WayRecordTest {
 
     @Test
     void anApplicationThatMaySleepIsAskedOnlyAfterAVisitorHasFailed() {
-        record = new WayRecord(SHOP.with(Trait.MAY_WAKE, true), now);
+        record = new WayRecord(SHOP.with(Trait.ONLY_IN_DOUBT, true), now);
         assertThat(run(100, BAD_GATEWAY)).containsOnly(Result.SPARED);
         assertThat(requests).isZero();
 

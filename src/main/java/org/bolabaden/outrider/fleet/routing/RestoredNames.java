@@ -1,0 +1,81 @@
+package org.bolabaden.outrider.fleet.routing;
+
+import io.quarkus.runtime.annotations.RegisterForReflection;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.NodeName;
+import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers;
+import org.bolabaden.outrider.fleet.discovery.passthrough.NameClaim;
+import org.bolabaden.outrider.fleet.gone.GoneFile;
+import org.bolabaden.outrider.fleet.gone.GoneLedger;
+import org.bolabaden.outrider.fleet.gone.MissingName;
+import org.bolabaden.outrider.fleet.gone.OfferedName;
+import org.bolabaden.outrider.support.files.StateFile;
+import org.bolabaden.outrider.support.files.StateWriter;
+import org.bolabaden.outrider.support.json.JsonRecord;
+import org.bolabaden.outrider.support.observe.EventSink;
+
+/**
+ * Keeps the names of a restored node wanted. Docker on its new host has none of the containers, which would otherwise look as if an operator
+ * had removed them. The restore says so by a file in the state directory.
+ */
+public final class RestoredNames {
+
+    private static final String NAME = "restored.json";
+    private static final StateFile<Mark> FILE = StateFile.of(Mark.class, "the mark of a restore");
+
+    private RestoredNames() {}
+
+    @RegisterForReflection
+    private record Mark(boolean pending) implements JsonRecord {}
+
+    /** Enters the saved names among the gone ones, at the first start after a restore. Call it before the routing reads its state. */
+    public static void keepWanted(Path stateDirectory, EventSink events, Instant now) {
+        Path mark = stateDirectory.resolve(NAME);
+        if (FILE.readIfIntact(mark, Mark::pending).orElse(false)) {
+            SavedRouting saved = new RoutingFiles(stateDirectory, _ -> {}).last();
+            new StateWriter(events, "the sites that the restore has not brought back are forgotten").write(() -> {
+                GoneFile.write(
+                        stateDirectory,
+                        saved.owners()
+                                .self()
+                                .map(self -> withNamesOf(self, saved, now))
+                                .orElse(saved.gone()));
+                FILE.write(mark, new Mark(false));
+            });
+        }
+    }
+
+    private static GoneLedger withNamesOf(NodeName self, SavedRouting saved, Instant now) {
+        Optional<NodeOffers> own = Optional.ofNullable(saved.routes().get(self));
+        Set<String> stopped = saved.gone().waiting(self);
+        Map<String, MissingName> names = new TreeMap<>();
+        saved.gone()
+                .of(self)
+                .forEach(one -> names.put(
+                        one.name().id(),
+                        stopped.contains(one.name().id()) ? MissingName.notRestored(one.name(), now) : one));
+        Stream.of(
+                        own.stream().flatMap(offers -> offers.routes().stream()).map(OfferedName::of),
+                        own.stream()
+                                .flatMap(offers -> offers.passed().claims().stream())
+                                .filter(NameClaim::isShared)
+                                .map(OfferedName::of),
+                        saved.containers().services().getOrDefault(self, List.of()).stream()
+                                .map(OfferedName::of))
+                .flatMap(Function.identity())
+                .filter(OfferedName::isOfDocker)
+                .forEach(name -> names.putIfAbsent(name.id(), MissingName.notRestored(name, now)));
+        Map<NodeName, List<MissingName>> missing = new HashMap<>(saved.gone().missing());
+        missing.put(self, List.copyOf(names.values()));
+        return new GoneLedger(missing, saved.gone().forgotten());
+    }
+}
