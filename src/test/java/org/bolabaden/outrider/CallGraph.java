@@ -5,6 +5,7 @@ import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaCodeUnit;
 import com.tngtech.archunit.core.domain.JavaCodeUnitAccess;
 import com.tngtech.archunit.core.domain.JavaMethod;
+import com.tngtech.archunit.core.domain.JavaModifier;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -60,6 +61,7 @@ final class CallGraph {
                         .filter(method -> owner.isAnonymousClass() || CALLED_BACK.contains(method.getName()))
                 : owner.getAllSubclasses().stream()
                         .flatMap(type -> type.getMethods().stream())
+                        .filter(method -> !method.getModifiers().contains(JavaModifier.STATIC))
                         .filter(method -> method.getName().equals(call.getName()));
         indirect.forEach(callees::add);
         return callees;

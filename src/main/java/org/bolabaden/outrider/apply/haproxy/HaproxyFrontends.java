@@ -60,22 +60,20 @@ public final class HaproxyFrontends {
 
     /** Returns empty if HAProxy does not answer, or takes no commands. Reads its files once for each worker. */
     public Optional<Reading> read() {
-        return applier.reading()
-                .statistics()
-                .filter(_ -> applier.socketFault().isEmpty())
-                .map(stats -> {
-                    WorkerInfo now = stats.state().worker();
-                    // In a container, a HAProxy that has started anew gives its worker the same pid again.
-                    if (worker.filter(
-                                    last -> last.pid() == now.pid() && last.uptimeSeconds() <= now.uptimeSeconds() + 1)
-                            .isEmpty()) {
-                        workers++;
-                        binds = files.map(found -> parse(found.read(now).text()))
-                                .orElse(Map.of());
-                    }
-                    worker = Optional.of(now);
-                    return new Reading(workers, stats.binding().backends(), binds);
-                });
+        if (applier.socketFault().isPresent()) {
+            return Optional.empty();
+        }
+        return applier.reading().statistics().map(stats -> {
+            WorkerInfo now = stats.state().worker();
+            // In a container, a HAProxy that has started anew gives its worker the same pid again.
+            if (worker.filter(last -> last.pid() == now.pid() && last.uptimeSeconds() <= now.uptimeSeconds() + 1)
+                    .isEmpty()) {
+                workers++;
+                binds = files.map(found -> parse(found.read(now).text())).orElse(Map.of());
+            }
+            worker = Optional.of(now);
+            return new Reading(workers, stats.binding().backends(), binds);
+        });
     }
 
     /** Returns the present worker's counters of each service's backend that has had a client. */

@@ -16,13 +16,14 @@ import org.bolabaden.outrider.report.overview.StepResult;
 import org.bolabaden.outrider.report.overview.VisitorSteps;
 import org.bolabaden.outrider.report.stages.JudgedState;
 import org.bolabaden.outrider.report.stages.Stages;
+import org.bolabaden.outrider.support.cause.VisitorStep;
 
 /**
  * The steps that a visitor of one name takes at this node, as JSON. This is public API: change it only on purpose.
  *
  * @param service the service that gets the requests; absent if the name has become none
  */
-@RegisterForReflection
+@RegisterForReflection(targets = {NameJson.class, StepResult.class, StepResult.Result.class, VisitorStep.class})
 public record NameJson(String name, Optional<String> service, List<StepResult> steps) {
 
     private static final Duration LOOKUP = Duration.ofMillis(700);

@@ -125,7 +125,7 @@ public final class FrontDoorStage implements Stage, CauseSource {
         publish(rules.isPresent() ? look(update.orElseThrow(), rules.get()) : lookWithoutNames());
         update.ifPresent(now -> ways.look(
                 now,
-                inputs.traefik().running().filter(_ -> inputs.traefik().fault().isEmpty()),
+                inputs.traefik().fault().isEmpty() ? inputs.traefik().running() : Optional.empty(),
                 routing.fates()));
         return handshakes.pause(PACE);
     }

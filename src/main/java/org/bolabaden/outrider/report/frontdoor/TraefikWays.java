@@ -98,8 +98,10 @@ final class TraefikWays {
                 .route()
                 .map(route -> takes(Rule.readOrGuess(route.rule()), host, visited.path()))
                 .orElse(true);
+        if (!matches) {
+            return Way.spared(Facts.TRAEFIK, visited.name(), host);
+        }
         return request(routed.entrance(), host, visited.path())
-                .filter(_ -> matches)
                 .map(visit -> routed(visited.asking(waiting, visit), visited, routed))
                 .orElseGet(() -> Way.spared(Facts.TRAEFIK, visited.name(), host));
     }
@@ -126,9 +128,8 @@ final class TraefikWays {
 
     private Way routed(Way asking, VisitedService visited, Fate.Routed routed) {
         Way way = asking.dependingOn(routed, traefik.entryPoints());
-        Optional<Router> own = ownRouter(visited, way.known().host())
-                .filter(_ -> visited.serving().getFirst().local());
-        if (own.isPresent()) {
+        Optional<Router> own = ownRouter(visited, way.known().host());
+        if (own.isPresent() && visited.serving().getFirst().local()) {
             return through(way, own.get()).with(Trait.OWN_CONTAINER, true);
         }
         List<Middleware> middlewares =
@@ -145,7 +146,10 @@ final class TraefikWays {
     }
 
     private Optional<Router> ownRouter(VisitedService visited, String host) {
-        return visited.service().route().filter(_ -> visited.service().hasLocal()).stream()
+        if (!visited.service().hasLocal()) {
+            return Optional.empty();
+        }
+        return visited.service().route().stream()
                 .flatMap(route -> byShortName.getOrDefault(route.router(), List.of()).stream())
                 .filter(router -> router.protocol() == Protocol.HTTP
                         && router.rule().filter(rule -> rule.mayTake(host)).isPresent())
@@ -172,8 +176,7 @@ final class TraefikWays {
                 .servers(router.service()).stream().map(Endpoint::of).toList();
         boolean callsOut = types.contains("forwardauth");
         return way.visit()
-                .filter(_ -> callsOut)
-                .map(visit -> way.asking(visit.ifOpen(ports)))
+                .map(visit -> way.asking(visit.ifOpen(callsOut ? ports : List.of())))
                 .orElse(way)
                 .with(Trait.ONLY_IN_DOUBT, types.contains("plugin") || (callsOut && ports.isEmpty()))
                 .dependingOn(
@@ -219,8 +222,11 @@ final class TraefikWays {
         String host = passed.copies().name().host();
         boolean here = passed.byBackend().entrySet().stream()
                 .anyMatch(copy -> copy.getKey().local() && copy.getValue().serves());
+        if (!here) {
+            return Way.spared(Facts.TRAEFIK, name, host);
+        }
         return rows.stream()
-                .filter(row -> here && row.port() == passed.copies().name().port())
+                .filter(row -> row.port() == passed.copies().name().port())
                 .flatMap(this::routers)
                 .flatMap(router -> direct(name, host, router).stream())
                 .findFirst()
@@ -230,8 +236,10 @@ final class TraefikWays {
 
     /** A server that is given by its name is left out, since the name may lead elsewhere in Traefik's network. */
     private Optional<Way> direct(String name, String host, Router router) {
+        if (router.protocol() != Protocol.TCP) {
+            return Optional.empty();
+        }
         return Optional.ofNullable(traefik.tcp().services().get(router.service()))
-                .filter(_ -> router.protocol() == Protocol.TCP)
                 .map(TraefikService::servers)
                 .filter(servers -> servers.size() == 1)
                 .flatMap(servers -> address(servers.getFirst()))

@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.bolabaden.outrider.apply.haproxy.HaproxyFrontends;
 import org.bolabaden.outrider.config.registry.NodeSettings;
 import org.bolabaden.outrider.config.registry.Proxy;
@@ -39,11 +38,14 @@ final class Ways {
             Service service = planned.service();
             VisitedService visited = VisitedService.of(planned, byHost);
             boolean byTraefik = service.route().isPresent() || (forTraefik && service.section() == Section.HTTP);
-            List<Way> ways = Stream.concat(
-                            traefik.filter(_ -> byTraefik).stream().flatMap(proxy -> proxy.of(visited)),
-                            haproxy.filter(_ -> service.route().isEmpty()).stream()
-                                    .flatMap(read -> new HaproxyWays(settings, read).of(visited)))
-                    .toList();
+            List<Way> ways = new ArrayList<>();
+            if (byTraefik) {
+                traefik.ifPresent(proxy -> proxy.of(visited).forEach(ways::add));
+            }
+            if (service.route().isEmpty()) {
+                haproxy.ifPresent(
+                        read -> new HaproxyWays(settings, read).of(visited).forEach(ways::add));
+            }
             all.addAll(
                     ways.isEmpty() ? List.of(unseen(visited.name(), byTraefik, settings, haproxy.isPresent())) : ways);
         }

@@ -1,7 +1,6 @@
 package org.bolabaden.outrider.report.overview;
 
 import com.fasterxml.jackson.annotation.JsonValue;
-import io.quarkus.runtime.annotations.RegisterForReflection;
 import java.util.Optional;
 import org.bolabaden.outrider.support.cause.VisitorStep;
 import org.bolabaden.outrider.support.observe.Worded;
@@ -12,7 +11,6 @@ import org.bolabaden.outrider.support.observe.Worded;
  * @param text what was found
  * @param next the remedy; absent unless the step fails
  */
-@RegisterForReflection(targets = {StepResult.class, StepResult.Result.class, VisitorStep.class})
 public record StepResult(VisitorStep step, Result result, String text, Optional<String> next) {
 
     /** How a step has ended. */
