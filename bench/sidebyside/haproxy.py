@@ -13,7 +13,9 @@ from .processes import await_that, running
 # `disabled` (4) stays set after `state ready`.
 OUT_BITS = 1 | 2 | 8 | 16 | 32
 
+# The first line has Outrider drive the servers as it does those of a built-in template.
 HEAD = """
+# Rendered by Outrider from the benchmark
 global
   # 20,000 servers want more descriptors than some machines allow; only the checks that run at once need one.
   no strict-limits

@@ -17,6 +17,7 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.apply.haproxy.ActualState;
 import org.bolabaden.outrider.apply.haproxy.CheckAdvice;
 import org.bolabaden.outrider.apply.haproxy.RuntimeSocket;
+import org.bolabaden.outrider.apply.haproxy.SocketAccess;
 import org.bolabaden.outrider.apply.render.Preview;
 import org.bolabaden.outrider.apply.render.check.MissingPrograms;
 import org.bolabaden.outrider.apply.render.model.LoginFile;
@@ -144,6 +145,7 @@ final class LintCommand extends JsonCommand {
         warn(UnreadRegistry.of(settings).stream().toList());
         warn(LoginFile.faultsOf(registry.services().values(), settings));
         Optional<ActualState> haproxy = runningHaproxy(settings);
+        warn(socketWarnings(settings, haproxy));
         warn(haproxy.map(actual -> CheckAdvice.of(actual, registry.services().values()))
                 .orElse(List.of()));
         warn(OpenToOthers.lines(where, files, settings, registry));
@@ -196,6 +198,35 @@ final class LintCommand extends JsonCommand {
                             discovered.path("advice").valueStream())
                     .filter(JsonNode::isTextual)
                     .map(JsonNode::asText)
+                    .toList();
+        } catch (IOException notRunning) {
+            return List.of();
+        }
+    }
+
+    /** Only the running sidecar knows whether the socket is missing or closed to it. Every caller sees the same level. */
+    private static List<String> socketWarnings(NodeSettings settings, Optional<ActualState> haproxy) {
+        Optional<String> socket = settings.haproxy().socket();
+        if (socket.isEmpty()) {
+            return List.of();
+        }
+        Optional<String> level = haproxy.flatMap(actual ->
+                SocketAccess.levelWarning(new RuntimeSocket(socket.get(), HAPROXY_DEADLINE), actual.worker()));
+        return level.map(List::of).orElseGet(() -> socketCauses(settings, socket.get()));
+    }
+
+    private static List<String> socketCauses(NodeSettings settings, String socket) {
+        try {
+            return new SidecarClient(settings)
+                    .get("/api/v1/overview")
+                    .path("causes")
+                    .valueStream()
+                    .filter(cause -> cause.path("kind").asText().equals(SocketAccess.KIND))
+                    .map(cause -> cause.path("title").asText() + ": "
+                            + cause.path("why").asText() + ". "
+                            + cause.path("next").asText())
+                    // The file that is checked may name another socket than the sidecar has started with.
+                    .filter(line -> line.contains(socket.replaceFirst("^unix@", "") + " "))
                     .toList();
         } catch (IOException notRunning) {
             return List.of();

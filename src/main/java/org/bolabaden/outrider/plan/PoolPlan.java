@@ -149,6 +149,9 @@ final class PoolPlan {
         if (status == Status.DOWN && drainedBackends.isAway(backend)) {
             caveats.add(Caveat.DRAINED);
         }
+        if (input.verdict(backend).filter(Verdict::answersWrongly).isPresent()) {
+            caveats.add(Caveat.ANSWERS);
+        }
         if (status == Status.UNVERIFIED) {
             caveats.add(Caveat.UNCHECKED);
         }

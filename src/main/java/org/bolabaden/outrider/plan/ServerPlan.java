@@ -56,6 +56,8 @@ public record ServerPlan(
         UNPROVEN,
         /** The server is drained or certainly unhealthy, so even its own node should send visitors to others. */
         PASSED_OVER,
+        /** The server is down because its check gets a wrong answer, so it may still serve clients. */
+        ANSWERS,
         /** The server is down, and an operator has also drained it. */
         DRAINED,
         /**

@@ -42,6 +42,10 @@ final class ComparedHaproxy implements AutoCloseable {
         return process;
     }
 
+    int port(String kind) {
+        return ports.get(kind);
+    }
+
     void reload() throws IOException, InterruptedException {
         long worker = process.read().worker().pid();
         process.reload();

@@ -7,10 +7,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.bolabaden.outrider.apply.haproxy.HaproxyVersion;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -20,7 +22,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /**
  * Two HAProxies have the same hand-written file, and Outrider runs beside one of them. Whenever both have settled, that
- * one serves whatever the other serves.
+ * one serves whatever the other serves. The one exception is a kill beside HAProxy 2.6, for the servers of which the status has
+ * warned.
  *
  * <p>In each round Outrider starts, and is then killed or stopped. Servers die, fall sick and recover before and after
  * that. {@code -Doutrider.alone.rounds=10} runs more rounds, and {@code -Doutrider.alone.seed=7} others.
@@ -31,6 +34,10 @@ class HaproxyAloneIT {
     private static final long SEED = Long.getLong("outrider.alone.seed", 1);
     // This is longer than the checks of either side need for a verdict.
     private static final Duration SETTLED = Duration.ofSeconds(2);
+
+    // In these kinds, no check of HAProxy's can undo what Outrider has to set.
+    private static final Set<String> BEYOND_CHECKS =
+            Set.of("no-check", "weight-zero", "redis-no-check", "redis-rise-one", "redis-fast-check", "redis-tracking");
 
     @TempDir
     Path directory;
@@ -43,13 +50,14 @@ class HaproxyAloneIT {
             try (ComparedHaproxy alone = new ComparedHaproxy(version, servers.file("haproxy.cfg"));
                     ComparedHaproxy ours = new ComparedHaproxy(version, servers.file("haproxy.cfg"));
                     Sidecar sidecar = new Sidecar(Files.createDirectory(directory.resolve("outrider")))) {
-                sidecar.services(servers.file("services.yaml")).watcher("""
+                sidecar.services(servers.file("services.yaml").replace("ITS_BIND_PORT", "" + ours.port("redis-role")))
+                        .watcher("""
                         node: edge
                         haproxy: {socket: %s, master_socket: %s}
                         health_checks: {interval: 1s}
                         """.formatted(
-                                ours.process().socket(), ours.process().masterSocket()));
-                Pair pair = new Pair(servers, alone, ours, sidecar, new ArrayList<>());
+                                        ours.process().socket(), ours.process().masterSocket()));
+                Pair pair = new Pair(version, servers, alone, ours, sidecar, new ArrayList<>(), new HashSet<>());
                 Random random = new Random(SEED * 31 + version.name().hashCode());
                 for (int round = 0; round < ROUNDS; round++) {
                     pair.round(random, round % 2 == 0);
@@ -60,11 +68,19 @@ class HaproxyAloneIT {
     }
 
     private record Pair(
-            ComparedServers servers, ComparedHaproxy alone, ComparedHaproxy ours, Sidecar sidecar, List<String> story) {
+            HaproxyVersion version,
+            ComparedServers servers,
+            ComparedHaproxy alone,
+            ComparedHaproxy ours,
+            Sidecar sidecar,
+            List<String> story,
+            Set<String> excused) {
         void round(Random random, boolean kill) throws Exception {
             servers.reviveRedis();
             sidecar.start();
+            excused.clear();
             compare("Outrider starts");
+            await().atMost(Sidecar.PATIENCE).untilAsserted(this::assertNotes);
             if (random.nextBoolean()) {
                 failOver();
                 servers.reviveRedis();
@@ -74,6 +90,7 @@ class HaproxyAloneIT {
                 reload();
             }
             if (kill) {
+                excuseWhatTheStatusNames();
                 sidecar.kill();
             } else {
                 assertThat(sidecar.stop()).isZero();
@@ -86,6 +103,38 @@ class HaproxyAloneIT {
             }
         }
 
+        /** Returns the services whose note in the status has these words. */
+        private Set<String> noted(String words) {
+            return sidecar.get("/api/v1/overview")
+                    .json()
+                    .path("causes")
+                    .valueStream()
+                    .filter(cause -> cause.path("why").asText().contains(words))
+                    .map(cause -> cause.path("subject").asText())
+                    .collect(Collectors.toSet());
+        }
+
+        private void assertNotes() {
+            assertThat(noted("'balance: ")).containsExactly("weights");
+            assertThat(noted("has the port")).doesNotContain("redis-role", "plain");
+            assertThat(noted("has the port 6381, but redis-backup listens at " + ours.port("redis-backup")))
+                    .containsExactly("redis-backup");
+        }
+
+        private void excuseWhatTheStatusNames() {
+            Set<String> allowed = version == HaproxyVersion.V2_6 ? BEYOND_CHECKS : Set.of();
+            // The status is a second behind, so it has to stay the same for a while.
+            await().atMost(Sidecar.PATIENCE)
+                    .pollInterval(Duration.ofMillis(300))
+                    .during(Duration.ofSeconds(1))
+                    .untilAsserted(() -> {
+                        Set<String> named = noted("if Outrider were killed");
+                        assertThat(named).isSubsetOf(allowed);
+                        assertThat(excused.addAll(named)).isFalse();
+                    });
+            story.add("the status warns of " + excused);
+        }
+
         private void failOver() {
             servers.failOver();
             compare("failover");
@@ -94,6 +143,7 @@ class HaproxyAloneIT {
         private void reload() throws Exception {
             alone.reload();
             ours.reload();
+            excused.clear();
             compare("reload");
         }
 
@@ -117,13 +167,14 @@ class HaproxyAloneIT {
                     .containsEntry("server-template", servers.living())
                     .containsEntry("redis-role", Set.of(ComparedHaproxy.WRITTEN));
             assertThat(control.keySet().stream()
-                            .filter(kind -> isWorse(found.get(kind), control.get(kind)))
+                            .filter(kind -> !excused.contains(kind) && isWorse(found.get(kind), control.get(kind)))
                             .map(kind -> kind + ": " + found.get(kind) + ", alone " + control.get(kind)))
                     .isEmpty();
             if (sidecar.isRunning()) {
-                assertThat(found)
-                        .as("Outrider is at work")
-                        .containsEntry("redis-backup", Set.of(ComparedHaproxy.WRITTEN));
+                assertThat(found.keySet())
+                        .as("Outrider is at work: %s", found)
+                        .filteredOn(kind -> kind.startsWith("redis"))
+                        .allMatch(kind -> found.get(kind).equals(Set.of(ComparedHaproxy.WRITTEN)));
             }
         }
 
@@ -132,7 +183,8 @@ class HaproxyAloneIT {
             if (control.equals(Set.of(ComparedHaproxy.FAILED))) {
                 return false;
             }
-            boolean chosen = sidecar.isRunning() && servers.living().containsAll(found);
+            boolean chosen = sidecar.isRunning()
+                    && (servers.living().containsAll(found) || found.equals(Set.of(ComparedHaproxy.WRITTEN)));
             return !chosen && !found.equals(control);
         }
     }

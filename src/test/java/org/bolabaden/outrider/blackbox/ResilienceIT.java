@@ -145,6 +145,18 @@ class ResilienceIT {
     }
 
     @Test
+    void aServerWithoutACheckThatFailsOnlyOursServesWhenNoOtherIsLeft() {
+        run(false);
+
+        good.kill();
+
+        await().atMost(Sidecar.PATIENCE)
+                .until(() -> !haproxy.server("site", "good").serving()
+                        && haproxy.server("site", "dead").serving());
+        assertThat(visitors().answerers(8)).containsExactly("dead");
+    }
+
+    @Test
     void sigtermEndsItCleanlyAndGivesAHandWrittenServerWithoutACheckBack() {
         run(false);
 

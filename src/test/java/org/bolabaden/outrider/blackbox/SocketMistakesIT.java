@@ -42,6 +42,11 @@ class SocketMistakesIT {
     @Test
     void aMissingSocketAndALowLevelAreNamedBeforeAnyCommandIsNeeded() throws Exception {
         aShop(HaproxyVersion.V3_2);
+        assertThat(lint()).as("the socket may be on another machine").doesNotContain("runtime socket is");
+        restartWith("stats socket " + socket + " level user");
+        assertThat(lint()).contains("warning: HAProxy's runtime socket is below level admin");
+        restartWith("");
+        Files.deleteIfExists(socket);
         sidecar.start();
         writeTheLineOf(awaitCause("missing", "does not exist"));
 
@@ -86,7 +91,14 @@ class SocketMistakesIT {
         Artefact.Ended status = Artefact.runIn(directory, "status");
         assertThat(status.exit()).isOne();
         assertThat(status.out()).contains(next).doesNotContain("get nothing", "is down", "not answered yet", "is well");
+        assertThat(lint()).as("the socket is open to root, who asks").contains(closed, next);
         writeTheLineOf(next);
+    }
+
+    private String lint() {
+        Artefact.Ended ended = Artefact.runIn(directory, "lint");
+        assertThat(ended.exit()).as(ended.err()).isZero();
+        return ended.err();
     }
 
     private void aShop(HaproxyVersion version) throws IOException {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
@@ -66,7 +67,8 @@ class SteeringIT {
     void itSaysWhatItSteersAndUndoesItsOwnWeightAfterARestart() throws Exception {
         services(0).start();
         awaitAnswerers("one");
-        sidecar.stop();
+        await().atMost(Sidecar.PATIENCE).until(() -> Files.exists(directory.resolve("state/haproxy-changes.json")));
+        sidecar.kill();
         services(100).start();
         awaitAnswerers("one", "two");
 

@@ -114,6 +114,11 @@ public record ActualState(
         return row == null ? 0 : row.sessions();
     }
 
+    /** Returns the number of all backends' open sessions. */
+    long sessions() {
+        return backendStats.values().stream().mapToLong(ProxyStats::sessions).sum();
+    }
+
     /** Returns the servers of each backend that has any, in HAProxy's order. */
     Map<String, List<ServerState>> byBackend() {
         return servers.values().stream()

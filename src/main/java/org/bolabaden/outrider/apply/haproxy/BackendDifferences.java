@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -14,6 +15,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.apply.haproxy.DesiredState.Pool;
 import org.bolabaden.outrider.apply.haproxy.DesiredState.Server;
+import org.bolabaden.outrider.config.registry.Service;
+import org.bolabaden.outrider.plan.ServerPlan.Admin;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.cause.Condition;
 
@@ -25,6 +28,7 @@ final class BackendDifferences {
     private static final int MOST_LINES = 10;
 
     private final Comparison compared;
+    private final Set<String> steered;
     private final Map<String, List<ServerState>> members;
     // The servers of the backends that no service has, by address and port.
     private final Map<String, ServerRef> elsewhere = new HashMap<>();
@@ -34,7 +38,7 @@ final class BackendDifferences {
     private BackendDifferences(Comparison compared) {
         this.compared = compared;
         this.members = compared.actual().byBackend();
-        Set<String> steered = new HashSet<>(compared.mapping().backends().values());
+        this.steered = new HashSet<>(compared.mapping().backends().values());
         compared.actual().servers().forEach((ref, server) -> {
             if (!steered.contains(ref.backend())
                     && !DerivedBackends.isOne(ref.backend())
@@ -56,7 +60,14 @@ final class BackendDifferences {
     private Optional<Cause> note(Pool pool, Instant now) {
         String service = pool.servers().getFirst().backend().service().value();
         String backend = pool.servers().getFirst().ref().backend();
-        List<Difference> all = new ArrayList<>(unlisted(pool, backend));
+        List<Difference> all = new ArrayList<>();
+        Service listed = Objects.requireNonNull(compared.plan()
+                        .services()
+                        .get(pool.servers().getFirst().backend().service()))
+                .service();
+        listed.port().ifPresent(port -> otherPort(port, backend).ifPresent(all::add));
+        otherBalance(listed, pool, backend).ifPresent(all::add);
+        all.addAll(unlisted(pool, backend));
         for (Server server : pool.servers()) {
             compared.actual()
                     .server(server.ref())
@@ -64,6 +75,8 @@ final class BackendDifferences {
                                     otherPlace(server, state),
                                     otherWeight(pool, server, state),
                                     weakCheck(pool, state),
+                                    lastingDrain(state),
+                                    lastingWeight(state),
                                     twin(state))
                             .flatMap(Optional::stream)
                             .forEach(all::add));
@@ -85,6 +98,62 @@ final class BackendDifferences {
                 now,
                 Cause.About.ofService(service),
                 List.of()));
+    }
+
+    /** The socket does not show where a frontend leads. So any frontend with the port will do, but another service's {@code listen}. */
+    private Optional<Difference> otherPort(int port, String backend) {
+        List<String> frontends = compared.ports().entrySet().stream()
+                .filter(frontend -> frontend.getValue().contains(port))
+                .map(Map.Entry::getKey)
+                .toList();
+        Set<Integer> own = compared.ports().getOrDefault(backend, Set.of());
+        boolean others = !own.isEmpty() && !own.contains(port) && steered.containsAll(frontends);
+        return when(
+                !compared.ports().isEmpty() && (frontends.isEmpty() || others),
+                () -> "services.yaml has the port " + port + ", but "
+                        + (own.isEmpty()
+                                ? "no frontend of HAProxy listens there."
+                                : backend + " listens at " + own.iterator().next() + "."),
+                "Write the port of HAProxy's 'bind' line as 'port' into services.yaml, or change that line.");
+    }
+
+    private Optional<Difference> otherBalance(Service service, Pool pool, String backend) {
+        ProxyStats row = compared.actual().backendStats().get(backend);
+        if (row == null
+                || row.algorithm().isEmpty()
+                || pool.exclusive()
+                || members.getOrDefault(backend, List.of()).size() < 2) {
+            return Optional.empty();
+        }
+        String wanted = service.balance().key();
+        return when(
+                service.namesBalance() && !wanted.equals(row.algorithm()),
+                // HAProxy's statistics have no word for "random", which is the default of its newest releases.
+                () -> "services.yaml has 'balance: " + wanted + "', but HAProxy spreads the clients by "
+                        + row.algorithm().replace("unknown", "another algorithm") + ".",
+                "Write 'balance " + wanted + "' into that backend, or remove 'balance' from services.yaml.");
+    }
+
+    private Optional<Difference> lastingDrain(ServerState now) {
+        return when(
+                compared.lostAtAKill().contains(new Command.SetState(now.ref(), Admin.READY)),
+                () -> now.ref() + " is not the primary, and would stay drained if Outrider were killed. It needs "
+                        + line(now, "check inter 1s rise 2") + ".",
+                "Give each server such a check of its own, without 'track', and keep its other options.");
+    }
+
+    private Optional<Difference> lastingWeight(ServerState now) {
+        return when(
+                compared.lostAtAKill().contains(new Command.SetFullWeight(now.ref(), true)),
+                () -> now.ref()
+                        + " would keep the weight 0 if Outrider were killed, even as the last server. A spare needs "
+                        + line(now, "check backup") + ".",
+                "Write 'backup' into haproxy.cfg in place of 'weight: 0' in services.yaml.");
+    }
+
+    private static String line(ServerState server, String options) {
+        String address = server.fqdn().map(host -> host + ":" + server.port()).orElseGet(() -> place(server));
+        return "'server " + server.ref().server() + " " + address + " " + options + "'";
     }
 
     private List<Difference> unlisted(Pool pool, String backend) {
@@ -126,9 +195,15 @@ final class BackendDifferences {
             return Optional.empty();
         }
         if (!now.checkConfigured()) {
+            String effect = compared.lostAtAKill().contains(new Command.HealthUp(now.ref()))
+                    ? "it would stay down if Outrider were killed"
+                    : "only a running Outrider takes it out";
             return Optional.of(new Difference(
-                    now.ref() + " has no check in HAProxy, so only a running Outrider takes it out and brings it back.",
-                    "Add 'check' to each server's line."));
+                    now.ref() + " has no check in HAProxy, so " + effect + ". It needs " + line(now, "check") + ".",
+                    "Add 'check' to each server's line."
+                            + (pool.exclusive()
+                                    ? " Have it ask for the role (docs/beside.md), or a replica can get writes while Outrider is stopped."
+                                    : "")));
         }
         return when(
                 pool.exclusive()

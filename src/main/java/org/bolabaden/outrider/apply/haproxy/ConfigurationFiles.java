@@ -7,7 +7,9 @@ import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.apply.render.check.OutputCheck;
@@ -68,6 +70,56 @@ public final class ConfigurationFiles {
                 .flatMap(files -> read(files).stream())
                 .findFirst()
                 .orElse(Found.NOTHING);
+    }
+
+    /** Finds what the user has written of the worker's configuration. */
+    UserFiles ofUser(WorkerInfo asked) {
+        Optional<List<Found>> others = Stream.of(
+                        configured.map(List::of).orElse(List.of()), arguments.files(asked.pid()))
+                .filter(files -> !files.isEmpty())
+                .flatMap(files -> besideOutputs(files).stream())
+                .findFirst();
+        Map<String, ConfiguredServers> backends = new HashMap<>();
+        boolean everything = !isRendered();
+        for (Found file : others.orElse(List.of())) {
+            if (file.ours()) {
+                everything = false;
+            } else {
+                backends.putAll(ConfiguredServers.byBackend(file.text()));
+            }
+        }
+        if (!backends.isEmpty()) {
+            // HAProxy may read a copy of what the user's own template renders, which has no header.
+            read(outputs)
+                    .ifPresent(rendered -> backends.keySet()
+                            .removeAll(
+                                    ConfiguredServers.byBackend(rendered.text()).keySet()));
+        }
+        return new UserFiles(everything, backends);
+    }
+
+    /** Reads each file but those that we write; empty if one cannot be read. */
+    private Optional<List<Found>> besideOutputs(List<Path> named) {
+        try {
+            List<Found> found = new ArrayList<>();
+            for (Path file : files(named)) {
+                if (!isOutput(file)) {
+                    found.add(read(List.of(file)).orElseThrow(IOException::new));
+                }
+            }
+            return Optional.of(found);
+        } catch (IOException unreadable) {
+            return Optional.empty();
+        }
+    }
+
+    private boolean isOutput(Path file) throws IOException {
+        for (Path output : outputs) {
+            if (output.equals(file) || (Files.exists(output) && Files.isSameFile(output, file))) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** Reads all the files, or returns empty if one cannot be read, since its content may matter. */

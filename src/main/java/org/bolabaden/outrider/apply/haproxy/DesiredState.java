@@ -113,10 +113,15 @@ record DesiredState(List<Pool> pools) {
      * @param checks tells what HAProxy's own checks ask
      */
     static DesiredState of(
-            Plan plan, ServerMapping binding, ActualState actual, Predicate<ServerRef> backups, ProxyChecks checks) {
+            Plan plan,
+            ServerMapping binding,
+            ActualState actual,
+            Predicate<ServerRef> backups,
+            ProxyChecks checks,
+            UserFiles userFiles) {
         Map<String, List<ServerState>> members = actual.byBackend();
-        Translation translation =
-                new Translation(binding, actual, backups, checks, binding.surplus(actual), actual.backends(), members);
+        Translation translation = new Translation(
+                binding, actual, backups, checks, userFiles, binding.surplus(actual), actual.backends(), members);
         return new DesiredState(Stream.concat(translation.pools(plan), HopBackends.pools(plan, actual))
                 .map(pool -> LastServers.kept(pool, actual, members))
                 .toList());
@@ -135,6 +140,7 @@ record DesiredState(List<Pool> pools) {
             ActualState actual,
             Predicate<ServerRef> backups,
             ProxyChecks checks,
+            UserFiles userFiles,
             Map<String, List<ServerRef>> surplus,
             Set<String> present,
             Map<String, List<ServerState>> members) {
@@ -161,7 +167,12 @@ record DesiredState(List<Pool> pools) {
             List<ServerRef> leftOver = new ArrayList<>(surplus.getOrDefault(backend, List.of()));
             leftOver.addAll(surplus.getOrDefault(edge, List.of()));
             Map<ServerRef, Found> found = found(service);
-            if (servers.isEmpty() || !UserWrittenBackends.is(found.values(), asksMoreThanOurs(service, backend))) {
+            boolean ofUser = userFiles.servesAlone(members.getOrDefault(backend, List.of()));
+            if (ofUser) {
+                leftOver.removeIf(userFiles::declares);
+            }
+            if (servers.isEmpty()
+                    || !(ofUser || UserWrittenBackends.is(found.values(), asksMoreThanOurs(service, backend)))) {
                 return new Pool(servers, leftOver, service.exclusive(), false);
             }
             ProxyStats whole = actual.backendStats().get(backend);
@@ -189,8 +200,7 @@ record DesiredState(List<Pool> pools) {
         }
 
         /** Adjusts the server's weight and address where the user's haproxy.cfg takes precedence. */
-        private static Server asWritten(
-                Server server, @Nullable Found found, UserWrittenBackends written, boolean exclusive) {
+        private Server asWritten(Server server, @Nullable Found found, UserWrittenBackends written, boolean exclusive) {
             if (found == null) {
                 return server;
             }
@@ -200,8 +210,16 @@ record DesiredState(List<Pool> pools) {
                     && ServerMatcher.literal(found.plan().backend()).isPresent();
             return server.with(
                     server.admin(),
-                    exclusive ? server.weight() : written.weight(found),
+                    exclusive ? primaryWeight(server, found.state()) : written.weight(found),
                     followed ? Optional.empty() : server.address());
+        }
+
+        /** With more than the file's weight, a former primary would get nearly all clients once Outrider is gone. */
+        private Weight primaryWeight(Server server, ServerState now) {
+            boolean asInFile = userFiles.has(now.ref().backend())
+                    && now.initialWeight() > 0
+                    && server.weight().value() > 0;
+            return asInFile ? new Weight(now.initialWeight()) : server.weight();
         }
 
         /**

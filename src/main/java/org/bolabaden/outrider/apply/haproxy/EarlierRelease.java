@@ -3,6 +3,7 @@ package org.bolabaden.outrider.apply.haproxy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 
 /**
  * Detects an upgrade from a release that put dead servers of a user's own haproxy.cfg into maintenance. This release
@@ -10,6 +11,7 @@ import java.nio.file.Path;
  */
 public final class EarlierRelease {
     private static final String MARK = "maintenance-is-the-operators";
+    private static final String NAMES_MARK = "server-names-are-the-users";
     private static final String STATE = "registry";
 
     private EarlierRelease() {}
@@ -19,11 +21,18 @@ public final class EarlierRelease {
         return Files.isDirectory(stateDirectory.resolve(STATE)) && !Files.exists(stateDirectory.resolve(MARK));
     }
 
-    /** Writes this release's marker file. If that fails, it is tried again at the next start. */
+    /** Returns true if the last release here ruled every backend whose servers are all named {@code host:port}. */
+    static boolean wentByNames(Path stateDirectory) {
+        return Files.exists(stateDirectory.resolve(MARK)) && !Files.exists(stateDirectory.resolve(NAMES_MARK));
+    }
+
+    /** Writes this release's marker files. If that fails, it is tried again at the next start. */
     public static void mark(Path stateDirectory) {
         try {
-            if (Files.isDirectory(stateDirectory) && !Files.exists(stateDirectory.resolve(MARK))) {
-                Files.createFile(stateDirectory.resolve(MARK));
+            for (String mark : List.of(NAMES_MARK, MARK)) {
+                if (Files.isDirectory(stateDirectory) && !Files.exists(stateDirectory.resolve(mark))) {
+                    Files.createFile(stateDirectory.resolve(mark));
+                }
             }
         } catch (IOException refused) {
             // Go on without the release's marker file. At worst, the next start mistakes maintenance that an operator

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.plan.ServerPlan.Admin;
@@ -18,7 +19,11 @@ import org.bolabaden.outrider.plan.ServerPlan.Caveat;
  *
  * <p>That cannot hold a server with {@code rise 1}, or one that tracks another. In an ordinary pool such a server then
  * gets at most the sessions that HAProxy alone would give it. Beside a primary it must get none, so it is drained for
- * as long as HAProxy has it up. Confined to the applier's thread.
+ * as long as HAProxy has it up.
+ *
+ * <p>No check ends such a drain, a weight of 0, or the hold of a server without a check. {@link #handBack()} has the
+ * commands for these, which an orderly stop sends, and the {@link DeadMansSwitch} after a kill. Confined to the
+ * applier's thread.
  */
 final class HeldServers {
     private static final long SHORTEST_GAP = Duration.ofMillis(100).toNanos();
@@ -64,9 +69,16 @@ final class HeldServers {
             }
             if (exclusive) {
                 besidePrimary.add(ref);
-            } else if (!now.checkConfigured() && !changes.rendersFiles()) {
-                handBack.add(new Command.HealthUp(ref));
             }
+        }
+        if (changes.isRendered(ref)) {
+            return;
+        }
+        if (changes.of(ref).down() && !now.checkConfigured()) {
+            handBack.add(new Command.HealthUp(ref));
+        }
+        if (change.weight().equals(Optional.of(0)) && now.weight() == 0) {
+            handBack.add(new Command.SetFullWeight(ref, true));
         }
     }
 

@@ -15,7 +15,7 @@ import org.bolabaden.outrider.plan.ServerPlan.Caveat;
  * their replacements down. So a serving server stays as it is while no other would serve, unless a check that had
  * passed before now finds it dead, or an operator forces it out. If HAProxy's own check in a user's file finds it
  * alive, only the operator can take it out. A hand-written server that we have taken out already is given back to
- * that check when no other server is left. Pure.
+ * that check when no other server is left. Without such a check, it comes back if it still answers ours. Pure.
  */
 final class LastServers {
     private LastServers() {}
@@ -62,8 +62,12 @@ final class LastServers {
      * finds it alive. If it is dead after all, that check will notice.
      */
     private static boolean mayStay(Server server, ServerState now, Pool pool) {
-        boolean contested = pool.handWritten() && now.checkEnabled() && server.admin() == Admin.MAINT;
+        boolean contested = pool.handWritten() && mayBeAlive(server, now) && server.admin() == Admin.MAINT;
         return contested || server.is(Caveat.UNPROVEN);
+    }
+
+    private static boolean mayBeAlive(Server server, ServerState now) {
+        return now.checkEnabled() || (!now.checkConfigured() && server.is(Caveat.ANSWERS));
     }
 
     private static Server kept(Server server, ServerState now, Pool pool) {
@@ -75,11 +79,11 @@ final class LastServers {
         }
         if (pool.handWritten()
                 && server.admin() == Admin.MAINT
-                && now.checkEnabled()
+                && mayBeAlive(server, now)
                 && now.admin() == Admin.READY
                 && !server.is(Caveat.FORBIDDEN)
                 && !server.is(Caveat.DRAINED)) {
-            return server.asIfUp(new Weight(now.weight()));
+            return server.asIfUp(new Weight(now.weight() == 0 ? now.initialWeight() : now.weight()));
         }
         return now.serving() ? server.with(now.admin(), new Weight(now.weight()), server.address()) : server;
     }

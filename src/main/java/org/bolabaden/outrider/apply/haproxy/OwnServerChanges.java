@@ -20,6 +20,7 @@ final class OwnServerChanges {
     private final Map<ServerRef, OwnChange> changes = new HashMap<>();
     // The servers in maintenance at a start without a record. Earlier releases kept replicas there, and saved nothing.
     private final Set<ServerRef> unexplained = new HashSet<>();
+    private UserFiles userFiles = UserFiles.NONE;
 
     /**
      * Creates an empty record of changes.
@@ -30,8 +31,17 @@ final class OwnServerChanges {
         this.rendersFiles = rendersFiles;
     }
 
-    boolean rendersFiles() {
-        return rendersFiles;
+    /** Returns true if the server's backend may come from a template. */
+    boolean isRendered(ServerRef server) {
+        return rendersFiles && !userFiles.has(server.backend());
+    }
+
+    UserFiles userFiles() {
+        return userFiles;
+    }
+
+    void follow(UserFiles files) {
+        userFiles = files;
     }
 
     OwnChange of(ServerRef server) {
@@ -147,9 +157,24 @@ final class OwnServerChanges {
         });
     }
 
+    /** Takes over the states and weights in the user's backends that an earlier release ruled because of their servers' names. */
+    void inheritByNames(ActualState actual) {
+        actual.byBackend().forEach((backend, servers) -> {
+            if (userFiles.has(backend)) {
+                servers.stream()
+                        .filter(now -> ServerMapping.isOurs(now.ref().server()) && !now.disabledInFile())
+                        .forEach(now -> change(
+                                now.ref(),
+                                before -> before.withAdmin(now.admin())
+                                        .withWeight(Optional.of(now.weight()))
+                                        .stillIn(now)));
+            }
+        });
+    }
+
     /** Returns true if we took the server out ourselves, and so may make it ready again. */
     boolean mayMakeReady(ServerState server) {
-        return of(server.ref()).admin() == server.admin() || (rendersFiles && server.disabledInFile());
+        return of(server.ref()).admin() == server.admin() || (isRendered(server.ref()) && server.disabledInFile());
     }
 
     /**

@@ -39,7 +39,7 @@ final class PlanTranslator {
      *
      * @param addedBackups the backup servers that were added after the statistics were read
      */
-    DesiredState desired(Plan plan, ActualState state, Set<ServerRef> addedBackups) {
+    DesiredState desired(Plan plan, ActualState state, Set<ServerRef> addedBackups, UserFiles userFiles) {
         Map<String, String> algorithms = HashMap.newHashMap(state.backendStats().size());
         state.backendStats().forEach((backend, row) -> algorithms.put(backend, row.algorithm()));
         Set<ServerRef> backups = new HashSet<>(addedBackups);
@@ -50,8 +50,16 @@ final class PlanTranslator {
         });
         mapping = lastMapping.of(List.of(listed(plan), places(state), algorithms.keySet()), () -> bind(plan, state));
         return lastDesired.of(
-                List.of(plan.sequence(), plan, mapping, state.servers(), algorithms, backups, checks.asking()),
-                () -> DesiredState.of(plan, mapping, state, backups::contains, checks));
+                List.of(
+                        plan.sequence(),
+                        plan,
+                        mapping,
+                        state.servers(),
+                        algorithms,
+                        backups,
+                        checks.asking(),
+                        userFiles),
+                () -> DesiredState.of(plan, mapping, state, backups::contains, checks, userFiles));
     }
 
     /** Returns what the mapping takes from a plan: the services, and their backends' addresses. A verdict changes neither. */

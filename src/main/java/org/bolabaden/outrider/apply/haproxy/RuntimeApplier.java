@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * Keeps a running HAProxy as the latest {@link Plan} wants it, from one thread of its own. Level-triggered: it compares
  * on each new plan, every two seconds, and as soon as another worker answers, and trusts no earlier command.
  *
- * <p>Stopping it changes no rendered server's state, and leaves the {@link HeldServers} to HAProxy's own checks.
+ * <p>Stopping it changes no rendered server's state, and gives the {@link HeldServers} back to HAProxy.
  */
 public final class RuntimeApplier implements Stage {
     private static final long NO_WORKER = 0;
@@ -116,7 +116,7 @@ public final class RuntimeApplier implements Stage {
 
     /** Keeps the changes to hand-written servers in this directory. Call this before {@link #start()}. */
     void rememberIn(Path stateDirectory) {
-        stateSync.rememberIn(new OwnChangesFile(stateDirectory, events));
+        stateSync.rememberIn(new OwnChangesFile(stateDirectory, events), EarlierRelease.wentByNames(stateDirectory));
     }
 
     /** Returns the last plan with HAProxy's state after it; empty before the first plan, or if HAProxy is gone. */
@@ -329,7 +329,7 @@ public final class RuntimeApplier implements Stage {
             listener.down();
             unreachable.begins(() -> Event.error("haproxy_down").reason(String.valueOf(why.getMessage())));
         }
-        stateSync.invalidate();
+        stateSync.unanswered();
         reading.fellSilent(stateSync.binding());
         proof = null;
     }
@@ -347,7 +347,7 @@ public final class RuntimeApplier implements Stage {
                 // HAProxy is gone, so the health checks that we paused need no resuming: it restarts with them on.
             }
         }
-        stateSync.finishSaving();
+        stateSync.close();
     }
 
     @Override

@@ -169,7 +169,8 @@ final class ServerDiff {
         if (now.port() != server.port()) {
             return false;
         }
-        if (limits.touched().rendersFiles() || ServerMapping.isOurs(now.ref().server())) {
+        if (limits.touched().isRendered(now.ref())
+                || limits.touched().userFiles().isOutriders(now.ref())) {
             return true;
         }
         boolean passes = server.ready() && !server.is(Caveat.AS_IF_UP) && !server.is(Caveat.NEVER_PASSED);
@@ -179,7 +180,7 @@ final class ServerDiff {
     /** Returns true if a user's template leaves it to Outrider alone to tell the primary from its replicas. */
     private boolean isRenderedPrimary(DesiredState.Pool pool, ServerState now) {
         return pool.exclusive()
-                && limits.touched().rendersFiles()
+                && limits.touched().isRendered(now.ref())
                 && (!now.checkConfigured() || limits.onlyConnects().test(now));
     }
 

@@ -5,6 +5,7 @@ import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.config.registry.ServiceName;
@@ -27,8 +28,17 @@ record SinglePrimaryBackends(Map<String, Pool> pools) {
      *
      * @param endpoints the registry's name for each of its servers
      * @param offered the servers that may have sessions: those that are ready, or those that drain while none is
+     * @param removed in a backend of the user's files, the only unlisted servers that are Outrider's
      */
-    record Pool(ServiceName service, Map<String, String> endpoints, Set<String> offered) {
+    record Pool(
+            ServiceName service,
+            Map<String, String> endpoints,
+            Set<String> offered,
+            Optional<List<ServerRef>> removed) {
+        Pool(ServiceName service, Map<String, String> endpoints, Set<String> offered) {
+            this(service, endpoints, offered, Optional.empty());
+        }
+
         Pool {
             endpoints = Map.copyOf(endpoints);
             offered = Set.copyOf(offered);
@@ -36,7 +46,9 @@ record SinglePrimaryBackends(Map<String, Pool> pools) {
 
         /** Returns true if we control the server's sessions; a server that only the operator wrote is left alone. */
         boolean governs(String server) {
-            return endpoints.containsKey(server) || ServerMapping.isOurs(server);
+            return endpoints.containsKey(server)
+                    || removed.map(ours -> ours.stream().map(ServerRef::server).anyMatch(server::equals))
+                            .orElseGet(() -> ServerMapping.isOurs(server));
         }
 
         /** Returns the registry's name for the server, or HAProxy's name if the registry no longer lists it. */
@@ -45,17 +57,17 @@ record SinglePrimaryBackends(Map<String, Pool> pools) {
         }
     }
 
-    static SinglePrimaryBackends of(DesiredState desired) {
+    static SinglePrimaryBackends of(DesiredState desired, UserFiles userFiles) {
         Map<String, Pool> pools = new HashMap<>();
         for (DesiredState.Pool pool : desired.pools()) {
             if (pool.exclusive()) {
-                add(pool, pools);
+                add(pool, userFiles, pools);
             }
         }
         return pools.isEmpty() ? NONE : new SinglePrimaryBackends(pools);
     }
 
-    private static void add(DesiredState.Pool pool, Map<String, Pool> pools) {
+    private static void add(DesiredState.Pool pool, UserFiles userFiles, Map<String, Pool> pools) {
         Set<ServerRef> offered = offered(pool.servers());
         pool.servers().stream()
                 .collect(Collectors.groupingBy(server -> server.ref().backend()))
@@ -68,7 +80,15 @@ record SinglePrimaryBackends(Map<String, Pool> pools) {
                             .filter(offered::contains)
                             .map(ServerRef::server)
                             .collect(Collectors.toSet());
-                    pools.put(backend, new Pool(servers.getFirst().backend().service(), endpoints, ready));
+                    pools.put(
+                            backend,
+                            new Pool(
+                                    servers.getFirst().backend().service(),
+                                    endpoints,
+                                    ready,
+                                    pool.handWritten() && userFiles.has(backend)
+                                            ? Optional.of(pool.surplus())
+                                            : Optional.empty()));
                 });
     }
 

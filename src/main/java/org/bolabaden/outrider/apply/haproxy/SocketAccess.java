@@ -8,7 +8,10 @@ import org.bolabaden.outrider.support.cause.Cause;
 import org.jspecify.annotations.Nullable;
 
 /** Knows whether the runtime socket lets Outrider steer. The applier's thread tells it, and any thread may ask. */
-final class SocketAccess {
+public final class SocketAccess {
+    /** The kind of the causes that name a mistake of the socket. */
+    public static final String KIND = "socket";
+
     private static final Set<String> BELOW_ADMIN = Set.of("user", "operator");
     private static final long NO_WORKER = 0;
 
@@ -19,6 +22,20 @@ final class SocketAccess {
 
     SocketAccess(RuntimeSocket socket) {
         this.socket = socket;
+    }
+
+    /**
+     * Returns a warning if the socket answers below level admin. A socket that is missing or closed to the caller proves
+     * nothing, because the sidecar may run as another user, in a container or on another machine.
+     */
+    public static Optional<String> levelWarning(RuntimeSocket socket, WorkerInfo worker) {
+        SocketAccess access = new SocketAccess(socket);
+        try {
+            access.answered(worker);
+        } catch (IOException gone) {
+            return Optional.empty();
+        }
+        return access.fault().map(fault -> title(fault) + ": " + fault.why() + ". " + fault.next());
     }
 
     /** Asks each worker once for the socket's level, so that a low one is known before a failover needs a command. */
@@ -54,13 +71,16 @@ final class SocketAccess {
     }
 
     static Cause cause(SocketFault fault, Instant now) {
+        return Cause.ofConfiguration(KIND, "", title(fault), fault.why(), fault.next(), now);
+    }
+
+    private static String title(SocketFault fault) {
         String state =
                 switch (fault.type()) {
                     case MISSING -> "missing";
                     case CLOSED -> "closed to Outrider's user";
                     case BELOW_ADMIN -> "below level admin";
                 };
-        return Cause.ofConfiguration(
-                "socket", "", SocketKind.RUNTIME.title() + " is " + state, fault.why(), fault.next(), now);
+        return SocketKind.RUNTIME.title() + " is " + state;
     }
 }

@@ -85,7 +85,7 @@ record SocketPath(SocketKind kind, Path path) {
         }
         return new SocketFault(
                 SocketFault.Type.CLOSED,
-                denied("enter", directory),
+                denied("enter", directory) + ", so " + path + " is out of its reach",
                 "Let Outrider's user enter that directory, for example by 'chmod a+x " + directory + "'.");
     }
 

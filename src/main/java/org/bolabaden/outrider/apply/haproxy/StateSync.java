@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.bolabaden.outrider.apply.haproxy.Command.AddServer;
@@ -37,11 +38,15 @@ final class StateSync {
     private final HeldServers holds = new HeldServers();
     private final CommandSender sender;
     private final DriftDetector drift;
+    private final ConfigurationFiles configuration;
+    private final DeadMansSwitch atOurEnd;
+    private final ListeningPorts ports;
     private final PlanTranslator translator = new PlanTranslator(checks);
     private @Nullable ActualState actual;
     private long delivered;
     private boolean refused;
     private boolean upgraded;
+    private boolean inheritsByNames;
     private Optional<OwnChangesFile> file = Optional.empty();
     private volatile @Nullable Comparison comparison;
 
@@ -55,6 +60,9 @@ final class StateSync {
         this.changed = new OwnServerChanges(configuration.isRendered());
         this.socket = socket;
         this.ticks = ticks;
+        this.configuration = configuration;
+        this.atOurEnd = new DeadMansSwitch(socket, ticks);
+        this.ports = new ListeningPorts(socket);
         this.listener = listener;
         this.rejected = new RejectedCommands(events);
         this.conflicts = new CheckConflicts(events);
@@ -72,12 +80,14 @@ final class StateSync {
     }
 
     /** Keeps our changes in this file. Call it before the first reading. */
-    void rememberIn(OwnChangesFile changes) {
+    void rememberIn(OwnChangesFile changes, boolean earlierWentByNames) {
+        inheritsByNames = earlierWentByNames;
         file = Optional.of(changes);
     }
 
-    /** Waits until our changes are on the disk. */
-    void finishSaving() {
+    /** Lets go of HAProxy, and waits until our changes are on the disk. */
+    void close() {
+        atOurEnd.close();
         file.ifPresent(OwnChangesFile::close);
     }
 
@@ -103,19 +113,46 @@ final class StateSync {
         if (before != null && before.worker().pid() != now.worker().pid()) {
             anotherWorker();
         }
+        if (before == null || mayHaveOtherFiles(before, now)) {
+            changed.follow(configuration.ofUser(now.worker()));
+        }
         checks.observe(now);
         removed.read(now, ticks.nanos());
         if (before == null) {
-            file.ifPresent(saved -> changed.restore(saved.read(), now));
-        }
-        changed.observe(now);
-        if (upgraded && before == null) {
-            changed.inheritAll(now);
-            upgraded = false;
+            inherit(now);
+        } else {
+            changed.observe(now);
         }
         sender.readInFull();
         actual = now;
         return now;
+    }
+
+    /** Files that could not be read are tried again when a server was added, for which they must have been readable. */
+    private boolean mayHaveOtherFiles(ActualState before, ActualState now) {
+        return before.worker().pid() != now.worker().pid()
+                || (changed.userFiles().isUnread()
+                        && !before.serverStats()
+                                .keySet()
+                                .equals(now.serverStats().keySet()));
+    }
+
+    /** Finds the changes that the previous process has left in HAProxy. */
+    private void inherit(ActualState found) {
+        file.ifPresent(saved -> changed.restore(saved.read(), found));
+        changed.observe(found);
+        if (upgraded) {
+            changed.inheritAll(found);
+        }
+        if (upgraded || inheritsByNames) {
+            changed.inheritByNames(found);
+        }
+    }
+
+    /** Notes that HAProxy does not answer. */
+    void unanswered() {
+        drift.forget();
+        atOurEnd.unanswered();
     }
 
     /** Records that the rendered files of all plans up to this number have been loaded, or have failed. */
@@ -148,7 +185,7 @@ final class StateSync {
     Outcome converge(Plan plan) throws IOException {
         ActualState found = actual != null ? actual : refresh();
         DesiredState desired = desired(plan, found);
-        SinglePrimaryBackends exclusive = SinglePrimaryBackends.of(desired);
+        SinglePrimaryBackends exclusive = SinglePrimaryBackends.of(desired, changed.userFiles());
         // The session cutter is told before HAProxy, so that it does not cut the server that is about to be offered.
         primaryListener.wanted(exclusive);
         sender.beginCount();
@@ -176,7 +213,7 @@ final class StateSync {
                 }
                 holds.follow(desired, state, changed, ticks.nanos());
                 file.ifPresent(saved -> saved.save(changed.handWritten()));
-                comparison = new Comparison(plan, binding(), desired, state);
+                comparison = settled(plan, desired, state);
                 return new Outcome(sent, todo.isEmpty(), refused);
             }
             if (round > 0) {
@@ -192,8 +229,15 @@ final class StateSync {
         }
     }
 
+    /** Leaves HAProxy the commands for Outrider's end, and collects what the status compares. */
+    private Comparison settled(Plan plan, DesiredState desired, ActualState state) throws IOException {
+        Set<Command> lasting = new HashSet<>(atOurEnd.leave(holds.handBack(), state));
+        boolean handWritten = desired.pools().stream().anyMatch(DesiredState.Pool::handWritten);
+        return new Comparison(plan, binding(), desired, state, lasting, handWritten ? ports.of(state) : Map.of());
+    }
+
     private DesiredState desired(Plan plan, ActualState state) {
-        DesiredState desired = translator.desired(plan, state, sender.addedBackups());
+        DesiredState desired = translator.desired(plan, state, sender.addedBackups(), changed.userFiles());
         warnings.observe(plan, binding(), delivered);
         return desired;
     }
@@ -298,6 +342,8 @@ final class StateSync {
 
     private void anotherWorker() {
         sender.workerChanged();
+        atOurEnd.close();
+        ports.workerChanged();
         holds.forget();
         drift.forget();
     }

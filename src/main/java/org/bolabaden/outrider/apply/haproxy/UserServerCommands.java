@@ -106,7 +106,7 @@ record UserServerCommands(ObservedLimits limits, boolean exclusive) {
 
     /** Returns true if a drain or maintenance of ours blocks a server that HAProxy alone could use. */
     private boolean wouldOutlastUs(ServerState now) {
-        boolean added = !exclusive && ServerMapping.isOurs(now.ref().server());
+        boolean added = !exclusive && limits.touched().userFiles().isOutriders(now.ref());
         return limits.touched().of(now.ref()).admin() == now.admin()
                 && (now.admin() == Admin.DRAIN || !(added || now.disabledInFile()));
     }

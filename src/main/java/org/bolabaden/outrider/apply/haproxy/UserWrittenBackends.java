@@ -13,6 +13,7 @@ import org.bolabaden.outrider.plan.ServerPlan.Role;
  *
  * <p>Our templates and the servers that we add use names of the form {@code host:port}, make no server on this node a
  * {@code backup}, and have HAProxy check no more than we do. A backend with any other server was written by hand.
+ * So was a backend of the {@link UserFiles}, whatever its servers are called.
  *
  * <p>In such a backend the file's weights apply, unless the registry gives its backends different weights. Servers on
  * other nodes always keep a weight: a server that HAProxy finds to be the new primary must get sessions at once, and

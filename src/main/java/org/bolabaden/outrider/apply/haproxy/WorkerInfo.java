@@ -1,6 +1,7 @@
 package org.bolabaden.outrider.apply.haproxy;
 
 import java.util.Optional;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.bolabaden.outrider.support.observe.PrintableText;
 
@@ -13,6 +14,7 @@ import org.bolabaden.outrider.support.observe.PrintableText;
  */
 public record WorkerInfo(long pid, String version, long uptimeSeconds) {
     private static final Pattern NUMBER = Pattern.compile("[0-9]{1,18}");
+    private static final Pattern RELEASE = Pattern.compile("([0-9]{1,4})\\.([0-9]{1,4})");
     private static final int LONGEST_VERSION = 100;
 
     static WorkerInfo parse(String answer) throws UnreadableReplyException {
@@ -24,6 +26,13 @@ public record WorkerInfo(long pid, String version, long uptimeSeconds) {
                 pid,
                 PrintableText.line(value(answer, "Version").orElse("unknown"), LONGEST_VERSION),
                 number(value(answer, "Uptime_sec").orElse("")));
+    }
+
+    boolean isAtLeast(int major, int minor) {
+        Matcher release = RELEASE.matcher(version);
+        return release.lookingAt()
+                && (number(release.group(1)) > major
+                        || (number(release.group(1)) == major && number(release.group(2)) >= minor));
     }
 
     /**

@@ -26,6 +26,7 @@ import java.util.stream.Stream;
  * @param site what the proxy does for the service besides forwarding
  * @param copies how the backends share the clients, as far as containers' labels say
  * @param turn the copy that the fleet has chosen; empty for a pool, and where this node's checks choose
+ * @param namesBalance whether services.yaml asks for the balance, and does not leave it at its default
  */
 public record Service(
         ServiceName name,
@@ -44,7 +45,8 @@ public record Service(
         Optional<DiscoveredRoute> route,
         Site site,
         Copies copies,
-        Optional<Turn> turn) {
+        Optional<Turn> turn,
+        boolean namesBalance) {
 
     public Service {
         ownBinds = List.copyOf(ownBinds);
@@ -89,7 +91,8 @@ public record Service(
                 route,
                 site,
                 route.map(DiscoveredRoute::copies).orElse(Copies.UNSAID),
-                Optional.empty());
+                Optional.empty(),
+                false);
     }
 
     /** Creates a service for containers on several nodes, with nothing but their addresses. */
@@ -112,7 +115,8 @@ public record Service(
                 Optional.empty(),
                 Site.PLAIN,
                 copies,
-                Optional.empty());
+                Optional.empty(),
+                false);
     }
 
     /** Creates a service whose traffic is forwarded unchanged. */
@@ -189,7 +193,8 @@ public record Service(
                 route,
                 site,
                 copies,
-                turn);
+                turn,
+                namesBalance);
     }
 
     /** Returns this service with another choice among its copies. */
@@ -211,7 +216,8 @@ public record Service(
                 route,
                 site,
                 word,
-                chosen);
+                chosen,
+                namesBalance);
     }
 
     /** Returns true if at most one backend may have sessions, so that those of all others are cut. */

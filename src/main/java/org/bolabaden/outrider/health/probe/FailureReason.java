@@ -82,6 +82,11 @@ public record FailureReason(Kind kind, String detail) {
         return kind.equals(Kind.ABSENT);
     }
 
+    /** Returns true if the backend answered over HTTP, but not as expected. */
+    public boolean isWrongAnswer() {
+        return kind.equals(Kind.STATUS) || kind.equals(Kind.BODY_MISMATCH) || kind.equals(Kind.HEADER_MISMATCH);
+    }
+
     /** Whether the backend let the whole timeout pass. */
     public boolean isTimeout() {
         return kind.equals(Kind.CONNECT_TIMEOUT) || kind.equals(Kind.RESPONSE_TIMEOUT);

@@ -64,6 +64,12 @@ public record Verdict(
                 && evidence.lastFailure().filter(FailureReason::isForbidden).isPresent();
     }
 
+    /** Returns true if the backend is down although it answers its check. */
+    public boolean answersWrongly() {
+        return status == Status.DOWN
+                && evidence.lastFailure().filter(FailureReason::isWrongAnswer).isPresent();
+    }
+
     /** Returns true if the backend's checks pass: it is up, or only held. */
     public boolean alive() {
         return status == Status.UP || status == Status.HELD;

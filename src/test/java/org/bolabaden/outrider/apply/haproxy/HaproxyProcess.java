@@ -21,6 +21,7 @@ public final class HaproxyProcess implements AutoCloseable {
     private final Path directory;
     private final Map<String, Integer> ports;
     private final boolean masterWorker;
+    private final String header;
     private Process process;
 
     private HaproxyProcess(Builder builder) throws IOException {
@@ -29,6 +30,7 @@ public final class HaproxyProcess implements AutoCloseable {
         this.directory = Files.createTempDirectory("hx");
         this.ports = Map.copyOf(builder.ports);
         this.masterWorker = builder.masterWorker;
+        this.header = builder.header;
         configure(builder.text.toString());
         launch();
     }
@@ -43,6 +45,7 @@ public final class HaproxyProcess implements AutoCloseable {
         private final StringBuilder text = new StringBuilder();
         private final Map<String, Integer> ports = new LinkedHashMap<>();
         private boolean masterWorker;
+        private String header = "";
 
         private Builder(HaproxyVersion version) {
             this.version = version;
@@ -74,6 +77,12 @@ public final class HaproxyProcess implements AutoCloseable {
         public Builder section(String head, List<String> lines) {
             text.append(head).append('\n');
             lines.forEach(line -> text.append("  ").append(line).append('\n'));
+            return this;
+        }
+
+        /** With the first line of a built-in template, so that Outrider takes servers named host:port for its own. */
+        public Builder asRendered() {
+            header = "# Rendered by Outrider from a test\n";
             return this;
         }
 
@@ -144,7 +153,7 @@ public final class HaproxyProcess implements AutoCloseable {
 
     /** Replaces the sections behind global and defaults; the next reload or restart reads them. */
     public void configure(String sections) throws IOException {
-        Files.writeString(file(), """
+        Files.writeString(file(), header + """
                 global
                   # Each command stops all threads: with others at work on the machine, a thousand take a minute.
                   nbthread 1

@@ -322,6 +322,7 @@ class HaproxyReloadTest {
 
     private void start(HaproxyVersion version, String... servers) {
         haproxy = HaproxyProcess.of(version)
+                .asRendered()
                 .frontend("in", REDIS)
                 .backend(REDIS, servers)
                 .masterWorker()

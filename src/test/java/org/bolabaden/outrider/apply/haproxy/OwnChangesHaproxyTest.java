@@ -20,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Outrider's changes to a hand-written backend never outlast their reason, and an operator's changes stay. */
@@ -28,6 +29,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class OwnChangesHaproxyTest {
     private static final String POOL = "pool";
     private static final String HOST = "127.0.0.1";
+    private static final List<String> ADDRESSES = List.of("127.0.0.1:1", "127.0.0.1:2", "127.0.0.1:3");
 
     @TempDir
     Path state;
@@ -36,19 +38,21 @@ class OwnChangesHaproxyTest {
     private HaproxyProcess haproxy;
     private RuntimeApplier applier;
     private long sequence;
+    private HaproxyVersion version = HaproxyVersion.V2_6;
+    private List<String> names = List.of("one", "two", "three");
 
     /** Starts HAProxy with three servers. A check of theirs always passes. */
     private void start(String options, String... byHand) throws IOException {
         checked = TcpServer.echo();
         String check = " addr 127.0.0.1 port " + checked.port();
-        haproxy = HaproxyProcess.of(HaproxyVersion.V2_6)
+        haproxy = HaproxyProcess.of(version)
                 .backend("watch", "server all 127.0.0.1:9 check" + check)
                 .backend(
                         POOL,
                         "default-server weight 10" + check,
-                        "server one 127.0.0.1:1 " + options,
-                        "server two 127.0.0.1:2 " + options,
-                        "server three 127.0.0.1:3 " + options)
+                        "server " + names.get(0) + " 127.0.0.1:1 " + options,
+                        "server " + names.get(1) + " 127.0.0.1:2 " + options,
+                        "server " + names.get(2) + " 127.0.0.1:3 " + options)
                 .start();
         Stream.of(byHand).forEach(haproxy::byHand);
         startApplier();
@@ -73,7 +77,7 @@ class OwnChangesHaproxyTest {
     }
 
     private static Plans pool() {
-        return Plans.service(POOL);
+        return Plans.service(POOL).http();
     }
 
     private void apply(Plans plans) {
@@ -88,8 +92,8 @@ class OwnChangesHaproxyTest {
                 .toList();
     }
 
-    private void awaitServing(String... names) {
-        eventually(() -> assertThat(serving()).containsExactly(names));
+    private void awaitServing(String... wanted) {
+        eventually(() -> assertThat(serving()).containsExactly(wanted));
     }
 
     private String differences() {
@@ -171,7 +175,7 @@ class OwnChangesHaproxyTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"check inter 500ms", "check inter 50ms rise 1", "track watch/all"})
+    @ValueSource(strings = {"check inter 500ms", "check inter 50ms rise 1", "track watch/all", "no-check"})
     void replicasThatPassHaproxysCheckStayOutUntilOutriderStops(String options) throws IOException {
         start(options);
         apply(pool().exclusive().ready(HOST, 1).maint(HOST, 2).maint(HOST, 3));
@@ -223,6 +227,88 @@ class OwnChangesHaproxyTest {
         apply(pool().ready(HOST, port).drain(HOST, 2).drain(HOST, 3));
 
         assertThat(serving()).containsExactly("one");
+    }
+
+    @Test
+    void theLastServerGetsItsWeightBackEvenIfItFailsOurCheck() throws IOException {
+        start("check inter 500ms");
+        apply(pool().ready(HOST, 1).ready(HOST, 2, 0).drain(HOST, 3));
+
+        apply(pool().drain(HOST, 1).maint(HOST, 2).drain(HOST, 3));
+
+        awaitServing("two");
+    }
+
+    @Test
+    void aWeightOfZeroEndsWithOutrider() throws IOException {
+        start("check");
+        apply(pool().ready(HOST, 1).ready(HOST, 2, 0).drain(HOST, 3));
+        assertThat(differences()).contains("'server two 127.0.0.1:2 check backup'");
+
+        applier.close();
+
+        assertThat(serving()).containsExactly("one", "two");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"no-check, check", "track watch/all, check inter 1s rise 2"})
+    void aServerThatAnOldHaproxyWouldKeepOutAfterAKillIsNamedWithItsLine(String options, String needed)
+            throws IOException {
+        start(options);
+
+        apply(pool().exclusive().ready(HOST, 1).maint(HOST, 2));
+
+        assertThat(differences()).contains("if Outrider were killed. It needs 'server two 127.0.0.1:2 " + needed + "'");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"V3_2", "V3_4"})
+    void haproxyRunsOnlyTheLastCommandsThatWereLeftWithIt(HaproxyVersion recent) throws IOException {
+        version = recent;
+        start("no-check", "set server pool/one health down", "set server pool/two health down");
+
+        try (DeadMansSwitch atOurEnd = new DeadMansSwitch(haproxy.runtime(), Ticker.SYSTEM)) {
+            for (String name : List.of("one", "two", "one", "two")) {
+                List<Command> commands = List.of(new Command.HealthUp(new ServerRef(POOL, name)));
+                await().atMost(Duration.ofMinutes(1))
+                        .ignoreExceptions()
+                        .until(() -> atOurEnd.leave(commands, haproxy.read()).isEmpty());
+            }
+            assertThat(serving()).containsExactly("three");
+        }
+
+        awaitServing("two", "three");
+    }
+
+    @Test
+    void serversNamedByHostAndPortAreTheUsersButForThoseThatOutriderHasAdded() throws IOException {
+        names = ADDRESSES;
+        start("check inter 500ms");
+        haproxy.byHand("add server pool/127.0.0.1:4 127.0.0.1:4");
+
+        apply(pool().exclusive().ready(HOST, 1).maint(HOST, 2));
+        eventually(() -> assertThat(haproxy.read().byBackend().get(POOL)).hasSize(3));
+        applier.close();
+
+        awaitServing(ADDRESSES.toArray(String[]::new));
+    }
+
+    @Test
+    void whatAnEarlierReleaseSetBecauseOfTheServersNamesIsUndone() throws IOException {
+        Files.createFile(state.resolve("maintenance-is-the-operators"));
+        names = ADDRESSES;
+        start(
+                "check inter 500ms",
+                "set server pool/127.0.0.1:1 state maint",
+                "set server pool/127.0.0.1:2 weight 0",
+                "set server pool/127.0.0.1:3 weight 100");
+
+        apply(pool().ready(HOST, 1).ready(HOST, 2).ready(HOST, 3));
+
+        awaitServing(ADDRESSES.toArray(String[]::new));
+        assertThat(haproxy.read().byBackend().get(POOL))
+                .extracting(ServerState::weight)
+                .containsOnly(10);
     }
 
     @Test

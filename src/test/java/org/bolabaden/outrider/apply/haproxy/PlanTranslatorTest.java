@@ -63,20 +63,25 @@ class PlanTranslatorTest {
     @Test
     void aReadingWithoutNewsIsNotTranslatedAgain() {
         Plan plan = plan(2);
-        DesiredState first = translator.desired(plan, reading(2, UP, 1), Set.of());
+        DesiredState first = translator.desired(plan, reading(2, UP, 1), Set.of(), UserFiles.NONE);
 
-        assertThat(translator.desired(plan, reading(2, UP, 3), Set.of())).isSameAs(first);
+        assertThat(translator.desired(plan, reading(2, UP, 3), Set.of(), UserFiles.NONE))
+                .isSameAs(first);
     }
 
     @Test
     void aServerThatHasBecomeABackupGetsItsWeightUnderTheSamePlan() {
         Plan plan = plan(1);
         ActualState reading = reading(1, UP, 1);
-        assertThat(translator.desired(plan, reading, Set.of()).byRef().get(PEER).weight())
+        assertThat(translator
+                        .desired(plan, reading, Set.of(), UserFiles.NONE)
+                        .byRef()
+                        .get(PEER)
+                        .weight())
                 .isEqualTo(Weight.ZERO);
 
         assertThat(translator
-                        .desired(plan, reading, Set.of(PEER))
+                        .desired(plan, reading, Set.of(PEER), UserFiles.NONE)
                         .byRef()
                         .get(PEER)
                         .weight())
@@ -99,7 +104,8 @@ class PlanTranslatorTest {
         return IntStream.range(0, 3)
                 .mapToLong(_ -> {
                     long began = threads.getCurrentThreadCpuTime();
-                    DesiredState desired = new PlanTranslator(new ProxyChecks()).desired(plan, reading, Set.of());
+                    DesiredState desired =
+                            new PlanTranslator(new ProxyChecks()).desired(plan, reading, Set.of(), UserFiles.NONE);
                     assertThat(desired.pools()).hasSize(2 * services);
                     return threads.getCurrentThreadCpuTime() - began;
                 })

@@ -31,6 +31,7 @@ class RemovedServersTest {
         leaving = TcpServer.echo();
         staying = TcpServer.echo();
         haproxy = HaproxyProcess.of(version)
+                .asRendered()
                 .frontend("in", POOL)
                 .backend(
                         POOL,

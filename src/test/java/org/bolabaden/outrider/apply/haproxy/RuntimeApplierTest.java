@@ -40,6 +40,7 @@ class RuntimeApplierTest {
     @EnumSource
     void serversTakeTheStateAndWeightOfThePlan(HaproxyVersion version) {
         haproxy = HaproxyProcess.of(version)
+                .asRendered()
                 .backend(
                         REDIS,
                         "server a:1 127.0.0.1:1 weight 50",
@@ -75,6 +76,7 @@ class RuntimeApplierTest {
     @EnumSource
     void aFallbackWaitsAsBackupOrWithoutWeight(HaproxyVersion version) {
         haproxy = HaproxyProcess.of(version)
+                .asRendered()
                 .backend(
                         REDIS,
                         "server a:1 127.0.0.1:1",
@@ -99,6 +101,7 @@ class RuntimeApplierTest {
     @EnumSource
     void aMissingServerIsAddedAndOneThatTheRegistryDroppedIsDeleted(HaproxyVersion version) {
         haproxy = HaproxyProcess.of(version)
+                .asRendered()
                 .backend(REDIS, "default-server check", "server a:1 127.0.0.1:1", "server by-hand 127.0.0.1:99")
                 .start();
         start();
@@ -127,6 +130,7 @@ class RuntimeApplierTest {
     @EnumSource
     void anAddressThatMovedIsFollowed(HaproxyVersion version) {
         haproxy = HaproxyProcess.of(version)
+                .asRendered()
                 .backend("be_redis_main", "server one 127.0.0.1:6379", "server two 127.0.0.2:6379")
                 .start();
         start();
@@ -148,6 +152,7 @@ class RuntimeApplierTest {
     @EnumSource
     void whatIsChangedByHandIsPutRightAndCounted(HaproxyVersion version) {
         haproxy = HaproxyProcess.of(version)
+                .asRendered()
                 .backend(REDIS, "server a:1 127.0.0.1:1 weight 100", "server b:2 127.0.0.1:2 weight 100")
                 .start();
         start();
@@ -174,6 +179,7 @@ class RuntimeApplierTest {
     @EnumSource
     void aRestartedProxyIsBroughtBackToThePlan(HaproxyVersion version) throws Exception {
         haproxy = HaproxyProcess.of(version)
+                .asRendered()
                 .backend(REDIS, "server a:1 127.0.0.1:1", "server b:2 127.0.0.1:2")
                 .start();
         start();
@@ -193,6 +199,7 @@ class RuntimeApplierTest {
     @EnumSource
     void aReloadUnlearnsNothing(HaproxyVersion version) throws Exception {
         haproxy = HaproxyProcess.of(version)
+                .asRendered()
                 .backend(REDIS, "server a:1 127.0.0.1:1", "server b:2 127.0.0.1:2")
                 .masterWorker()
                 .start();
@@ -225,6 +232,7 @@ class RuntimeApplierTest {
     @EnumSource
     void aStaticAlgorithmTakesTheWholeWeightOrNone(HaproxyVersion version) {
         haproxy = HaproxyProcess.of(version)
+                .asRendered()
                 .backend(
                         REDIS, "balance source", "server a:1 127.0.0.1:1 weight 50", "server b:2 127.0.0.1:2 weight 50")
                 .start();
@@ -256,7 +264,7 @@ class RuntimeApplierTest {
                     Role.ACTIVE,
                     Optional.empty());
         }
-        haproxy = HaproxyProcess.of(version).backend(REDIS, lines).start();
+        haproxy = HaproxyProcess.of(version).asRendered().backend(REDIS, lines).start();
         start();
 
         apply(plans.plan());
@@ -272,6 +280,7 @@ class RuntimeApplierTest {
     @EnumSource
     void aCheckOfHaproxyThatDisagreesIsOverruledOnceAndReported(HaproxyVersion version) {
         haproxy = HaproxyProcess.of(version)
+                .asRendered()
                 .backend(REDIS, "server a:1 127.0.0.1:1 weight 100 check inter 50ms fall 1")
                 .start();
         eventually(() -> assertThat(haproxy.server(REDIS, "a:1").operational()).isZero());
@@ -289,6 +298,7 @@ class RuntimeApplierTest {
     @EnumSource
     void aServerThatServesInPanicIsNotForcedPastHaproxysOwnCheck(HaproxyVersion version) {
         haproxy = HaproxyProcess.of(version)
+                .asRendered()
                 .backend(REDIS, "server a:1 127.0.0.1:1 weight 100 check inter 50ms fall 1", "server b:2 127.0.0.1:2")
                 .start();
         eventually(() -> assertThat(haproxy.server(REDIS, "a:1").operational()).isZero());
@@ -306,6 +316,7 @@ class RuntimeApplierTest {
     @EnumSource
     void aStaticAlgorithmGivesTheWholeWeightToAServerThatStartsSlowly(HaproxyVersion version) {
         haproxy = HaproxyProcess.of(version)
+                .asRendered()
                 .backend(
                         REDIS,
                         "balance source",
@@ -402,6 +413,7 @@ class RuntimeApplierTest {
     @EnumSource(names = "V2_6")
     void whatCannotBeDrivenIsSaidOnce(HaproxyVersion version) {
         haproxy = HaproxyProcess.of(version)
+                .asRendered()
                 .backend(REDIS, "server a:1 127.0.0.1:1")
                 .start();
         start();
@@ -438,6 +450,7 @@ class RuntimeApplierTest {
     @EnumSource(names = "V2_6")
     void aBackendThatComesWithTheNextReloadIsNotTold(HaproxyVersion version) throws Exception {
         haproxy = HaproxyProcess.of(version)
+                .asRendered()
                 .backend(REDIS, "server a:1 127.0.0.1:1")
                 .masterWorker()
                 .start();
@@ -459,6 +472,7 @@ class RuntimeApplierTest {
     @Test
     void thatHaproxyIsDownIsSaidWithTheSocket() {
         haproxy = HaproxyProcess.of(HaproxyVersion.V2_6)
+                .asRendered()
                 .backend(REDIS, "server a:1 127.0.0.1:1")
                 .start();
         start();
@@ -478,6 +492,7 @@ class RuntimeApplierTest {
     @EnumSource
     void aPlanThatWasMadeBeforeHaproxyWasFirstSeenIsNotAppliedWhenItIsOutdatedByThat(HaproxyVersion version) {
         haproxy = HaproxyProcess.of(version)
+                .asRendered()
                 .backend(REDIS, "server a:1 127.0.0.1:1 weight 50", "server b:2 127.0.0.1:2 weight 50")
                 .start();
         List<String> met = new CopyOnWriteArrayList<>();

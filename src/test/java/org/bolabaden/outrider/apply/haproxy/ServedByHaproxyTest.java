@@ -143,7 +143,7 @@ class ServedByHaproxyTest {
     }
 
     private void run(HaproxyVersion version, String... lines) {
-        haproxy = HaproxyProcess.of(version).backend("site", lines).start();
+        haproxy = HaproxyProcess.of(version).asRendered().backend("site", lines).start();
     }
 
     private Proxies view(Plan plan) {

@@ -158,7 +158,9 @@ class ServerDiffPropertyTest {
                 .toList();
         ServerMapping binding = ServerMatcher.bind(services, ServerMatcher::literal, actual, ServerMapping.NONE);
         return ServerDiff.difference(
-                DesiredState.of(plan, binding, actual, actual::backup, new ProxyChecks()), actual, quirks);
+                DesiredState.of(plan, binding, actual, actual::backup, new ProxyChecks(), UserFiles.NONE),
+                actual,
+                quirks);
     }
 
     private static Plan plan(List<Wish> wishes) {

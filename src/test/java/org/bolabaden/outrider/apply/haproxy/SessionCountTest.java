@@ -29,6 +29,7 @@ class SessionCountTest {
     void sessionsAreCountedInTheWorkerThatAReloadLeftBehindToo(HaproxyVersion version) throws Exception {
         try (TcpServer server = TcpServer.echo();
                 DrivenHaproxy driven = new DrivenHaproxy(HaproxyProcess.of(version)
+                        .asRendered()
                         .frontend("in", SITE)
                         .backend(
                                 SITE,
@@ -57,6 +58,7 @@ class SessionCountTest {
     void aBackendIsCountedThoughItsFrontendHasTheSameName() throws Exception {
         try (TcpServer server = TcpServer.echo();
                 DrivenHaproxy driven = new DrivenHaproxy(HaproxyProcess.of(HaproxyVersion.V2_6)
+                        .asRendered()
                         .frontend(SITE, SITE)
                         .backend(
                                 SITE,

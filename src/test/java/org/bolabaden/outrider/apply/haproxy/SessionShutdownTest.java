@@ -77,6 +77,7 @@ class SessionShutdownTest {
     void sessionsOfABackendThatHasAFrontendsNameAreFound(HaproxyVersion version) throws Exception {
         TcpServer a = opened(TcpServer.echo());
         HaproxyProcess haproxy = opened(HaproxyProcess.of(version)
+                .asRendered()
                 .frontend(REDIS, REDIS)
                 .backend(REDIS, "server a:1 127.0.0.1:" + a.port())
                 .start());
@@ -333,6 +334,7 @@ class SessionShutdownTest {
         TcpServer a = opened(TcpServer.echo());
         TcpServer b = opened(TcpServer.echo());
         HaproxyProcess haproxy = HaproxyProcess.of(version)
+                .asRendered()
                 .frontend("in", REDIS)
                 .backend(
                         REDIS,
@@ -362,6 +364,7 @@ class SessionShutdownTest {
     private HaproxyProcess start(HaproxyVersion version, TcpServer a, TcpServer b) throws Exception {
         TcpServer c = opened(TcpServer.echo());
         return HaproxyProcess.of(version)
+                .asRendered()
                 .frontend("in", REDIS)
                 .backend(
                         REDIS,

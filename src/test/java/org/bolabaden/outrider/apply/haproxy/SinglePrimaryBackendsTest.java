@@ -36,11 +36,13 @@ class SinglePrimaryBackendsTest {
     }
 
     private static SinglePrimaryBackends of(Admin a, Admin b) {
-        return SinglePrimaryBackends.of(new DesiredState(List.of(new DesiredState.Pool(
-                List.of(server(A, "node1", a), server(B, "node2", b), server(LOCAL, "node1", a)),
-                List.of(),
-                true,
-                false))));
+        return SinglePrimaryBackends.of(
+                new DesiredState(List.of(new DesiredState.Pool(
+                        List.of(server(A, "node1", a), server(B, "node2", b), server(LOCAL, "node1", a)),
+                        List.of(),
+                        true,
+                        false))),
+                UserFiles.NONE);
     }
 
     @Test
@@ -91,7 +93,7 @@ class SinglePrimaryBackendsTest {
         DesiredState shared = new DesiredState(
                 List.of(new DesiredState.Pool(List.of(server(A, "node1", Admin.READY)), List.of(), false, false)));
 
-        assertThat(SinglePrimaryBackends.of(shared)).isSameAs(SinglePrimaryBackends.NONE);
+        assertThat(SinglePrimaryBackends.of(shared, UserFiles.NONE)).isSameAs(SinglePrimaryBackends.NONE);
         assertThat(SinglePrimaryBackends.NONE.isEmpty()).isTrue();
     }
 }

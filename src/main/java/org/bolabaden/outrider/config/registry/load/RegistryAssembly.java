@@ -11,6 +11,7 @@ import java.util.function.UnaryOperator;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.BackendId;
 import org.bolabaden.outrider.config.registry.Check;
+import org.bolabaden.outrider.config.registry.Copies;
 import org.bolabaden.outrider.config.registry.DiscoveryRules;
 import org.bolabaden.outrider.config.registry.Forwarding;
 import org.bolabaden.outrider.config.registry.MachineAddresses;
@@ -209,7 +210,10 @@ final class RegistryAssembly {
                 List.of(),
                 keys.get(ServiceSchema.MIDDLEWARES),
                 Optional.empty(),
-                SiteSchema.of(keys, lookup));
+                SiteSchema.of(keys, lookup),
+                Copies.UNSAID,
+                Optional.empty(),
+                keys.has(ServiceSchema.BALANCE));
     }
 
     private Check check(RawService service, NodeLookup lookup) {
