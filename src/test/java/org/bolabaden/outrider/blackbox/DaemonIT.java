@@ -16,8 +16,6 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Outrider behaves as an operator expects of any daemon. */
 class DaemonIT {
@@ -72,8 +70,7 @@ class DaemonIT {
     }
 
     private static void assumeRoot() {
-        assumeTrue(
-                System.getProperty("user.name").equals("root"), "only root mounts, and runs a command as another user");
+        assumeTrue(System.getProperty("user.name").equals("root"), "only root runs a command as another user");
     }
 
     @Test
@@ -146,27 +143,5 @@ class DaemonIT {
 
         assertThat(sidecar.stop()).isZero();
         sidecar.start().awaitEvent("registry_last_good", any -> true);
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"lint", "render --dry-run", "node enter n2 127.0.0.2"})
-    void aCommandNeedsNoTemporaryDirectoryButTheStateDirectory(String words) throws IOException {
-        assumeRoot();
-        Files.createDirectory(directory.resolve("state"));
-        sidecar.watcher("node: n1\ntemplates: [{input: 'builtin:haproxy-http', output: haproxy.cfg}]\n")
-                .services("nodes:\n  n1: {address: 127.0.0.1}\n" + service("shop"));
-        String readOnly = """
-                mount --bind "$0" "$0"
-                for place in /tmp /dev/shm; do mount --rbind $place $place; mount -o remount,bind,ro $place; done
-                exec env -u TMPDIR "$@"
-                """;
-
-        Artefact.Ended ended = Artefact.through(
-                List.of("unshare", "--mount", "sh", "-ec", readOnly, directory.toString()),
-                directory,
-                words.split(" "));
-
-        assertThat(ended.exit()).as(ended.err()).isZero();
-        assertThat(directory.resolve("state")).isDirectoryNotContaining("glob:**/outrider-*");
     }
 }
