@@ -112,7 +112,7 @@ public record Holder(
         return waiting.stream().anyMatch(known -> known.covers(one.id()));
     }
 
-    List<CopyId> sortedWaiting() {
+    public List<CopyId> sortedWaiting() {
         return waiting.stream().sorted(Comparator.comparing(CopyId::toString)).toList();
     }
 

@@ -51,10 +51,12 @@ record NameChoice(SniName name, Optional<NameClaim> own, List<Claimant> others, 
 
     /** Returns the fleet's choice among the copies. It does not count while a {@code one-at-a-time} copy in turn has no router, or is no twin. */
     private Optional<Turn> turn() {
+        if (own.filter(claim -> !claim.isShared()).isPresent()) {
+            return Optional.empty();
+        }
         return fleet.outages()
                 .holdings()
                 .at(Place.passed(name.host(), name.port()))
-                .filter(_ -> own.map(NameClaim::isShared).orElse(true))
                 .flatMap(holding -> holding.turn()
                         .filter(turn -> holding.copies().isSingle()
                                 || turn.node().isEmpty()

@@ -78,9 +78,9 @@ class CopiesLabelsTest {
 
     @Test
     void anUnknownWordKeepsTheHostAtHomeAndIsAnsweredWithTheKnownOnes() {
-        assertThat(judge("single").home())
+        assertThat(judge("alone").home())
                 .hasSize(2)
-                .allMatch(home -> home.reason().endsWith("expected pool, one-at-a-time or this-node-only"));
+                .allMatch(home -> home.reason().endsWith("expected pool, one-at-a-time, single or this-node-only"));
     }
 
     @Test

@@ -1,6 +1,5 @@
-package org.bolabaden.outrider.fleet.holder;
+package org.bolabaden.outrider.fleet.routing;
 
-import com.fasterxml.jackson.annotation.JsonInclude;
 import io.quarkus.runtime.annotations.RegisterForReflection;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -12,6 +11,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Copies;
 import org.bolabaden.outrider.config.registry.NodeName;
+import org.bolabaden.outrider.fleet.holder.ApplicationId;
+import org.bolabaden.outrider.fleet.holder.CopyId;
+import org.bolabaden.outrider.fleet.holder.CopyState;
+import org.bolabaden.outrider.fleet.holder.Holder;
+import org.bolabaden.outrider.fleet.holder.HolderReport;
+import org.bolabaden.outrider.fleet.holder.Place;
 import org.bolabaden.outrider.support.json.JsonRecord;
 import org.bolabaden.outrider.support.json.SkippableRecord;
 import org.bolabaden.outrider.support.names.HostName;
@@ -20,10 +25,7 @@ import org.bolabaden.outrider.support.observe.Worded;
 
 /** A {@link HolderReport} as JSON. An invalid entry is left out, and the others hold. Equal reports give equal text. */
 @RegisterForReflection(ignoreNested = false)
-public record HolderReportJson(
-        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<HeldPlace> places,
-        @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, String> addresses,
-        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<CheckedCopy> states)
+public record HolderReportJson(List<HeldPlace> places, Map<String, String> addresses, List<CheckedCopy> states)
         implements JsonRecord {
     private static final int MOST = 20_000;
     private static final int LONGEST_TEXT = 600;
@@ -59,7 +61,7 @@ public record HolderReportJson(
             CopyIdJson holder,
             String copies,
             String standing,
-            @JsonInclude(JsonInclude.Include.NON_EMPTY) List<CopyIdJson> waiting,
+            List<CopyIdJson> waiting,
             String service,
             String container,
             String turn,
@@ -74,7 +76,7 @@ public record HolderReportJson(
                     one.copies().isSaid() ? one.copies().word() : "",
                     one.standing().word(),
                     one.sortedWaiting().stream().map(CopyIdJson::of).toList(),
-                    one.service(),
+                    one.names().service(),
                     one.names().container(),
                     one.turn().node().value(),
                     one.turn().count());
