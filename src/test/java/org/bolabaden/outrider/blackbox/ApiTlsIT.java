@@ -89,7 +89,14 @@ class ApiTlsIT {
 
     private Answer curl(String path, String... options) {
         List<String> arguments = new ArrayList<>(List.of(
-                "-sS", "-m", "20", "--path-as-is", "--cacert", ours.authority().toString(), "-w", "\n%{http_code}"));
+                "-sS",
+                "-m",
+                "20",
+                "--path-as-is",
+                "--cacert",
+                ours.authority().toString(),
+                "-w",
+                "\n%{method} %{content_type}\n%{http_code}"));
         arguments.addAll(List.of(options));
         arguments.add("https://127.0.0.1:" + sidecar.port() + path);
         Pki.Programs.Ended ended = Pki.Programs.run(directory, "curl", arguments.toArray(String[]::new));
@@ -97,6 +104,14 @@ class ApiTlsIT {
         String code = ended.text().substring(last + 1);
         // curl writes its complaint after the code.
         int status = code.matches("\\d{3}") ? Integer.parseInt(code) : 0;
+        if (ended.exit() == 0) {
+            int end = ended.text().lastIndexOf('\n', last - 1);
+            String[] asked = ended.text().substring(end + 1, last).split(" ", 2);
+            DescribedAnswers.checked(
+                    asked[0],
+                    path,
+                    new Sidecar.Answer(status, asked[1], ended.text().substring(0, end)));
+        }
         return new Answer(ended.exit(), status, ended.text());
     }
 

@@ -112,12 +112,12 @@ class ClockJumpIT {
     }
 
     private int drain(String target, String body) throws IOException, InterruptedException {
-        return HTTP.send(
+        return DescribedAnswers.checked(HTTP.send(
                         HttpRequest.newBuilder(
                                         URI.create("http://127.0.0.1:" + sidecar.port() + "/api/v1/drains/" + target))
                                 .PUT(HttpRequest.BodyPublishers.ofString(body))
                                 .build(),
-                        HttpResponse.BodyHandlers.ofString())
+                        HttpResponse.BodyHandlers.ofString()))
                 .statusCode();
     }
 

@@ -167,12 +167,12 @@ class CrashDuringWriteIT {
 
     private HttpResponse<String> ask(String method, String path, String body) throws IOException {
         try {
-            return HTTP.send(
+            return DescribedAnswers.checked(HTTP.send(
                     HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + sidecar.port() + path))
                             .timeout(Sidecar.PATIENCE)
                             .method(method, HttpRequest.BodyPublishers.ofString(body))
                             .build(),
-                    HttpResponse.BodyHandlers.ofString());
+                    HttpResponse.BodyHandlers.ofString()));
         } catch (InterruptedException stopped) {
             throw new AssertionError(stopped);
         }

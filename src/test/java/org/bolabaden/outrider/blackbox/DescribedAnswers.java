@@ -1,13 +1,16 @@
 package org.bolabaden.outrider.blackbox;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.ByteArrayInputStream;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.net.HttpURLConnection;
 import java.net.URI;
 import java.net.URL;
 import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -15,7 +18,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import java.util.zip.GZIPInputStream;
 
 /**
  * Fails a test that gets an answer of which this build's OpenAPI document is not true. A test that waits may swallow the failure, so
@@ -25,6 +31,7 @@ public final class DescribedAnswers {
     private static final Path MISMATCHES =
             Path.of(System.getProperty("outrider.build.directory", "target"), "openapi-mismatches.txt");
     private static final Optional<OpenApiDocument> DOCUMENT = read();
+    private static final Pattern RAW = Pattern.compile("(?s)HTTP/1\\.. ([2-5]\\d\\d)(.*?)\r\n\r\n(.*)");
     private static final Set<Long> FITTING = ConcurrentHashMap.newKeySet();
     private static final Set<String> WRITTEN = ConcurrentHashMap.newKeySet();
 
@@ -34,7 +41,8 @@ public final class DescribedAnswers {
     public static Sidecar.Answer checked(String method, String target, Sidecar.Answer answer) {
         String request = method + " " + target + " answered " + answer.status();
         long form = hashWithoutDigits((request + answer.type()).hashCode(), answer.body());
-        if (DOCUMENT.isEmpty() || FITTING.contains(form)) {
+        // The tests' clients report a missing answer as status 0.
+        if (answer.status() == 0 || DOCUMENT.isEmpty() || FITTING.contains(form)) {
             return answer;
         }
         List<String> mismatches = DOCUMENT.get().mismatches(method, target, answer);
@@ -59,6 +67,63 @@ public final class DescribedAnswers {
                         answer.headers().firstValue("Content-Type").orElse(""),
                         answer.body()));
         return answer;
+    }
+
+    /** Sends the connection's request, and returns the answer if the document describes it. */
+    public static Sidecar.Answer checked(HttpURLConnection connection) throws IOException {
+        int status = connection.getResponseCode();
+        try (InputStream in = status < 400 ? connection.getInputStream() : connection.getErrorStream()) {
+            String body = in == null ? "" : new String(in.readAllBytes(), StandardCharsets.UTF_8);
+            return checked(
+                    connection.getRequestMethod(),
+                    connection.getURL().getPath(),
+                    new Sidecar.Answer(status, connection.getContentType(), body));
+        }
+    }
+
+    /** Checks the bytes that a socket got for a request which begins with method and target, and returns them as text. */
+    public static String checked(String request, byte[] received) {
+        String[] words = request.split(" ", 3);
+        Matcher answer = RAW.matcher(new String(received, StandardCharsets.ISO_8859_1));
+        if (words.length > 1 && answer.matches()) {
+            String head = answer.group(2);
+            String body =
+                    header(head, "transfer-encoding").equals("chunked") ? unchunked(answer.group(3)) : answer.group(3);
+            checked(
+                    words[0],
+                    words[1],
+                    new Sidecar.Answer(
+                            Integer.parseInt(answer.group(1)),
+                            header(head, "content-type"),
+                            new String(body.getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8)));
+        }
+        return new String(received, StandardCharsets.UTF_8);
+    }
+
+    /** Returns the value of a header in an answer's head; empty if it has none. */
+    public static String header(String head, String name) {
+        Matcher line = Pattern.compile("(?im)^" + name + ": *(.*)").matcher(head);
+        return line.find() ? line.group(1) : "";
+    }
+
+    /** Returns the text of a compressed body, so that it can be checked. */
+    static String unzipped(byte[] body) {
+        try (InputStream in = new GZIPInputStream(new ByteArrayInputStream(body))) {
+            return new String(in.readAllBytes(), StandardCharsets.UTF_8);
+        } catch (IOException broken) {
+            throw new UncheckedIOException(broken);
+        }
+    }
+
+    private static String unchunked(String chunks) {
+        StringBuilder body = new StringBuilder();
+        for (int at = 0; at < chunks.length(); ) {
+            int start = chunks.indexOf("\r\n", at) + 2;
+            int end = start + Integer.parseInt(chunks, at, start - 2, 16);
+            body.append(chunks, start, end);
+            at = end + 2;
+        }
+        return body.toString();
     }
 
     /** Returns true unless the document is out of date. */

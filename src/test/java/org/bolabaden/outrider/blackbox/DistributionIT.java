@@ -92,7 +92,7 @@ class DistributionIT {
                         .openConnection();
         connection.setRequestMethod("POST");
         connection.setReadTimeout(60_000);
-        return new com.fasterxml.jackson.databind.ObjectMapper().readTree(connection.getInputStream());
+        return DescribedAnswers.checked(connection).json();
     }
 
     private Artefact.Ended outrider(String... arguments) {

@@ -196,7 +196,7 @@ class FalsePeerIT {
         HttpURLConnection connection = open(one, "/api/v1/local");
         connection.setRequestProperty("Authorization", authorization);
         connection.setRequestProperty("User-Agent", "outrider");
-        return connection.getResponseCode();
+        return DescribedAnswers.checked(connection).status();
     }
 
     private static int put(Sidecar sidecar, String path, String body) throws IOException {
@@ -204,7 +204,7 @@ class FalsePeerIT {
         connection.setRequestMethod("PUT");
         connection.setDoOutput(true);
         connection.getOutputStream().write(body.getBytes(StandardCharsets.UTF_8));
-        return connection.getResponseCode();
+        return DescribedAnswers.checked(connection).status();
     }
 
     private static HttpURLConnection open(Sidecar sidecar, String path) throws IOException {

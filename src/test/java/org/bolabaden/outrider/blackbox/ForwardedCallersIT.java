@@ -177,7 +177,10 @@ class ForwardedCallersIT {
                     .write(("PUT " + DRAIN + " HTTP/1.1\r\nHost: " + host + "\r\nContent-Length: " + wish.length()
                                     + "\r\nConnection: close\r\n\r\n" + wish)
                             .getBytes(StandardCharsets.US_ASCII));
-            return new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+            byte[] received = socket.getInputStream().readAllBytes();
+            String answer = new String(received, StandardCharsets.UTF_8);
+            boolean ofTheProxy = DescribedAnswers.header(answer, "content-type").startsWith("text/html");
+            return ofTheProxy ? answer : DescribedAnswers.checked("PUT " + DRAIN, received);
         }
     }
 

@@ -102,12 +102,12 @@ class FullDiskIT {
     }
 
     private int drain(String target) throws IOException, InterruptedException {
-        return HTTP.send(
+        return DescribedAnswers.checked(HTTP.send(
                         HttpRequest.newBuilder(
                                         URI.create("http://127.0.0.1:" + sidecar.port() + "/api/v1/drains/" + target))
                                 .PUT(HttpRequest.BodyPublishers.ofString("{\"force\": true}"))
                                 .build(),
-                        HttpResponse.BodyHandlers.ofString())
+                        HttpResponse.BodyHandlers.ofString()))
                 .statusCode();
     }
 

@@ -60,7 +60,7 @@ class MaliciousClientsIT {
     private static String ask(String text) throws IOException {
         try (Socket socket = connect()) {
             say(socket, text);
-            return new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+            return DescribedAnswers.checked(text, socket.getInputStream().readAllBytes());
         }
     }
 

@@ -153,7 +153,7 @@ class OutboundIT {
         connection.setRequestMethod(operation.method());
         connection.setRequestProperty("Accept", "application/json");
         connection.setReadTimeout(20_000);
-        return connection.getResponseCode();
+        return DescribedAnswers.checked(connection).status();
     }
 
     @Test

@@ -17,6 +17,7 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Objects;
@@ -421,7 +422,12 @@ class PageIT {
         try (HttpClient client = HttpClient.newHttpClient()) {
             HttpRequest request = with.apply(HttpRequest.newBuilder(URI.create(url(sidecar) + path)))
                     .build();
-            return client.send(request, HttpResponse.BodyHandlers.ofString());
+            return DescribedAnswers.checked(client.send(
+                    request,
+                    head -> head.headers().firstValue("Content-Encoding").isPresent()
+                            ? HttpResponse.BodySubscribers.mapping(
+                                    HttpResponse.BodySubscribers.ofByteArray(), DescribedAnswers::unzipped)
+                            : HttpResponse.BodySubscribers.ofString(StandardCharsets.UTF_8)));
         }
     }
 }

@@ -89,7 +89,7 @@ class ReadTokenIT {
                     .write((line + " HTTP/1.1\r\nHost: localhost:" + sidecar.port() + "\r\nConnection: close\r\n" + more
                                     + "\r\n")
                             .getBytes(StandardCharsets.US_ASCII));
-            return new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+            return DescribedAnswers.checked(line, socket.getInputStream().readAllBytes());
         }
     }
 

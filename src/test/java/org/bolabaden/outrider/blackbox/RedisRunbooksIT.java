@@ -36,7 +36,8 @@ class RedisRunbooksIT {
                 .build();
         try (HttpClient client =
                 HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build()) {
-            return client.send(request, HttpResponse.BodyHandlers.discarding()).statusCode();
+            return DescribedAnswers.checked(client.send(request, HttpResponse.BodyHandlers.ofString()))
+                    .statusCode();
         }
     }
 

@@ -24,7 +24,7 @@ final class UnixHttp {
                 answer.write(piece.array(), 0, piece.position());
                 piece.clear();
             }
-            return answer.toString(StandardCharsets.UTF_8);
+            return DescribedAnswers.checked("GET " + path, answer.toByteArray());
         }
     }
 }

@@ -3,10 +3,11 @@ package org.bolabaden.outrider.deployment;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import org.bolabaden.outrider.blackbox.DescribedAnswers;
+import org.bolabaden.outrider.blackbox.Sidecar;
 import org.bolabaden.outrider.deployment.InstallerHosts.Host;
 import org.bolabaden.outrider.released.Released;
 import org.junit.jupiter.api.io.TempDir;
@@ -73,6 +74,9 @@ class ReleasedBackupIT {
     }
 
     private static JsonNode get(Host host, String route) throws IOException {
-        return new ObjectMapper().readTree(host.sh("curl -sSf 'http://10.99.0.11:9180/api/v1/" + route + "'"));
+        String path = "/api/v1/" + route;
+        String body = host.sh("curl -sSf 'http://10.99.0.11:9180" + path + "'");
+        return DescribedAnswers.checked("GET", path, new Sidecar.Answer(200, "application/json", body))
+                .json();
     }
 }

@@ -106,15 +106,19 @@ public final class NodeOutrider extends Daemon {
     /** Sends a GET request to the API from the node itself. The status is 0 while the API does not listen. */
     public Answer get(String path) {
         try (Visitor local = node().visitor(node().privateAddress())) {
-            Answer answer = local.ask(node(), "http://%s:%d%s".formatted(node().privateAddress(), API_PORT, path));
-            if (runsThisBuild && answer.status() != 0) {
-                DescribedAnswers.checked(
-                        "GET",
-                        path,
-                        new Sidecar.Answer(answer.status(), answer.headers().get("content-type"), answer.body()));
-            }
-            return answer;
+            return local.ask(node(), "http://%s:%d%s".formatted(node().privateAddress(), API_PORT, path));
         }
+    }
+
+    /** Fails if the OpenAPI document does not describe this answer of the API, unless another release runs. */
+    Answer checked(Visit visit, Answer answer) {
+        if (runsThisBuild) {
+            DescribedAnswers.checked(
+                    visit.method(),
+                    visit.path(),
+                    new Sidecar.Answer(answer.status(), answer.headers().get("content-type"), answer.body()));
+        }
+        return answer;
     }
 
     /** Like {@link #get}, parsed as JSON. Returns an empty object while the API does not listen. */

@@ -35,7 +35,8 @@ public final class Visitor implements AutoCloseable {
 
     /** A visitor with a public address asks at the node's public address, any other at its private one. */
     public Answer ask(FleetNode node, Visit visit) {
-        return askAt(address.startsWith(Fleet.PUBLIC) ? node.publicAddress() : node.privateAddress(), visit);
+        Answer answer = askAt(address.startsWith(Fleet.PUBLIC) ? node.publicAddress() : node.privateAddress(), visit);
+        return visit.port() == NodeOutrider.API_PORT ? node.outrider().checked(visit, answer) : answer;
     }
 
     public Answer askAt(String target, Visit visit) {

@@ -4,7 +4,9 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import org.bolabaden.outrider.blackbox.DescribedAnswers;
 import org.bolabaden.outrider.blackbox.Namespaces;
+import org.bolabaden.outrider.blackbox.Sidecar;
 
 /**
  * A user with an HTTP client on a host of the test network.
@@ -38,7 +40,14 @@ record Asker(Namespaces network, String host, int user) {
         String head = end < 0 ? said : said.substring(0, end);
         String[] first = head.split(" ", 3);
         int status = first[0].startsWith("HTTP/") ? Integer.parseInt(first[1]) : 0;
-        return new Answer(headers, status, head, end < 0 ? "" : said.substring(end + 4));
+        String content = end < 0 ? "" : said.substring(end + 4);
+        String type = DescribedAnswers.header(head, "content-type");
+        // A proxy in between answers with other types.
+        if (url.contains("/api/v1/") && type.contains("json")) {
+            DescribedAnswers.checked(
+                    method, url.substring(url.indexOf("/api/v1/")), new Sidecar.Answer(status, type, content));
+        }
+        return new Answer(headers, status, head, content);
     }
 
     Answer get(String url, String... headers) {

@@ -4,10 +4,10 @@ import java.nio.file.Path;
 import org.bolabaden.outrider.blackbox.Debian;
 
 /** A clone of the last commit that all hosts see. It has the build under test, so that no host has to make one. */
-record Checkout(Path directory) {
+record Checkout(Path directory, DockerHosts hosts) {
 
     static Checkout on(DockerHosts hosts) {
-        Checkout checkout = new Checkout(hosts.directory().resolve("outrider"));
+        Checkout checkout = new Checkout(hosts.directory().resolve("outrider"), hosts);
         Debian.succeed(60, "git", "clone", "-q", ".", checkout.directory().toString());
         checkout.give(builtToday());
         return checkout;
@@ -15,6 +15,7 @@ record Checkout(Path directory) {
 
     /** Goes back to a release, with its JVM build. The Dockerfiles stay today's, whose packages the hosts have without a network. */
     void goBackTo(String release) {
+        hosts.expectOtherReleases();
         Debian.succeed(900, ".ci/released");
         git("rm", "-qr", ".");
         git("checkout", "-q", release, "--", ".");

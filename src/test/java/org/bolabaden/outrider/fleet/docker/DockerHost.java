@@ -87,9 +87,7 @@ final class DockerHost implements VisitedEdge {
 
     /** Returns the answer of this host's sidecar at that API path. */
     JsonNode api(String path) {
-        return hosts.network()
-                .get(DockerHosts.VISITOR, "http://" + address() + ":9180" + path, "application/json")
-                .json();
+        return hosts.askApi(address(), path).json();
     }
 
     /** Returns the backend's status on this host, such as {@code down}; empty if the sidecar reports none. */

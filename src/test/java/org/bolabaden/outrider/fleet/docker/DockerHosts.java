@@ -8,13 +8,16 @@ import java.util.List;
 import org.bolabaden.outrider.acceptance.Traffic;
 import org.bolabaden.outrider.acceptance.Visits;
 import org.bolabaden.outrider.blackbox.Debian;
+import org.bolabaden.outrider.blackbox.DescribedAnswers;
 import org.bolabaden.outrider.blackbox.Namespaces;
+import org.bolabaden.outrider.blackbox.Sidecar;
 
 /** Docker hosts on a network of their own, on which there are visitors and the internet too. */
 final class DockerHosts implements AutoCloseable {
     static final String VISITOR = "user";
     private static final int MINUTES_OF_BUILDING = 3_600;
 
+    private volatile boolean otherReleases;
     private final Path directory = Files.createTempDirectory("docker");
     private final Path hosts = directory.resolve("hosts");
     private final Namespaces network = new Namespaces();
@@ -127,6 +130,16 @@ final class DockerHosts implements AutoCloseable {
     /** The directory that the host sees as /etc/bolabaden. */
     Path settings(DockerHost host) {
         return hosts.resolve(host.name()).resolve("etc");
+    }
+
+    void expectOtherReleases() {
+        otherReleases = true;
+    }
+
+    /** Asks a sidecar, and compares its answer with this build's OpenAPI document unless other releases take part. */
+    Sidecar.Answer askApi(String address, String path) {
+        Sidecar.Answer answer = network().get(VISITOR, "http://" + address + ":9180" + path, "application/json");
+        return otherReleases ? answer : DescribedAnswers.checked("GET", path, answer);
     }
 
     @Override
