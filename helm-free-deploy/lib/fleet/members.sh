@@ -139,7 +139,8 @@ declare -A SYNCS=()
 begin_syncs() { # OPTION NAME=ADDRESS...
     local member
     for member in "${@:2}"; do
-        sync_on "$member" "$1" &
+        # A sync outlives Ctrl-C, and must not keep the lock from the next command. bootstrap.sh has a lock of its own.
+        (exec 9<&- && sync_on "$member" "$1") &
         SYNCS[${member%%=*}]=$!
     done
 }
