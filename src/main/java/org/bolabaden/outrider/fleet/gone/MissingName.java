@@ -18,7 +18,7 @@ public record MissingName(OfferedName name, Absence absence, Instant since, Stri
         return new MissingName(name, Absence.STOPPED, now, NOT_RESTORED, "");
     }
 
-    boolean isNotRestored() {
+    public boolean isNotRestored() {
         return why.equals(NOT_RESTORED);
     }
 }

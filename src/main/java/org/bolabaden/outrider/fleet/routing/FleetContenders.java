@@ -184,8 +184,19 @@ record FleetContenders(
         if (!place.isByOwnLabel() && !id.application().name().endsWith("@" + LabelAdapter.PROVIDER)) {
             return false;
         }
-        return docker.map(states -> states.of(place, id.application()).isEmpty())
-                .orElse(false);
+        return !awaitsRestore(place)
+                && docker.map(states -> states.of(place, id.application()).isEmpty())
+                        .orElse(false);
+    }
+
+    /** Docker on the new host of a restored node has none of its containers, although no operator has removed them. */
+    private boolean awaitsRestore(Place place) {
+        return gone.of(self).stream()
+                .filter(MissingName::isNotRestored)
+                .map(MissingName::name)
+                .anyMatch(name -> name.hasHost()
+                        ? name.host().equals(place.host())
+                        : Place.port(name.port()).equals(place));
     }
 
     /** Returns the ids of this node's stopped names that have to stay among its offers. */

@@ -4,9 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.config.registry.ServiceName;
+import org.bolabaden.outrider.fleet.gone.GoneLedger;
+import org.bolabaden.outrider.fleet.gone.MissingName;
+import org.bolabaden.outrider.fleet.gone.OfferedName;
+import org.bolabaden.outrider.fleet.holder.HolderLedger;
+import org.bolabaden.outrider.fleet.routing.SavedRouting;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.cause.Condition;
 import org.junit.jupiter.api.Tag;
@@ -207,6 +213,30 @@ class HoldersTest {
 
         fleet.down(stray);
         assertThat(writes()).containsExactly("", "shop@node3", "shop@node3");
+    }
+
+    @Test
+    void aRestoredNodeKeepsItsPortUntilItsContainerIsBack() {
+        Database shop = up(1, "shop", SINGLE);
+        DatabaseHost restored = node(1);
+        SavedRouting backup = restored.saved;
+        MissingName awaited = MissingName.notRestored(
+                OfferedName.of(restored.decided().report().containers().getFirst()), fleet.now);
+        fleet.down(shop);
+        restored.saved = new SavedRouting(
+                backup.routes(),
+                backup.containers(),
+                backup.owners(),
+                new GoneLedger(Map.of(restored.name, List.of(awaited)), List.of()),
+                backup.labels(),
+                HolderLedger.UNSAVED);
+        restored.startOutrider();
+
+        up(2, "blog", SINGLE);
+        assertThat(writes()).containsOnly("");
+
+        up(1, "shop", SINGLE);
+        assertThat(writes()).containsOnly("shop@node1");
     }
 
     @Test
