@@ -116,7 +116,16 @@ services:
     read_only: true
     # The filter runs as root to open Docker's socket. Traefik opens the filter's socket as root, and Outrider by the group 65532.
     user: "0:65532"
-    command: ["haproxy", "-f", "/etc/haproxy/haproxy.cfg"]
+    # A Docker that restarts with live-restore makes a new socket, while this mount keeps the deleted one. The filter then ends, and Docker
+    # starts it with a new mount. A mount of the socket's directory would show the filter all of the host's /run.
+    command:
+      - sh
+      - -c
+      - |
+        haproxy -db -f /etc/haproxy/haproxy.cfg &
+        trap 'kill $$!' EXIT
+        trap exit USR1 TERM
+        while kill -0 $$! && [ "$$(stat -c %h /var/run/docker.sock)" != 0 ]; do sleep 2; done
     volumes:
       - {type: bind, source: "${BOLABADEN_ETC:-/etc/bolabaden}/docker-filter", target: /etc/haproxy, read_only: true, bind: {create_host_path: false}}
       - {type: bind, source: "${BOLABADEN_STATE:-/var/lib/bolabaden}/docker-filter", target: /run/docker-filter, bind: {create_host_path: false}}

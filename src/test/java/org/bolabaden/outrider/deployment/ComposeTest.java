@@ -102,7 +102,7 @@ class ComposeTest {
             }
             assertThat(mount.get("type")).isEqualTo("bind");
             String source = (String) mount.get("source");
-            // Docker's socket is the only mounted file. That is safe, because it is never replaced by a rename.
+            // Docker's socket is the only mounted file. The filter ends when that file is replaced.
             if (!source.equals("/var/run/docker.sock")) {
                 assertThat(here(node, source)).as(name + ": " + source).isDirectory();
                 assertThat((Map<?, ?>) mount.get("bind")).isEqualTo(Map.of("create_host_path", false));

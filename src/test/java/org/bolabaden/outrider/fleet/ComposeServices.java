@@ -47,7 +47,8 @@ final class ComposeServices {
             if (ended.exit() != 0) {
                 throw new AssertionError("Compose refuses compose.yaml: " + ended.text());
             }
-            config = ended.text();
+            // Compose prints each dollar sign doubled, as it reads it.
+            config = ended.text().replace("$$", "$");
         }
         return config;
     }

@@ -35,6 +35,7 @@ class InstalledFleetIT {
 
             assertMistakesAreNamedAndMended(fleet);
             new WrongAnswers(fleet, owner, other).assertNoneIsWell();
+            assertANewContainerIsSeenAfterALiveRestore(fleet);
 
             owner.docker().stop("shop");
             await().atMost(Daemon.PATIENCE)
@@ -60,6 +61,20 @@ class InstalledFleetIT {
                         .isPresent();
             }
         }
+    }
+
+    /** The test starts the filter that has ended, as {@code restart: always} does. */
+    private static void assertANewContainerIsSeenAfterALiveRestore(Fleet fleet) throws IOException {
+        FleetNode node = fleet.node(1);
+        Daemon filter = node.installed().program("docker-filter");
+        assertThat(filter.isRunning()).isTrue();
+
+        node.docker().restart();
+        node.docker().run("blog", "traefik.http.routers.blog.rule=Host(`blog.example.org`)");
+        await("the end of the filter").atMost(Daemon.PATIENCE).until(() -> !filter.isRunning());
+        filter.start();
+
+        fleet.visitor(Source.STRANGER).awaitStatus(200, fleet.node(2), "https://blog.example.org/");
     }
 
     private static void assertConfined(FleetNode node) throws IOException {

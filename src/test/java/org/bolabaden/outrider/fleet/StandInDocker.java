@@ -32,14 +32,30 @@ public final class StandInDocker {
             Map.of("Running", false, "Status", "exited", "ExitCode", 137, "OOMKilled", true);
 
     private final FleetNode node;
-    private final ServerSocketChannel listener;
+    private final Path socket;
     private final Map<String, Container> containers = new TreeMap<>();
     private final Set<String> stopped = new HashSet<>();
     private final Set<String> outOfMemory = new HashSet<>();
     private final List<OutputStream> eventReaders = new ArrayList<>();
+    private ServerSocketChannel listener;
 
     StandInDocker(FleetNode node, Path socket) {
         this.node = node;
+        this.socket = socket;
+        listen();
+    }
+
+    /** Listens at a new socket and keeps its containers, as a Docker does that restarts with live-restore. */
+    synchronized void restart() throws IOException {
+        close();
+        for (OutputStream reader : eventReaders) {
+            reader.close();
+        }
+        Files.delete(socket);
+        listen();
+    }
+
+    private void listen() {
         try {
             Files.createDirectories(socket.getParent());
             listener = ServerSocketChannel.open(StandardProtocolFamily.UNIX).bind(UnixDomainSocketAddress.of(socket));
@@ -47,7 +63,8 @@ public final class StandInDocker {
         } catch (IOException failed) {
             throw new UncheckedIOException(failed);
         }
-        Thread.startVirtualThread(this::accept);
+        ServerSocketChannel bound = listener;
+        Thread.startVirtualThread(() -> accept(bound));
     }
 
     /** Starts a container of the node's echo application, with {@code traefik.enable=true} and those labels, each KEY=VALUE. */
@@ -119,10 +136,10 @@ public final class StandInDocker {
         }
     }
 
-    private void accept() {
+    private void accept(ServerSocketChannel bound) {
         try {
             while (true) {
-                SocketChannel connection = listener.accept();
+                SocketChannel connection = bound.accept();
                 Thread.startVirtualThread(() -> serve(connection));
             }
         } catch (IOException closed) {
