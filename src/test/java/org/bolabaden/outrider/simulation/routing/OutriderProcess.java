@@ -79,6 +79,10 @@ final class OutriderProcess {
         due = true;
     }
 
+    void requireTrueVerdict() {
+        outputs.requireTrueVerdict(last.routing());
+    }
+
     Decision last() {
         return last;
     }

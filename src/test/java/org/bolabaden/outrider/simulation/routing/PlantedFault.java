@@ -2,6 +2,8 @@ package org.bolabaden.outrider.simulation.routing;
 
 /** The faults that can be planted in each simulated Outrider, to see that the rules find them. */
 enum PlantedFault {
+    /** The verdict takes the files that were written for loaded, and its requests for answered. */
+    BELIEVES_THE_WRITTEN_FILES,
     /** A lease ends when the file without its router is written, and not when Traefik has loaded that file. */
     ENDS_LEASES_BEFORE_TRAEFIK_HAS_LOADED,
     /** What the peers say about the ages of claims is dropped. */

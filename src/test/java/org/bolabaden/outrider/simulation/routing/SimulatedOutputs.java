@@ -17,6 +17,7 @@ import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.fleet.holder.CopyState;
 import org.bolabaden.outrider.fleet.routing.PlannedRouting;
+import org.bolabaden.outrider.fleet.routing.Routing;
 import org.bolabaden.outrider.fleet.traefik.OwnRouters;
 import org.bolabaden.outrider.fleet.traefik.PassedRouters;
 import org.bolabaden.outrider.fleet.traefik.RouterFile;
@@ -42,6 +43,7 @@ final class SimulatedOutputs {
     private final Machine machine;
     private final SimulatedFleet fleet;
     private final Instant begun;
+    private final SimulatedVerdict verdict;
 
     private Map<BackendId, Verdict> verdicts = Map.of();
     private Optional<Wanted> toRender = Optional.empty();
@@ -64,6 +66,7 @@ final class SimulatedOutputs {
         this.machine = machine;
         this.fleet = fleet;
         this.begun = fleet.now();
+        this.verdict = new SimulatedVerdict(machine, fleet);
     }
 
     boolean check(OutriderProcess.Decision decided) {
@@ -139,7 +142,11 @@ final class SimulatedOutputs {
         return true;
     }
 
-    private ProxyDirectory.Rendered render(Wanted wanted) {
+    void requireTrueVerdict(Routing routing) {
+        toRender.ifPresent(wanted -> verdict.requireTrue(routing, plan(wanted), verdicts, wanted.drains()));
+    }
+
+    private Plan plan(Wanted wanted) {
         NodeSettings settings = machine.files.settings();
         PlanInput input = PlanInput.judged(
                 wanted.registry(),
@@ -148,7 +155,12 @@ final class SimulatedOutputs {
                 Map.of(),
                 wanted.drains(),
                 fleet.now());
-        Plan plan = Planner.plan(0, input).plan();
+        return Planner.plan(0, input).plan();
+    }
+
+    private ProxyDirectory.Rendered render(Wanted wanted) {
+        NodeSettings settings = machine.files.settings();
+        Plan plan = plan(wanted);
         TemplateModel model = TemplateModelBuilder.of(settings, "simulated", plan, machine.state.traefik)
                 .apply(settings.templates().getFirst());
         return new ProxyDirectory.Rendered(RenderedTraefikFile.of(model), model.hop(), ready(plan), wanted.seen());

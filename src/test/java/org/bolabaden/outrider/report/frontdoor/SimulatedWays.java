@@ -1,0 +1,97 @@
+package org.bolabaden.outrider.report.frontdoor;
+
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BiPredicate;
+import java.util.stream.Collectors;
+import org.bolabaden.outrider.apply.haproxy.HaproxyFrontends;
+import org.bolabaden.outrider.config.registry.Section;
+import org.bolabaden.outrider.config.registry.Service;
+import org.bolabaden.outrider.config.registry.ServiceName;
+import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
+import org.bolabaden.outrider.plan.PlanUpdate;
+import org.bolabaden.outrider.plan.ServicePlan;
+import org.bolabaden.outrider.report.overview.WayEvidence;
+
+/** Gathers the evidence of a simulated node by the product's rules. It stands in for {@link WayWatch}'s clock, queue and sockets. */
+public final class SimulatedWays {
+    private static final int SECONDS_TO_NOTICE = 15;
+
+    private final Map<String, WayRecord> records = new LinkedHashMap<>();
+    private final Map<String, VisitorCounts> counts = new HashMap<>();
+    private Instant now = Instant.EPOCH;
+
+    /**
+     * Returns the evidence after fifteen seconds with visitors, in which nothing changes.
+     *
+     * @param labels Traefik's configuration apart from Outrider's
+     * @param loaded all that Traefik routes by
+     * @param answers true if the proxy serves that host and path, which are both empty for a port
+     */
+    public List<WayEvidence> watch(
+            PlanUpdate update, TraefikConfig labels, TraefikConfig loaded, BiPredicate<String, String> answers) {
+        List<Way> ways = Ways.of(update, Optional.of(traefik(update, labels, loaded)), haproxy(update));
+        records.keySet().retainAll(ways.stream().map(Way::key).toList());
+        ways.forEach(way ->
+                records.computeIfAbsent(way.key(), _ -> new WayRecord(way, now)).follow(way, now));
+        List<WayEvidence> evidence =
+                records.values().stream().map(record -> watch(record, answers)).toList();
+        now = now.plusSeconds(SECONDS_TO_NOTICE);
+        return evidence;
+    }
+
+    private WayEvidence watch(WayRecord record, BiPredicate<String, String> answers) {
+        Way way = record.way();
+        boolean served = way.is(Way.Trait.DIRECT)
+                || way.visit()
+                        .filter(visit -> answers.test(visit.host(), visit.path()))
+                        .isPresent();
+        for (int second = 0; second < SECONDS_TO_NOTICE; second++) {
+            Instant then = now.plusSeconds(second);
+            if (!way.counters().isEmpty()) {
+                record.count(oneMoreVisitor(way, served), then);
+            }
+            record.next(then).ifPresent(visit -> record.take(visit, answer(visit, served), then));
+            record.evidence(then);
+        }
+        return record.evidence(now.plusSeconds(SECONDS_TO_NOTICE));
+    }
+
+    private VisitorCounts oneMoreVisitor(Way way, boolean served) {
+        return counts.merge(
+                way.key(),
+                served ? new VisitorCounts(1, 0) : new VisitorCounts(0, 1),
+                (sum, one) -> new VisitorCounts(sum.served() + one.served(), sum.failed() + one.failed()));
+    }
+
+    private static VisitAnswer answer(OwnVisit visit, boolean served) {
+        return visit.scheme() == OwnVisit.Scheme.TCP
+                ? VisitAnswer.without(served ? VisitAnswer.Kind.ANSWERED : VisitAnswer.Kind.SILENT, "")
+                : VisitAnswer.of(visit, served ? 200 : 503, _ -> Optional.empty(), "");
+    }
+
+    private static TraefikWays traefik(PlanUpdate update, TraefikConfig labels, TraefikConfig loaded) {
+        RouterTable table = new RouterTable(loaded.http().routers().values(), labels);
+        Map<ServedName, RouterTable.Fate> fates = new HashMap<>();
+        ServedName.of(update.plan(), update.running().settings().traefik())
+                .forEach(name -> fates.put(name, table.fate(name)));
+        return new TraefikWays(update.running(), labels, fates, List.of());
+    }
+
+    private static Optional<HaproxyFrontends.Reading> haproxy(PlanUpdate update) {
+        Map<ServiceName, String> backends = update.plan().services().values().stream()
+                .map(ServicePlan::service)
+                .filter(service -> service.section() == Section.TCP)
+                .collect(Collectors.toMap(
+                        Service::name, service -> service.name().value()));
+        return update.running()
+                .settings()
+                .haproxy()
+                .socket()
+                .map(_ -> new HaproxyFrontends.Reading(1, backends, Map.of()));
+    }
+}

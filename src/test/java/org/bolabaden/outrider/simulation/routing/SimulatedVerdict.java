@@ -1,0 +1,117 @@
+package org.bolabaden.outrider.simulation.routing;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.BackendId;
+import org.bolabaden.outrider.config.registry.Configuration;
+import org.bolabaden.outrider.config.registry.DiscoveredRoute;
+import org.bolabaden.outrider.config.registry.Service;
+import org.bolabaden.outrider.fleet.routing.PassedService;
+import org.bolabaden.outrider.fleet.routing.Routing;
+import org.bolabaden.outrider.health.drain.Drains;
+import org.bolabaden.outrider.health.verdicts.BackendHealth;
+import org.bolabaden.outrider.health.verdicts.Verdict;
+import org.bolabaden.outrider.plan.EventSilences;
+import org.bolabaden.outrider.plan.Plan;
+import org.bolabaden.outrider.plan.PlanUpdate;
+import org.bolabaden.outrider.plan.Proxies;
+import org.bolabaden.outrider.plan.ServicePlan;
+import org.bolabaden.outrider.report.frontdoor.SimulatedWays;
+import org.bolabaden.outrider.report.overview.EdgeEvidence;
+import org.bolabaden.outrider.report.overview.Facts;
+import org.bolabaden.outrider.report.overview.Findings;
+import org.bolabaden.outrider.report.overview.NodeState;
+import org.bolabaden.outrider.report.overview.Overview;
+import org.bolabaden.outrider.report.overview.WayEvidence;
+import org.bolabaden.outrider.support.cause.Condition;
+
+/** Makes a node's verdict without any finder of causes, and compares it with what the node's visitors get. */
+final class SimulatedVerdict {
+    private final Machine machine;
+    private final SimulatedFleet fleet;
+    private final Visits visits;
+    private final SimulatedWays ways = new SimulatedWays();
+
+    SimulatedVerdict(Machine machine, SimulatedFleet fleet) {
+        this.machine = machine;
+        this.fleet = fleet;
+        this.visits = new Visits(fleet);
+    }
+
+    void requireTrue(Routing routing, Plan ofServices, Map<BackendId, Verdict> checks, Drains drains) {
+        Plan plan = new Plan(0, ofServices.services(), ofServices.forwarding(), routing.planned());
+        NodeState state = state(routing.running(), plan, checks, drains);
+        Map<String, Condition> conditions = Overview.of(state).services();
+        Stream.concat(
+                        plan.services().values().stream().map(ServicePlan::service),
+                        plan.routing().passed().stream().map(PassedService::service))
+                .filter(service -> conditions.get(service.name().value()) == Condition.WELL && !isServed(service))
+                .findFirst()
+                .ifPresent(service -> {
+                    throw new BrokenRule(
+                            RoutingRule.WELL_MEANS_SERVED,
+                            "%s calls %s well, and its visitors fail; the evidence is %s"
+                                    .formatted(
+                                            machine.name,
+                                            service.name(),
+                                            state.edge().ways()));
+                });
+    }
+
+    private boolean isServed(Service service) {
+        return service.port().equals(OptionalInt.of(Image.PORT))
+                ? answers("", "")
+                : answers(Image.HOST, service.route().map(DiscoveredRoute::path).orElse("/"));
+    }
+
+    /** Any other host is that of the node's own container, which never fails. */
+    private boolean answers(String host, String path) {
+        return host.isEmpty()
+                ? !visits.ofPort(machine).isEmpty()
+                : !host.equals(Image.HOST)
+                        || !visits.of(machine, Request.ofStaff(path)).isEmpty();
+    }
+
+    /** The state says nothing of peers or of HAProxy's servers, so that only checks, routers and requests can speak against a name. */
+    private NodeState state(Configuration running, Plan plan, Map<BackendId, Verdict> checks, Drains drains) {
+        Instant now = fleet.now();
+        PlanUpdate update = new PlanUpdate(plan, running, false, false, now, 0);
+        List<WayEvidence> evidence = fleet.has(PlantedFault.BELIEVES_THE_WRITTEN_FILES)
+                ? ways.watch(update, machine.labels(), machine.written.beside(machine.labels()), (_, _) -> true)
+                : ways.watch(update, machine.labels(), machine.traefik(), this::answers);
+        List<Facts.OfNode> nodes = Stream.concat(Stream.of(machine), fleet.peersOf(machine).stream())
+                .map(node -> new Facts.OfNode(node.name.value(), Facts.Contact.ANSWERS, now, "", Map.of(), false))
+                .toList();
+        return new NodeState(
+                now,
+                plan,
+                checks.entrySet().stream()
+                        .collect(Collectors.toMap(Map.Entry::getKey, check -> health(check.getValue()))),
+                Proxies.SILENT,
+                EventSilences.planned(running.registry(), drains, now),
+                nodes,
+                Optional.empty(),
+                Map.of(),
+                List.of(),
+                EdgeEvidence.of(evidence),
+                Findings.NONE);
+    }
+
+    private static BackendHealth health(Verdict verdict) {
+        BackendHealth blank = BackendHealth.unverified(verdict.since());
+        return new BackendHealth(
+                blank.state(),
+                verdict,
+                blank.last(),
+                blank.transitions(),
+                blank.latency(),
+                blank.flap(),
+                blank.silence(),
+                blank.served());
+    }
+}
