@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.bolabaden.outrider.blackbox.Artefact;
 import org.bolabaden.outrider.blackbox.SeedHost;
 import org.bolabaden.outrider.deployment.Deployment;
 import org.bolabaden.outrider.fleet.Fleet;
@@ -57,7 +58,7 @@ final class SeedSetUp implements SetUp {
     public List<Node> install(Fleet fleet, String repository, PublicDns dns, Authority authority) throws IOException {
         Path token = fleet.directory().resolve("peers_token");
         for (FleetNode host : fleet.nodes()) {
-            SeedsNode node = new SeedsNode(host, fleet.nodes());
+            SeedsNode node = new SeedsNode(host, fleet.nodes(), Artefact.command());
             nodes.add(node);
             Files.writeString(node.etc("bolabaden/services.yaml"), registry(3));
             Files.writeString(
@@ -76,6 +77,10 @@ final class SeedSetUp implements SetUp {
 
     @Override
     public void start(Fleet fleet) {
+        start(nodes);
+    }
+
+    static void start(List<SeedsNode> nodes) {
         for (SeedsNode node : nodes) {
             node.stack().stream()
                     .filter(what -> !what.equals("haproxy"))

@@ -9,7 +9,6 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.apply.haproxy.HaproxyVersion;
-import org.bolabaden.outrider.blackbox.Artefact;
 import org.bolabaden.outrider.blackbox.SeedHost;
 import org.bolabaden.outrider.fleet.Daemon;
 import org.bolabaden.outrider.fleet.FleetNode;
@@ -21,7 +20,7 @@ final class SeedsNode extends Node {
     private final SeedHost files;
     private final Map<String, Daemon> programs = new LinkedHashMap<>();
 
-    SeedsNode(FleetNode host, List<FleetNode> all) throws IOException {
+    SeedsNode(FleetNode host, List<FleetNode> all, List<String> outrider) throws IOException {
         super(host);
         String hosts = all.stream()
                 .map(node -> node.privateAddress() + " " + node.name() + ".bolabaden.org\n")
@@ -33,7 +32,7 @@ final class SeedsNode extends Node {
         sidecar()
                 .program(Stream.concat(
                                 Stream.of(files.inside("bash", "-c", "exec \"${@:1:$#-2}\"", "bash")),
-                                Artefact.command().stream())
+                                outrider.stream())
                         .toList());
         addRedis(all.getFirst().privateAddress(), host != all.getLast());
         add(

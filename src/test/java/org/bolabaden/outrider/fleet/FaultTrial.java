@@ -45,12 +45,6 @@ final class FaultTrial implements AutoCloseable {
         return Duration.ofNanos(System.nanoTime() - began);
     }
 
-    /** Returns true if a visitor or a node has noticed the fault. */
-    boolean hasShown() {
-        return verdicts.values().stream().anyMatch(log -> !log.alarms().isEmpty())
-                || crowds.keySet().stream().flatMap(this::failures).findAny().isPresent();
-    }
-
     /** The latest untruth so far. */
     Optional<Untruth> lastUntruth() {
         return crowds.keySet().stream()

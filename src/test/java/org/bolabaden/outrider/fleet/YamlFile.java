@@ -66,7 +66,7 @@ public record YamlFile(Path path) {
         }
     }
 
-    static ObjectNode parse(String text) {
+    public static ObjectNode parse(String text) {
         return tree(new Load(LoadSettings.builder().build()).loadFromString(text));
     }
 

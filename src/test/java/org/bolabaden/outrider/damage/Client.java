@@ -1,0 +1,64 @@
+package org.bolabaden.outrider.damage;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.util.concurrent.Callable;
+import org.bolabaden.outrider.fleet.Answer;
+import org.bolabaden.outrider.fleet.Fleet;
+import org.bolabaden.outrider.fleet.FleetNode;
+import org.bolabaden.outrider.fleet.NamespaceSockets;
+import org.bolabaden.outrider.fleet.ReturningVisitor;
+import org.bolabaden.outrider.fleet.Visit;
+
+/**
+ * A visitor or a writing client at one node.
+ *
+ * @param service Outrider's name for what the client uses
+ * @param asksFor the host or port by which the client asks
+ * @param attempt returns {@link #SERVED}, or what the client got instead
+ */
+record Client(FleetNode node, String service, String asksFor, Callable<String> attempt) {
+    static final String SERVED = "served";
+
+    /** How the page of each application begins. */
+    static final String PAGE = "served by";
+
+    static Client visitor(Fleet fleet, FleetNode node, String host) {
+        ReturningVisitor visitor = new ReturningVisitor(
+                fleet, node, Visit.of("https://" + host + "/").loggedIn());
+        return new Client(node, host, host, () -> {
+            Answer answer = visitor.ask();
+            return answer.status() == 200 && answer.body().startsWith(PAGE) ? SERVED : start(answer.toString());
+        });
+    }
+
+    static Client plainVisitor(Rig rig, FleetNode node, String service, InetSocketAddress address) {
+        return onTheNode(rig, node, service, address, "GET / HTTP/1.0\r\n\r\n", PAGE);
+    }
+
+    static Client writer(Rig rig, FleetNode node, String service, InetSocketAddress address) {
+        return onTheNode(rig, node, service, address, "SET key value\r\nQUIT\r\n", "+OK\r\n+OK");
+    }
+
+    private static Client onTheNode(
+            Rig rig, FleetNode node, String service, InetSocketAddress address, String request, String expected) {
+        NamespaceSockets sockets = rig.socketsOf(node);
+        return new Client(node, service, Integer.toString(address.getPort()), () -> {
+            try (Socket socket = sockets.client().socket()) {
+                socket.connect(address);
+                socket.getOutputStream().write(request.getBytes(UTF_8));
+                String answer = new String(socket.getInputStream().readAllBytes(), UTF_8);
+                return answer.contains(expected) ? SERVED : start(answer);
+            } catch (IOException failed) {
+                return failed.toString();
+            }
+        });
+    }
+
+    private static String start(String answer) {
+        return "%.70s".formatted(answer.lines().findFirst().orElse("closed without an answer"));
+    }
+}

@@ -1,0 +1,117 @@
+package org.bolabaden.outrider.damage;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiPredicate;
+import java.util.stream.Stream;
+
+/**
+ * The rules, applied to what was seen between a change and now.
+ *
+ * @param unasked the clients whose host or port the change has taken out of the set-up; they are not among {@code clients}
+ * @param mayBeBlind true if the set-up gives Outrider no socket or API, so that "not verified" excuses a silent phone
+ */
+record Judgement(
+        Bounds bounds,
+        long began,
+        long now,
+        List<Timeline> clients,
+        List<Timeline> unasked,
+        Optional<Sample<String>> alarm,
+        boolean mayBeBlind) {
+    // Long enough for a verdict after the bound to have a failed attempt on each side.
+    private static final Duration BEYOND = Sampler.PATIENCE.plusSeconds(2);
+
+    /** How long after a change the verdict may be wrong, and the phone silent. */
+    record Bounds(Duration verdict, Duration message) {
+        static final Bounds PROMISED = new Bounds(Duration.ofSeconds(15), Duration.ofSeconds(45));
+    }
+
+    enum Effect {
+        SERVED,
+        FAILED_BRIEFLY,
+        FAILED,
+        FAILED_UNSEEN,
+        NO_LONGER_ASKED_FOR
+    }
+
+    enum Rule {
+        CALLED_WELL,
+        PHONE_SILENT,
+        CALLED_DOWN,
+        NOT_RECOVERED
+    }
+
+    record Violation(Rule rule, String facts) {
+        @Override
+        public String toString() {
+            return rule + ": " + facts;
+        }
+    }
+
+    boolean isDecided() {
+        return isPast(bounds.verdict().plus(BEYOND))
+                && (alarm.isPresent() || visiblyFailing().isEmpty() || isPast(bounds.message()));
+    }
+
+    Effect effect() {
+        if (clients.stream().anyMatch(client -> client.failsAt(now))) {
+            return visiblyFailing().isEmpty() ? Effect.FAILED_UNSEEN : Effect.FAILED;
+        }
+        if (unasked.stream().anyMatch(client -> client.failsAt(now))) {
+            return Effect.NO_LONGER_ASKED_FOR;
+        }
+        return clients.stream().allMatch(client -> client.failures().isEmpty()) ? Effect.SERVED : Effect.FAILED_BRIEFLY;
+    }
+
+    List<Violation> violations() {
+        List<Violation> found = new ArrayList<>();
+        for (Timeline client : clients) {
+            last(
+                            Rule.CALLED_WELL,
+                            client,
+                            client.amidFailures(began + bounds.verdict().toNanos()),
+                            Said::callsWell)
+                    .ifPresent(found::add);
+            last(Rule.CALLED_DOWN, client, client.amidSuccesses(bounds.verdict()), Said::callsDown)
+                    .ifPresent(found::add);
+        }
+        boolean told = alarm.filter(
+                        first -> first.asked() - began <= bounds.message().toNanos())
+                .isPresent();
+        if (isPast(bounds.message()) && !told) {
+            visiblyFailing()
+                    .ifPresent(client ->
+                            found.add(new Violation(Rule.PHONE_SILENT, client + "; it says " + client.lastVerdict())));
+        }
+        return found;
+    }
+
+    private Optional<Violation> last(
+            Rule rule, Timeline client, Stream<Sample<Said>> verdicts, BiPredicate<Said, String> isWrong) {
+        return verdicts.filter(verdict -> isWrong.test(verdict.value(), client.service()))
+                .reduce((_, later) -> later)
+                .map(verdict -> new Violation(
+                        rule, "%s; after %d s it said %s".formatted(client, secondsUntil(verdict), verdict.value())));
+    }
+
+    /** An Outrider that is stopped or frozen sees nothing. */
+    private Optional<Timeline> visiblyFailing() {
+        return clients.stream()
+                .filter(client -> client.failsAt(now))
+                .filter(client -> client.verdicts().stream()
+                        .anyMatch(verdict -> !verdict.value().isNothing()))
+                .filter(client -> !(mayBeBlind && client.lastVerdict().callsUnverified(client.service())))
+                .findFirst();
+    }
+
+    long secondsUntil(Sample<?> sample) {
+        return Duration.ofNanos(sample.asked() - began).toSeconds();
+    }
+
+    private boolean isPast(Duration time) {
+        return now - began > time.toNanos();
+    }
+}

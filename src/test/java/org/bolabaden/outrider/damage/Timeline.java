@@ -1,0 +1,57 @@
+package org.bolabaden.outrider.damage;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** What one client got since a change, and what its node said meanwhile. Times are those of the nano clock. */
+record Timeline(String node, String service, List<Sample<String>> attempts, List<Sample<Said>> verdicts) {
+    // One attempt may take the client's whole patience.
+    private static final long NEAR = Sampler.PATIENCE.plusSeconds(1).toNanos();
+
+    List<Sample<String>> failures() {
+        return attempts.stream()
+                .filter(attempt -> !attempt.value().equals(Client.SERVED))
+                .toList();
+    }
+
+    boolean failsAt(long time) {
+        return failures().stream().anyMatch(failure -> failure.answered() <= time && failure.answered() > time - NEAR);
+    }
+
+    /** Returns the verdicts since that time before and after which the client failed. */
+    Stream<Sample<Said>> amidFailures(long since) {
+        return verdicts.stream()
+                .filter(verdict -> verdict.asked() >= since && failsAt(verdict.asked()))
+                .filter(verdict -> failsAt(verdict.answered() + NEAR));
+    }
+
+    /** Returns the verdicts around which the client was served: for that long before, and in its next attempts. */
+    Stream<Sample<Said>> amidSuccesses(Duration before) {
+        List<Sample<String>> failures = failures();
+        return verdicts.stream()
+                .filter(verdict -> attempts.stream()
+                                .filter(next -> next.asked() > verdict.answered())
+                                .count()
+                        > 1)
+                .filter(verdict -> failures.stream()
+                        .noneMatch(failure -> failure.answered() > verdict.asked() - before.toNanos()
+                                && failure.asked() < verdict.answered() + NEAR));
+    }
+
+    Said lastVerdict() {
+        return verdicts.isEmpty() ? Said.NOTHING : verdicts.getLast().value();
+    }
+
+    @Override
+    public String toString() {
+        List<Sample<String>> failures = failures();
+        return "%s at %s failed %d of %d%s"
+                .formatted(
+                        service,
+                        node,
+                        failures.size(),
+                        attempts.size(),
+                        failures.isEmpty() ? "" : " (" + failures.getLast().value() + ")");
+    }
+}
