@@ -27,6 +27,12 @@ public final class HaproxyFrontends {
     private long workers;
     private long countedAt;
     private Map<String, RequestCounts> requests = Map.of();
+    private Map<String, Bytes> bytes = Map.of();
+
+    /** What a TCP backend has carried in the present worker, and in how many sessions. */
+    public record Bytes(long sessions, long fromClients, long toClients) {
+        public static final Bytes NONE = new Bytes(0, 0, 0);
+    }
 
     /** An address at which this machine reaches a frontend. */
     public record Bind(Endpoint address, boolean tls) {}
@@ -83,15 +89,26 @@ public final class HaproxyFrontends {
                 .filter(stats -> stats.readAt() != countedAt)
                 .ifPresent(stats -> {
                     Map<String, RequestCounts> counted = new HashMap<>();
+                    Map<String, Bytes> carried = new HashMap<>();
                     stats.state().backendStats().forEach((backend, row) -> {
-                        if (row.traffic().requests() > 0) {
-                            counted.put(backend, row.traffic().counts());
+                        TrafficTotals traffic = row.traffic();
+                        if (traffic.requests() > 0) {
+                            counted.put(backend, traffic.counts());
+                        }
+                        if (traffic.requests() > 0 && !traffic.http()) {
+                            carried.put(backend, new Bytes(traffic.requests(), traffic.bytesIn(), traffic.bytesOut()));
                         }
                     });
                     countedAt = stats.readAt();
                     requests = counted;
+                    bytes = carried;
                 });
         return requests;
+    }
+
+    /** Returns a backend's bytes as of the last call of {@link #requests}. */
+    public Bytes bytes(String backend) {
+        return bytes.getOrDefault(backend, Bytes.NONE);
     }
 
     /** Returns the addresses of the frontends that name each backend. */

@@ -30,7 +30,9 @@ record TrafficTotals(
         long retries,
         long redispatches,
         long connectMillis,
-        long responseMillis) {
+        long responseMillis,
+        long bytesIn,
+        long bytesOut) {
 
     /** Sums the rows' counters; empty if there is no row. */
     static Optional<TrafficTotals> sum(List<ProxyStats> rows) {
@@ -50,7 +52,9 @@ record TrafficTotals(
                 row.number("wretr"),
                 row.number("wredis"),
                 row.number("ctime"),
-                row.number("rtime"));
+                row.number("rtime"),
+                row.number("bin"),
+                row.number("bout"));
     }
 
     /** Returns the counters, which have no durations. */
@@ -88,6 +92,8 @@ record TrafficTotals(
                 retries + other.retries,
                 redispatches + other.redispatches,
                 busier.connectMillis,
-                busier.responseMillis);
+                busier.responseMillis,
+                bytesIn + other.bytesIn,
+                bytesOut + other.bytesOut);
     }
 }

@@ -67,6 +67,11 @@ record VisitAnswer(Kind kind, int status, String words) {
                 kind, status, "is answered with " + status + (shown.isEmpty() ? "" : ": \"" + shown + "\""));
     }
 
+    /** Returns true for a good answer that a login, a redirecting middleware or the kernel can give for a dead application. */
+    boolean mayComeFromBeforeTheApplication() {
+        return kind == Kind.ANSWERED && (status == 0 || status / 100 == 3 || status == 401 || status == 403);
+    }
+
     boolean isGood() {
         return kind == Kind.ANSWERED || kind == Kind.NOT_SENT;
     }

@@ -112,6 +112,10 @@ record Way(
         return visit.isEmpty() && known.result() == Result.PENDING;
     }
 
+    boolean isPort() {
+        return known.host().isEmpty();
+    }
+
     String key() {
         return proxy + " " + known.name() + " " + known.host();
     }

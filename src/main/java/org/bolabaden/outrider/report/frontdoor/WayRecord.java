@@ -5,6 +5,7 @@ import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import org.bolabaden.outrider.apply.haproxy.HaproxyFrontends;
 import org.bolabaden.outrider.report.frontdoor.VisitAnswer.Kind;
 import org.bolabaden.outrider.report.frontdoor.Way.Trait;
 import org.bolabaden.outrider.report.overview.Facts;
@@ -35,6 +36,7 @@ final class WayRecord {
     // An application may refuse the request for good, and must not be pestered.
     private static final Backoff WHILE_UNCLEAR = new Backoff(Duration.ofSeconds(15), Duration.ofHours(1));
 
+    private final FailingClients clients = new FailingClients();
     private Way way;
     private Instant changed;
     private Instant due = Instant.MAX;
@@ -49,6 +51,7 @@ final class WayRecord {
     private boolean suspected;
     private boolean failsBesideVisitors;
     private boolean hadPage;
+    private boolean stopsShort;
     private @Nullable Exchange last;
     private Optional<OwnVisit> proven = Optional.empty();
     private WayEvidence shown;
@@ -75,6 +78,7 @@ final class WayRecord {
             return;
         }
         changed = now;
+        clients.forget();
         outdated = underWay;
         servedAt = Instant.MIN;
         if (visit().isEmpty() || !shown.result().fails()) {
@@ -109,6 +113,9 @@ final class WayRecord {
         }
         VisitorCounts grown = total.since(counts);
         counts = total;
+        if (!way.isPort()) {
+            clients.count(grown, now);
+        }
         // The counters are seconds old, and may at first still show visitors from before the failure.
         if (grown.served() > grown.failed() && now.minus(LASTING).isAfter(badSince)) {
             servedAt = now;
@@ -121,6 +128,11 @@ final class WayRecord {
             askAgain(Collections.max(List.of(now, answeredAt.plus(LASTING))));
         }
         return true;
+    }
+
+    /** Takes the bytes that HAProxy has carried for a port. */
+    void carry(HaproxyFrontends.Bytes total, Instant now) {
+        clients.carry(total, now);
     }
 
     /** Returns the request that is due, whose answer must be given to {@link #take}. */
@@ -146,6 +158,11 @@ final class WayRecord {
         boolean again = last != null && last.answer().kind() == answer.kind();
         last = new Exchange(visit, answer);
         answeredAt = now;
+        stopsShort = answer.mayComeFromBeforeTheApplication();
+        if (failures > 0) {
+            // The proxy has counted Outrider's failed requests too.
+            clients.forget();
+        }
         if (answer.isGood() || (way.is(Trait.DIRECT) && answer.kind() != Kind.REFUSED)) {
             forgetFailures();
             suspected = false;
@@ -195,12 +212,16 @@ final class WayRecord {
     boolean isAtRest() {
         return due.equals(Instant.MAX)
                 && !underWay
+                && shown.result() != Result.PARTLY_FAILED
                 && graceEnd.equals(Instant.MIN)
                 && (shown.result() != Result.PENDING || way.isIdle());
     }
 
     WayEvidence evidence(Instant now) {
         WayEvidence found = last == null ? withoutAnswer(now) : ofAnswer(last.visit(), last.answer(), now);
+        if (stopsShort && clients.keepFailing(now)) {
+            found = failingClients();
+        }
         if (found.result() != Result.PENDING || !now.isBefore(graceEnd)) {
             shown = found;
             graceEnd = Instant.MIN;
@@ -275,6 +296,18 @@ final class WayRecord {
         }
         proven = Optional.of(visit);
         return plain(Result.ANSWERED, seen);
+    }
+
+    private WayEvidence failingClients() {
+        String seen = way.isPort()
+                ? "the server takes connections, but one client after the other sends data and gets none back"
+                : "a login or a redirect answers, but the requests that get past it fail or are given up, and none is served";
+        return way.known()
+                .with(
+                        Result.PARTLY_FAILED,
+                        VisitorStep.CONTAINER,
+                        seen,
+                        "Check that the application still answers, and read its log.");
     }
 
     private WayEvidence servedVisitors() {

@@ -143,6 +143,11 @@ public final class WayWatch {
         boolean changed = false;
         for (WayRecord record : records.values()) {
             changed |= !record.way().counters().isEmpty() && record.count(countsOf(record.way()), now);
+            if (record.way().isPort() && !record.way().counters().isEmpty()) {
+                inputs.haproxy()
+                        .ifPresent(proxy ->
+                                record.carry(proxy.bytes(record.way().counters().getFirst()), now));
+            }
         }
         return changed;
     }

@@ -208,7 +208,7 @@ class ServerDiffPropertyTest {
     }
 
     static ProxyStats stats(ServerRef ref, boolean backup) {
-        TrafficTotals nothing = new TrafficTotals(false, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0);
+        TrafficTotals nothing = new TrafficTotals(false, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0);
         return new ProxyStats(ref.backend(), ref.server(), false, "", "", "", backup, false, 1, nothing);
     }
 

@@ -6,6 +6,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.bolabaden.outrider.apply.haproxy.HaproxyFrontends;
 import org.bolabaden.outrider.report.frontdoor.VisitAnswer.Kind;
 import org.bolabaden.outrider.report.frontdoor.Way.Trait;
 import org.bolabaden.outrider.report.overview.Facts;
@@ -118,6 +119,44 @@ class WayRecordTest {
         record.follow(SHOP.dependingOn(2), now);
 
         assertThat(run(10, answer(404, ""))).endsWith(Result.UNVERIFIED);
+    }
+
+    @Test
+    void aLoginThatAnswersDoesNotHideVisitorsWhoFailBehindIt() {
+        VisitAnswer login = answer(401, "");
+        run(10, login);
+        record.count(new VisitorCounts(0, 20), now);
+        assertThat(run(20, login)).as("one visitor has left a page").containsOnly(Result.ANSWERED);
+
+        for (int failed = 21; failed <= 23; failed++) {
+            record.count(new VisitorCounts(0, failed), now);
+            run(3, login);
+        }
+        assertThat(run(3, login)).containsOnly(Result.PARTLY_FAILED);
+
+        record.count(new VisitorCounts(1, 23), now);
+        assertThat(run(3, login)).containsOnly(Result.ANSWERED);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "a frozen server,5,0,1,PARTLY_FAILED",
+        "a working server,5,5,1,ANSWERED",
+        "a server for logs,0,0,1,ANSWERED",
+        "one long upload,5,0,0,ANSWERED"
+    })
+    void aPortFailsWhileNewClientsGetNothingFromAServerThatUsedToAnswer(
+            String server, int sentBefore, int sends, int newSessions, Result expected) {
+        VisitAnswer taken = VisitAnswer.without(Kind.ANSWERED, "is taken");
+        record = new WayRecord(Way.pending(Facts.HAPROXY, "db", "").asking(OwnVisit.connection(PAGE.address())), now);
+
+        for (int turn = 1; turn <= 4; turn++) {
+            record.carry(new HaproxyFrontends.Bytes(1 + turn * newSessions, turn * 20, sentBefore + turn * sends), now);
+            run(3, taken);
+        }
+
+        assertThat(run(10, taken)).as(server).startsWith(expected).endsWith(Result.ANSWERED);
+        assertThat(record.isAtRest()).isTrue();
     }
 
     @Test
