@@ -1,6 +1,5 @@
 package org.bolabaden.outrider.apply.traefik;
 
-import java.io.IOException;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
@@ -30,6 +29,7 @@ import org.bolabaden.outrider.fleet.traefik.TraefikApi;
 import org.bolabaden.outrider.fleet.traefik.TraefikPoller;
 import org.bolabaden.outrider.fleet.traefik.TraefikSnapshot;
 import org.bolabaden.outrider.support.cause.Cause;
+import org.bolabaden.outrider.support.files.StateWriter;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
 import org.bolabaden.outrider.support.observe.FaultTracker;
@@ -53,6 +53,7 @@ public final class RunningTraefik implements TraefikBeside {
     private final EventSink events;
     private final ApiHealth health;
     private final boolean keepsMemory;
+    private final StateWriter disk;
 
     private final CountDownLatch read = new CountDownLatch(1);
     private final CountDownLatch settled = new CountDownLatch(1);
@@ -86,6 +87,7 @@ public final class RunningTraefik implements TraefikBeside {
         this.changed = changed;
         this.events = events;
         this.keepsMemory = keepsMemory;
+        this.disk = new StateWriter(events, "which routers of Traefik guard a service, after a restart");
         this.memory = TraefikMemory.read(settings.get().stateDir());
     }
 
@@ -206,16 +208,11 @@ public final class RunningTraefik implements TraefikBeside {
     }
 
     private void remember(TraefikMemory next, NodeSettings configured) {
-        if (!keepsMemory || next.equals(memory)) {
+        if (!keepsMemory || (next.equals(memory) && !disk.isBehind())) {
             return;
         }
         memory = next;
-        try {
-            next.write(configured.stateDir());
-        } catch (IOException full) {
-            events.emit(Event.warn("state_not_written")
-                    .reason(full + "; goes on without: which routers of Traefik guard a service, after a restart"));
-        }
+        disk.write(() -> next.write(configured.stateDir()));
     }
 
     private void reportNotes(List<Note> notes) {

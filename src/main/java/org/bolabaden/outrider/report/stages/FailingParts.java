@@ -49,7 +49,7 @@ public final class FailingParts implements Stage, CauseSource {
             "state",
                     new Words(
                             "the state directory cannot be written",
-                            "See that state_dir has room, and may be written by Outrider's user."),
+                            "See that state_dir has room, and may be written by Outrider's user. If this stays then, restart Outrider."),
             "traefik_metrics",
                     new Words(
                             "visitors' results cannot be read",
