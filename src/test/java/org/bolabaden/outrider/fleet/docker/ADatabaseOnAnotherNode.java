@@ -305,10 +305,8 @@ class ADatabaseOnAnotherNode {
         holder.boot();
         writes.assertAllAreOn(holder, "a power cut of all");
 
-        all.forEach(node -> awaitOutput(
-                node,
-                overview(node),
-                said -> assertThat(said).contains("a second copy of db").doesNotContain("no direct link")));
+        all.forEach(node -> awaitOverview(
+                node, said -> assertThat(said).contains("a second copy of db").doesNotContain("no direct link")));
         String rule = " INPUT -s " + holder.address() + " -j DROP";
         strays.sh("iptables -I" + rule);
         awaitCause(strays, "no direct link");
@@ -326,12 +324,16 @@ class ADatabaseOnAnotherNode {
         awaitWords(node, NumberedWrites.sql(container, "create table if not exists writes (id text)"), "CREATE TABLE");
     }
 
-    private static String overview(DockerHost node) {
-        return "curl -s -m 10 --noproxy '*' http://" + node.address() + ":9180/api/v1/overview";
+    private static void awaitOverview(DockerHost node, Consumer<String> assertions) {
+        await().atMost(PATIENCE)
+                .pollInterval(Duration.ofSeconds(1))
+                .ignoreExceptions()
+                .untilAsserted(
+                        () -> assertions.accept(node.api("/api/v1/overview").toString()));
     }
 
     private static void awaitCause(DockerHost node, String words) {
-        awaitWords(node, overview(node), words);
+        awaitOverview(node, said -> assertThat(said).contains(words));
     }
 
     private static void moveToNode2(DockerHost from) {
