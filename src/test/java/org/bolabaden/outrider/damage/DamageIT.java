@@ -18,7 +18,10 @@ class DamageIT {
     private static final Judgement.Bounds BOUNDS = new Judgement.Bounds(Duration.ofSeconds(30), Duration.ofSeconds(90));
 
     @ParameterizedTest
-    @CsvSource({"SIDECAR, LINE_DROPPED .*listen redis-main.*", "INSTALLER, PROGRAM_STOPPED alder:(haproxy|wiki)"})
+    @CsvSource({
+        "SIDECAR, LINE_DROPPED .*listen redis-main.*",
+        "INSTALLER, PROGRAM_STOPPED alder:haproxy|PROGRAM_FROZEN alder:(traefik|wiki)"
+    })
     void aNameWhoseClientsFailIsNotWellAndThePhoneIsTold(Way way, String changes, @TempDir Path directory)
             throws IOException {
         try (Rig rig = way.start(directory)) {

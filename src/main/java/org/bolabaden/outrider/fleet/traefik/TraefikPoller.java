@@ -17,6 +17,7 @@ import org.bolabaden.outrider.config.registry.Stage;
 import org.bolabaden.outrider.config.registry.TraefikVersion;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 import org.bolabaden.outrider.health.budget.EdgeBudget;
+import org.bolabaden.outrider.health.budget.EdgeSpeed;
 import org.bolabaden.outrider.support.observe.Cadence;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
@@ -45,6 +46,8 @@ public final class TraefikPoller implements Stage {
     // After this long, one poll counts as stuck. A poll reads several lists of several pages, and each page has its own
     // deadline.
     private static final Duration LONGEST_TURN = Duration.ofMinutes(2);
+    // While a poll takes longer than this, what was read earlier is no evidence.
+    private static final Duration OVERDUE = Duration.ofSeconds(6);
 
     private final Supplier<Configuration> files;
     private final Discovering discovery;
@@ -58,6 +61,7 @@ public final class TraefikPoller implements Stage {
     private final LoadedServices loadedServices = new LoadedServices(this::wakeUp);
     private volatile Planning planner = (snapshot, pending) -> {};
     private volatile Deadline changeExpected = Deadline.now();
+    private volatile Optional<Deadline> answerDue = Optional.empty();
     private Optional<Configuration> readBy = Optional.empty();
     private Deadline nextRead = Deadline.after(BETWEEN_READS.minus(PACE));
     private Deadline nextPaced = Deadline.now();
@@ -154,6 +158,13 @@ public final class TraefikPoller implements Stage {
         return health.fault();
     }
 
+    /** Returns false from the first poll that fails or hangs, long before Traefik counts as down. */
+    public boolean answersNow() {
+        return health.lastFault().isEmpty()
+                && budget.speed() != EdgeSpeed.STALLED
+                && answerDue.filter(Deadline::hasPassed).isEmpty();
+    }
+
     @Override
     public List<Worker> workers() {
         return List.of(worker);
@@ -185,9 +196,11 @@ public final class TraefikPoller implements Stage {
     private Duration turnAndAnswer() {
         // Other threads wake this one for their readings, which brings no poll before its turn.
         boolean polls = nextTurn.hasPassed();
+        answerDue = Optional.of(Deadline.after(OVERDUE));
         Duration pause = polls ? turn() : Duration.ZERO;
         allRouters.answer(reader.api());
         loadedServices.answer(reader.api());
+        answerDue = Optional.empty();
         Duration turn = budget.spend(EdgeBudget.Cost.LIGHT);
         // A Traefik that has stopped answering is polled without a pause, so that it is soon found dead.
         if (polls && !health.isUnanswered()) {

@@ -24,7 +24,6 @@ import org.bolabaden.outrider.config.registry.Stage;
 import org.bolabaden.outrider.fleet.traefik.TraefikPoller;
 import org.bolabaden.outrider.fleet.traefik.model.EntryPoint;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
-import org.bolabaden.outrider.health.budget.EdgeSpeed;
 import org.bolabaden.outrider.plan.PlanUpdate;
 import org.bolabaden.outrider.report.frontdoor.CertificateWatch.HttpsName;
 import org.bolabaden.outrider.report.overview.Facts;
@@ -33,7 +32,6 @@ import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.cause.CauseSource;
 import org.bolabaden.outrider.support.cause.NameFault;
 import org.bolabaden.outrider.support.cause.StepFault;
-import org.bolabaden.outrider.support.cause.VisitorStep;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
@@ -256,17 +254,7 @@ public final class FrontDoorStage implements Stage, CauseSource {
 
     /** Returns what was seen of each way through this node's proxies. */
     public List<WayEvidence> ways() {
-        if (inputs.traefik().health().lastFault().isEmpty()
-                && inputs.traefik().budget().speed() != EdgeSpeed.STALLED) {
-            return ways.evidence();
-        }
-        // A Traefik that hangs counts as dead only after several timeouts, and this stage's thread may wait for it too.
-        Set<String> routed = routed();
-        return ways.evidence().stream()
-                .map(way -> way.result().passes() && routed.contains(way.name())
-                        ? way.with(WayEvidence.Result.PENDING, VisitorStep.ROUTER, "Traefik does not answer now", "")
-                        : way)
-                .toList();
+        return ways.evidence(inputs.traefik().answersNow());
     }
 
     /** Returns the requests for this node's shared containers that fail. */

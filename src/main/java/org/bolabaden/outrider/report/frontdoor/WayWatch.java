@@ -47,6 +47,7 @@ public final class WayWatch {
     private Map<String, RequestCounts> countedByHaproxy = Map.of();
     private boolean atRest;
     private volatile List<WayEvidence> evidence = List.of();
+    private volatile List<WayEvidence> withoutTraefik = List.of();
     private volatile List<NameFault> failedContainers = List.of();
 
     /**
@@ -176,10 +177,15 @@ public final class WayWatch {
 
     private void publish(Instant now) {
         List<WayEvidence> all = new ArrayList<>();
+        List<WayEvidence> doubted = new ArrayList<>();
         List<NameFault> failed = new ArrayList<>();
         for (WayRecord record : records.values()) {
             WayEvidence seen = record.evidence(now);
             all.add(seen);
+            doubted.add(
+                    seen.result().passes() && record.way().proxy().equals(Facts.TRAEFIK)
+                            ? seen.with(Result.PENDING, VisitorStep.ROUTER, "Traefik does not answer now", "")
+                            : seen);
             if (seen.result() == Result.FAILED
                     && seen.step() == VisitorStep.CONTAINER
                     && record.way().is(Way.Trait.OWN_CONTAINER)) {
@@ -197,6 +203,7 @@ public final class WayWatch {
         }
         if (!all.equals(evidence)) {
             evidence = List.copyOf(all);
+            withoutTraefik = List.copyOf(doubted);
             inputs.changed().run();
         }
         if (!failed.equals(failedContainers)) {
@@ -205,8 +212,9 @@ public final class WayWatch {
         }
     }
 
-    List<WayEvidence> evidence() {
-        return evidence;
+    /** The caller says whether Traefik answers, because this watch's own thread may be waiting for it. */
+    List<WayEvidence> evidence(boolean traefikAnswers) {
+        return traefikAnswers ? evidence : withoutTraefik;
     }
 
     List<NameFault> failedContainers() {
