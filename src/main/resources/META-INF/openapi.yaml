@@ -39,6 +39,7 @@ paths:
           content:
             text/plain: {schema: {type: string}}
             application/openmetrics-text: {schema: {type: string}}
+        "406": {description: The request accepts neither of the two formats}
 components:
   responses:
     Healthy:
