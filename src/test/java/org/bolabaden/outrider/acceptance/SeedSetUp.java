@@ -87,11 +87,13 @@ final class SeedSetUp implements SetUp {
                     .forEach(what -> node.program(what).start());
             node.sidecar().start();
         }
+        // The stand-in for systemctl loses a reload while HAProxy starts, so the file must have the primary by then.
         for (SeedsNode node : nodes) {
             await().atMost(TestCluster.PATIENCE)
                     .untilAsserted(() -> assertThat(node.etc("haproxy/haproxy.d/bolabaden.cfg"))
                             .as(node.sidecar().log())
-                            .exists());
+                            .content()
+                            .containsPattern("(?m)^  server node1(?!.* disabled)"));
             node.program("haproxy").start();
         }
     }

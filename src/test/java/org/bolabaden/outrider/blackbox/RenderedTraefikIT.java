@@ -180,7 +180,7 @@ class RenderedTraefikIT {
     void aFileThatWouldDropTheProviderIsNeverWritten() throws IOException {
         // The catch-all gets this rule once Outrider has heard from Traefik.
         String before = await().atMost(Sidecar.PATIENCE)
-                .until(() -> Files.readString(output), file -> file.contains("|| HostRegexp("));
+                .until(() -> Files.readString(output), file -> file.contains("|| HostRegexp(`^(.+)$`)"));
         sidecar.write("bad.tmpl", "http:\n  routers:\n    r: {rule: \"Host(`x.example.org`)\", service: nowhere}\n")
                 .watcher("node: 127.0.0.11%ntraefik: {metrics: \"%s\"}%n".formatted(traefik.metrics())
                         + "templates:%n  - {input: \"builtin:traefik-http\", output: %s}%n".formatted(output)
