@@ -3,6 +3,7 @@ package org.bolabaden.outrider.report.stages;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import org.bolabaden.outrider.config.registry.Stage;
 import org.bolabaden.outrider.report.overview.CrashLoops;
@@ -13,6 +14,7 @@ import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventLog;
 import org.bolabaden.outrider.support.observe.Worker;
 import org.bolabaden.outrider.support.time.Deadline;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Judges the node and publishes the verdict. It does so after each event, and for each reader, who thus sees the effect of the command that
@@ -32,7 +34,10 @@ public final class OverviewStage implements Stage {
     private final LatestOverview published;
     private final Worker worker;
     private final AtomicBoolean news = new AtomicBoolean();
-    // Guarded by this object's lock.
+    private final AtomicLong begun = new AtomicLong();
+    // These three are guarded by this object's lock.
+    private @Nullable JudgedState last;
+    private long lastNumber;
     private CrashLoops loops = CrashLoops.NONE;
     private volatile Deadline stale = Deadline.after(OLDEST);
 
@@ -74,8 +79,20 @@ public final class OverviewStage implements Stage {
         return stale.remaining();
     }
 
-    /** Judges the present state, and returns the verdict as it is published. */
-    public synchronized JudgedState judge() {
+    /** Returns the published verdict on a state that was read after this call began. Callers who wait together share one. */
+    public JudgedState judge() {
+        long before = begun.get();
+        synchronized (this) {
+            if (last == null || lastNumber <= before) {
+                long number = begun.incrementAndGet();
+                last = judgeNow();
+                lastNumber = number;
+            }
+            return last;
+        }
+    }
+
+    private JudgedState judgeNow() {
         stale = Deadline.after(OLDEST);
         Stages all = stages.get();
         NodeState state = new StateReader(all).read();
