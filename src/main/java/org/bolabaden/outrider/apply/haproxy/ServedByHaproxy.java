@@ -27,9 +27,14 @@ import org.jspecify.annotations.Nullable;
  * @param binding the last known mapping of the registry's backends to HAProxy's servers
  * @param alone whether HAProxy is the only proxy with rendered files, so that a tcp service which it lacks is not
  *     served at all
+ * @param usersByPort the servers that are up, and not named {@code host:port} as Outrider's are
  */
 record ServedByHaproxy(
-        Optional<ActualState> actual, ServerMapping binding, boolean alone, Map<String, List<ServerState>> byBackend)
+        Optional<ActualState> actual,
+        ServerMapping binding,
+        boolean alone,
+        Map<String, List<ServerState>> byBackend,
+        Map<Integer, List<ServerState>> usersByPort)
         implements Proxies {
     ServedByHaproxy(Optional<ActualState> actual, ServerMapping binding, boolean alone) {
         this(
@@ -38,7 +43,12 @@ record ServedByHaproxy(
                 alone,
                 actual.stream()
                         .flatMap(now -> now.servers().values().stream())
-                        .collect(Collectors.groupingBy(server -> server.ref().backend())));
+                        .collect(Collectors.groupingBy(server -> server.ref().backend())),
+                actual.stream()
+                        .flatMap(now -> now.servers().values().stream())
+                        .filter(server ->
+                                server.serving() && !server.ref().server().contains(":"))
+                        .collect(Collectors.groupingBy(ServerState::port)));
     }
 
     @Override
@@ -51,6 +61,9 @@ record ServedByHaproxy(
         }
         boolean neverMet = actual.isEmpty() && binding.equals(ServerMapping.NONE);
         if (backend == null && !(alone && (neverMet || service.service().section() == Section.TCP))) {
+            return Served.AS_PLANNED;
+        }
+        if (backend == null && mayBeServedByAnother(service)) {
             return Served.AS_PLANNED;
         }
         Set<ServerRef> chosen = backend == null || actual.isEmpty() ? Set.of() : chosen(service, backend, actual.get());
@@ -67,6 +80,22 @@ record ServedByHaproxy(
                                     : out(service.service(), backend, server, ref)));
         }
         return new Served(servers);
+    }
+
+    /** Returns true if a section of the user's has a server of this service up. Its clients may be served there, unverified. */
+    private boolean mayBeServedByAnother(ServicePlan service) {
+        return service.servers().stream()
+                .filter(ServerPlan::serving)
+                .map(server -> server.backend().address())
+                .anyMatch(address -> usersByPort.getOrDefault(address.port(), List.of()).stream()
+                        .anyMatch(server -> hasHost(server, address.host())));
+    }
+
+    private static boolean hasHost(ServerState server, String host) {
+        return server.fqdn().filter(host::equalsIgnoreCase).isPresent()
+                || server.address()
+                        .filter(ip -> ip.getHostAddress().equals(host))
+                        .isPresent();
     }
 
     private Set<ServerRef> chosen(ServicePlan service, String backend, ActualState now) {
