@@ -142,8 +142,9 @@ public final class HistoryStage implements Stage {
                 .orElse(SamplingPace.Step.SAMPLE);
         if (step == SamplingPace.Step.SAMPLE) {
             Sample sample = look();
-            lastHealthySample =
-                    Optional.of(sample).filter(seen -> seen.overview().causes().isEmpty());
+            lastHealthySample = Optional.of(sample)
+                    .filter(seen ->
+                            seen.overview().causes().stream().allMatch(cause -> cause.condition() == Condition.WELL));
             return SamplingPace.afterSample(sample.backends());
         }
         if (step == SamplingPace.Step.COUNT_TRAFFIC) {
