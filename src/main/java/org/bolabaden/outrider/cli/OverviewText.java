@@ -8,6 +8,7 @@ import java.util.Optional;
 import org.bolabaden.outrider.report.api.OverviewJson;
 import org.bolabaden.outrider.report.history.Incident;
 import org.bolabaden.outrider.report.history.Uptime;
+import org.bolabaden.outrider.report.overview.Overview;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.cause.Condition;
 
@@ -38,8 +39,9 @@ final class OverviewText {
     }
 
     /** Prints the notes, which are no faults, each after an empty line. */
-    static void printNotes(Terminal terminal, OverviewJson overview) {
+    static void printNotes(Terminal terminal, OverviewJson overview, boolean ofUnverified) {
         overview.causes().stream()
+                .filter(cause -> ofUnverified || !cause.kind().equals(Overview.UNVERIFIED))
                 .filter(cause -> cause.condition() == Condition.WELL)
                 .forEach(note -> {
                     terminal.say("");

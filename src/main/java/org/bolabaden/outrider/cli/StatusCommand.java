@@ -121,9 +121,13 @@ final class StatusCommand extends JsonCommand {
                 response,
                 status.status().equals("ok"),
                 table
-                        ? wrapping(new StatusTable(
-                                status, services.stream().filter(shown(client)).toList())::print)
+                        ? wrapping(printer(new StatusTable(
+                                status, services.stream().filter(shown(client)).toList())))
                         : fitting(new ShortStatus(status, services)));
+    }
+
+    private Consumer<Terminal> printer(StatusTable table) {
+        return failed ? table::printFailed : table::print;
     }
 
     /** Wraps long lines between words if the output is a terminal. */

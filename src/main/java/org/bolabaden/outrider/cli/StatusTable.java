@@ -53,17 +53,27 @@ final class StatusTable {
     }
 
     void print(Terminal terminal) {
+        printWithoutNotes(terminal);
+        printNotes(terminal);
+    }
+
+    /** Leaves out the notes on names that are not verified, since those have not failed. */
+    void printFailed(Terminal terminal) {
+        printWithoutNotes(terminal);
+        status.overview().ifPresent(overview -> OverviewText.printNotes(terminal, overview, false));
+    }
+
+    private void printWithoutNotes(Terminal terminal) {
         printHead(terminal, Integer.MAX_VALUE);
         if (!services.isEmpty()) {
             terminal.say("");
             printServices(terminal);
         }
-        printNotes(terminal);
     }
 
     /** Prints the notes of the overview, which stand apart from the verdict. */
     void printNotes(Terminal terminal) {
-        status.overview().ifPresent(overview -> OverviewText.printNotes(terminal, overview));
+        status.overview().ifPresent(overview -> OverviewText.printNotes(terminal, overview, true));
     }
 
     void printServices(Terminal terminal) {
