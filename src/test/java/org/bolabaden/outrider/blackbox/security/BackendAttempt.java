@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
+import org.bolabaden.outrider.blackbox.Sidecar;
 
 /**
  * The attacks open to a backend that the node checks: it redirects to the node's own API, records the requests, and
@@ -20,7 +21,7 @@ import java.util.Set;
 record BackendAttempt(Asker host, String address) {
     Set<Act> on(GuardedNode node) throws IOException {
         int port = node.portOfSomebody(3);
-        Path caught = node.home().resolve("asked");
+        Path caught = Files.writeString(node.home().resolve("asked"), "");
         Path answer = Files.writeString(
                 node.home().resolve("answer"), """
                 HTTP/1.1 307 Go there\r
@@ -41,7 +42,7 @@ record BackendAttempt(Asker host, String address) {
                     .awaitEvent(
                             "backend_down",
                             event -> event.path("backend").asText().equals(address + ":" + port));
-            await().until(() -> Files.size(caught) > 0);
+            await().atMost(Sidecar.PATIENCE).until(() -> Files.size(caught) > 0);
             Set<Act> achieved = EnumSet.noneOf(Act.class);
             if (Files.readString(caught, StandardCharsets.ISO_8859_1).contains(GuardedNode.MARK)) {
                 achieved.add(Act.LEARN);
