@@ -2,8 +2,10 @@ package org.bolabaden.outrider.apply.haproxy;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -35,6 +37,7 @@ final class HeldServers {
     private final Set<ServerRef> besidePrimary = new HashSet<>();
     private final List<Command> renewal = new ArrayList<>();
     private final List<Command> handBack = new ArrayList<>();
+    private final Map<ServerRef, Long> foundUpAt = new HashMap<>();
     private long renewedAt;
 
     /** Works out which servers are held, after the plan's commands have been sent. */
@@ -97,8 +100,13 @@ final class HeldServers {
                 .filter(server -> server.serving() && besidePrimary.contains(server.ref()))
                 .map(ServerState::ref)
                 .toList();
-        if (now - renewedAt <= USUAL_GAP) {
-            quick.addAll(up);
+        for (ServerRef server : up) {
+            // The comparison that follows holds it down in place of a renewal, so its next gap begins now.
+            long heldAt = foundUpAt.getOrDefault(server, renewedAt);
+            foundUpAt.put(server, now);
+            if (now - heldAt <= USUAL_GAP) {
+                quick.add(server);
+            }
         }
         return !up.isEmpty();
     }
@@ -106,6 +114,7 @@ final class HeldServers {
     /** Returns the commands that hold the servers down a little longer. */
     List<Command> renew(long now) {
         renewedAt = now;
+        foundUpAt.clear();
         return List.copyOf(renewal);
     }
 

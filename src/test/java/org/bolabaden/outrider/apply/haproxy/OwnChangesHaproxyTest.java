@@ -38,6 +38,7 @@ class OwnChangesHaproxyTest {
     private HaproxyProcess haproxy;
     private RuntimeApplier applier;
     private long sequence;
+    private ApplierListener listener = ApplierListener.NONE;
     private HaproxyVersion version = HaproxyVersion.V2_6;
     private List<String> names = List.of("one", "two", "three");
 
@@ -59,7 +60,7 @@ class OwnChangesHaproxyTest {
     }
 
     private void startApplier() {
-        applier = DrivenHaproxy.applier(haproxy.runtime(), event -> {}, ApplierListener.NONE, found -> 0);
+        applier = DrivenHaproxy.applier(haproxy.runtime(), event -> {}, listener, found -> 0);
         applier.rememberIn(state);
         applier.start();
     }
@@ -189,6 +190,23 @@ class OwnChangesHaproxyTest {
 
         applier.close();
         awaitServing("one", "two", "three");
+    }
+
+    @Test
+    void aReplicaWithAQuickCheckStaysOutThoughOutriderWasLateOnce() throws IOException {
+        listener = new ApplierListener() {
+            @Override
+            public void applied(long sequence, Duration sinceCause, int commands) {
+                await().pollDelay(Duration.ofMillis(600)).until(() -> serving().size() > 1);
+            }
+        };
+        start("check inter 50ms rise 1");
+
+        apply(pool().exclusive().ready(HOST, 1).maint(HOST, 2).maint(HOST, 3));
+
+        await().atMost(Duration.ofMinutes(1))
+                .during(Duration.ofMillis(2_500))
+                .until(this::serving, List.of("one")::equals);
     }
 
     @Test
