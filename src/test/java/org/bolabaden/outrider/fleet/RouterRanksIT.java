@@ -134,7 +134,9 @@ class RouterRanksIT {
     void explainNamesTheCatchAllWhereItOutranksALabel() {
         assertThat(ask(birch, "shop2.example.org/").container()).isEqualTo("rest");
 
-        assertThat(explain(birch, "shop2.example.org/")).contains("goes to your router 'rest@file'");
+        // For the first seconds, explain only names the router. Then the node has seen that it stays in the way.
+        eventually(() -> assertThat(explain(birch, "shop2.example.org/"))
+                .contains("the router rest@file comes first", "a priority above 1"));
         assertThat(explain(birch, "example.org/")).contains("from alder");
     }
 

@@ -50,8 +50,14 @@ record RoutingFaults(Path file, Predicate<String> written, List<String> unreadab
                 router + " comes first with its priority of " + by.priority() + ", and gets the requests",
                 by.provider().equals("internal")
                         ? "That router is Traefik's own, for a redirection or the API. Serve the name at another entry point."
-                        : "Give that router 'priority: 1', or narrow its rule.",
+                        : lowerRank(by),
                 true);
+    }
+
+    private static String lowerRank(Router catchAll) {
+        return catchAll.priority() > 1
+                ? "Give that router 'priority: 1', or narrow its rule."
+                : "Give the site's own router a priority above 1, or narrow the other one's rule.";
     }
 
     private static StepFault disabled(Router router) {
