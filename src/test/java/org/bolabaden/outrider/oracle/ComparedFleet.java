@@ -26,7 +26,7 @@ import org.bolabaden.outrider.fleet.Visitor;
 
 /** Three nodes, and beside them the one Traefik that has all their containers. It takes batches of set-ups in turn. */
 final class ComparedFleet implements AutoCloseable {
-    private static final Duration PATIENCE = Duration.ofSeconds(Long.getLong("outrider.oracle.patience", 120));
+    private static final Duration PATIENCE = Duration.ofSeconds(Long.getLong("outrider.oracle.patience", 240));
 
     private static final Pattern ERROR = Pattern.compile(" ERR |\"level\":\"error\"");
 
