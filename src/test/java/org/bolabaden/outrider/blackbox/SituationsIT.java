@@ -153,7 +153,7 @@ class SituationsIT {
         assertThat(outrider("status", "shpo").err()).contains("did you mean 'shop.example.org'?");
         new PageReader(chromium.withoutScripts(reader.page().url()).page())
                 .awaits("1 site is down: shop.example.org")
-                .reads("#summary li", "shop.example.org is down");
+                .reads("#summary li:first-child", "shop.example.org is down");
         await().atMost(Sidecar.PATIENCE)
                 .until(() -> !api("incidents?about=shop.example.org").isEmpty());
         JsonNode began = api("incidents").at("/0/began");
