@@ -83,7 +83,7 @@ record CheckStages(
         started.complete(engine);
         witnesses.connect(health, engine);
         CheckSharingStage sharing = new CheckSharingStage(context.vertx(), health, engine, configuration::running);
-        health.setCheckPacing(sharing.orWhileUp(configuration.discovery()::pace));
+        health.setCheckPacing(sharing.orWhileUp(configuration.discovery().view()::pace));
         return new CheckStages(addresses, engine, watch, health, recent, witnesses, sharing, counts, replicas);
     }
 

@@ -2,6 +2,7 @@ package org.bolabaden.outrider.fleet.routing;
 
 import java.util.Optional;
 import org.bolabaden.outrider.config.registry.Configuration;
+import org.bolabaden.outrider.fleet.discovery.DiscoveredState;
 
 /**
  * One decision of {@link FleetRouting}: who serves each name, and what this node has to write, tell and keep for that. Immutable.
@@ -16,4 +17,9 @@ public record Routing(
         PlannedRouting planned,
         OwnReport report,
         Optional<DiscoveredRouting> discovered,
-        RoutingMemory memory) {}
+        RoutingMemory memory) {
+
+    Optional<DiscoveredState> state() {
+        return discovered.map(DiscoveredRouting::state);
+    }
+}

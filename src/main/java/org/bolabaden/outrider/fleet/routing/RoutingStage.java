@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -20,18 +19,13 @@ import org.bolabaden.outrider.config.registry.NodeMark;
 import org.bolabaden.outrider.config.registry.NodeName;
 import org.bolabaden.outrider.config.registry.Stage;
 import org.bolabaden.outrider.fleet.discovery.DiscoveredState;
-import org.bolabaden.outrider.fleet.discovery.DiscoveryStatus;
 import org.bolabaden.outrider.fleet.discovery.HealthyRoutes;
-import org.bolabaden.outrider.fleet.discovery.RequestTaker;
 import org.bolabaden.outrider.fleet.discovery.hops.FleetLinks;
 import org.bolabaden.outrider.fleet.discovery.hops.LivenessTarget;
 import org.bolabaden.outrider.fleet.discovery.hops.NodeContact;
-import org.bolabaden.outrider.fleet.discovery.offers.LocalOnlyRouter;
 import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers;
-import org.bolabaden.outrider.fleet.discovery.passthrough.PassedName;
 import org.bolabaden.outrider.fleet.discovery.services.WatchedBackend;
 import org.bolabaden.outrider.fleet.docker.Container;
-import org.bolabaden.outrider.fleet.docker.NodeContainers.NotReached;
 import org.bolabaden.outrider.fleet.holder.CopyState;
 import org.bolabaden.outrider.fleet.holder.HolderLedger;
 import org.bolabaden.outrider.fleet.traefik.RouterWriter;
@@ -49,7 +43,7 @@ import org.bolabaden.outrider.support.observe.Worker;
 
 /**
  * Keeps the running configuration. Its one thread collects the {@link FleetFacts}, has {@link FleetRouting} decide, and hands the
- * decision on. Every getter reads the last decision, and none blocks. Without {@code discovery:} in watcher.yaml, the running
+ * decision on. Other stages read it through the {@link RoutingView}. Without {@code discovery:} in watcher.yaml, the running
  * configuration is that of the files, and this stage starts no thread.
  */
 public final class RoutingStage implements Stage, CauseSource {
@@ -65,7 +59,7 @@ public final class RoutingStage implements Stage, CauseSource {
     private final FactSources sources;
     private final Worker worker;
     private final Object deciding = new Object();
-    private final LastResult<DiscoveryStatus> status = new LastResult<>();
+    private final RoutingView view;
     private final LastResult<Map<NodeName, LivenessTarget>> targets = new LastResult<>();
     private final HealthyRoutes healthyRoutes = new HealthyRoutes(this::tellNews);
 
@@ -122,6 +116,7 @@ public final class RoutingStage implements Stage, CauseSource {
                 bug -> events.emit(Event.error("discovery_fault").reason(bug.toString())));
         this.disk = new RoutingFiles(inputs.stateDirectory(), events);
         this.sources = new FactSources(inputs, disk.last(), this::routing, worker::wake, events, clock);
+        this.view = new RoutingView(this::routing, sources);
         RoutingMemory memory = RoutingMemory.of(
                 disk.last(),
                 inputs.files().get(),
@@ -252,19 +247,15 @@ public final class RoutingStage implements Stage, CauseSource {
             tellNews();
             followers.peers().run();
         }
-        if (!state(now).equals(state(before))) {
-            state(before)
+        if (!now.state().equals(before.state())) {
+            before.state()
                     .ifPresent(last ->
-                            state(now).ifPresent(next -> next.movedSince(last).forEach(followers.checker())));
+                            now.state().ifPresent(next -> next.movedSince(last).forEach(followers.checker())));
             watchedListener.run();
         }
         if (!Objects.equals(now.running(), before.running()) || !now.planned().equals(before.planned())) {
             followers.planner().run();
         }
-    }
-
-    private static Optional<DiscoveredState> state(Routing of) {
-        return of.discovered().map(DiscoveredRouting::state);
     }
 
     private void tellNews() {
@@ -295,91 +286,25 @@ public final class RoutingStage implements Stage, CauseSource {
         return healthyRoutes;
     }
 
-    /** Returns the discovered backends for which the user wrote no check. */
-    public List<WatchedBackend> watched() {
-        return state(routing).map(DiscoveredState::watched).orElse(List.of());
+    /** Returns what other stages read of the last decision. */
+    public RoutingView view() {
+        return view;
     }
 
-    /** Returns the least time between two checks of a healthy backend, or empty if its own interval holds. */
-    public Optional<Duration> pace(BackendId backend) {
-        return state(routing).flatMap(state -> state.pace(backend));
-    }
-
-    /** Returns for each drained container of this node whether Traefik still sends it visitors. */
-    public Map<BackendId, Boolean> drainedServing() {
-        return sources.drained.serving();
-    }
-
-    /** Returns this node's offers to its peers, or empty if discovery is off or Traefik was not read yet. */
     public Optional<NodeOffers> own() {
-        return routing.report().offers();
+        return view.own();
     }
 
-    /** Returns true while a node that has lost its state does not know its containers. Its peers would take them for stopped. */
-    public boolean lacksOwnContainers() {
-        return routing.discovered()
-                .map(DiscoveredRouting::facts)
-                .filter(facts -> facts.recovering() && Recovery.lacksContainers(facts))
-                .isPresent();
-    }
-
-    /** Returns the latest offers of every node, this one included. */
-    public Map<NodeName, NodeOffers> told() {
-        return routing.discovered().map(now -> now.saved().routes()).orElse(Map.of());
-    }
-
-    /** Returns the state of each name that any node passes through. */
-    public List<PassedName> passed() {
-        return routing.discovered().map(now -> now.passed().names()).orElse(List.of());
-    }
-
-    /** Returns the labels of Outrider's own that give no working service on this node, with the reasons. */
-    public List<NotReached> notReached() {
-        return routing.discovered().map(DiscoveredRouting::notReached).orElse(List.of());
-    }
-
-    /** Returns why names that this node asks for have no working router in its Traefik; none while that cannot be read. */
-    public List<NameFault> labelFaults() {
-        return sources.poller.fault().isPresent()
-                ? List.of()
-                : routing.discovered().map(DiscoveredRouting::labelFaults).orElse(List.of());
-    }
-
-    /** Returns the names of the services that containers have by Outrider's own labels. */
-    public Set<String> labelledServices() {
-        return routing.discovered().map(DiscoveredRouting::labelledServices).orElse(Set.of());
-    }
-
-    /** Returns the containers that run on this node; none if Docker is not read. */
     public List<Container> containers() {
-        return routing.discovered().map(DiscoveredRouting::containers).orElse(List.of());
+        return view.containers();
     }
 
-    /** Returns the node that relays this node's requests for the given one, or empty if they go there directly. */
-    public Optional<NodeName> detour(NodeName node) {
-        return own().map(offers -> offers.links().detours().get(node));
+    public List<NameFault> labelFaults() {
+        return view.labelFaults();
     }
 
-    /** Returns what gets a request such as {@code example.org/api} at this node, or empty if no router takes it. */
-    public Optional<RequestTaker> taker(String asked) {
-        Routing now = routing;
-        return now.discovered()
-                .map(details -> details.taker(asked))
-                .orElseGet(() -> DiscoveredState.ofFiles(now.running()).taker(List.of(), asked));
-    }
-
-    /** Returns what {@code outrider discovered} shows. */
-    public DiscoveryStatus status() {
-        return routing.discovered().map(this::status).orElse(DiscoveryStatus.OFF);
-    }
-
-    private DiscoveryStatus status(DiscoveredRouting now) {
-        List<LocalOnlyRouter> home = now.home();
-        Optional<String> fault = sources.poller.fault();
-        List<String> faults = sources.faults();
-        return status.of(
-                List.of(now.state(), home, fault, now.advice(), faults),
-                () -> now.state().status(home, fault, now.advice(), faults));
+    public List<WatchedBackend> watched() {
+        return view.watched();
     }
 
     @Override

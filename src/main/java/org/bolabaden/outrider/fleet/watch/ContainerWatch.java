@@ -119,12 +119,12 @@ public final class ContainerWatch implements ProbeListener, Stage {
                 .flatMap(service -> service.backends().stream())
                 .collect(Collectors.toMap(
                         Backend::address,
-                        backend -> discovery.detour(backend.node()).orElse(backend.node()),
+                        backend -> discovery.view().detour(backend.node()).orElse(backend.node()),
                         (one, _) -> one));
     }
 
     private synchronized void follow() {
-        List<WatchedBackend> now = discovery.watched();
+        List<WatchedBackend> now = discovery.view().watched();
         if (looks == null) {
             return;
         }
@@ -307,7 +307,7 @@ public final class ContainerWatch implements ProbeListener, Stage {
     /** Returns why containers of this node do not serve, as far as their checks show it. Never blocks. */
     public List<NameFault> faults() {
         return symptoms.values().stream()
-                .map(symptom -> new ContainerFaults(symptom, discovery.containers()).fault())
+                .map(symptom -> new ContainerFaults(symptom, discovery.view().containers()).fault())
                 .sorted(Comparator.comparing(NameFault::host)
                         .thenComparing(fault -> fault.service().orElse("")))
                 .toList();

@@ -28,7 +28,7 @@ final class AskedService {
         return plans.values().stream()
                 .filter(plan -> plan.service().isCalled(asked))
                 .findFirst()
-                .or(() -> stages.discovery().taker(asked).flatMap(taker -> switch (taker) {
+                .or(() -> stages.discovery().view().taker(asked).flatMap(taker -> switch (taker) {
                     case RequestTaker.OfService service -> Optional.ofNullable(plans.get(service.name()));
                     case RequestTaker.OtherRouter router -> throw notServed(asked, router, stages);
                 }))

@@ -157,7 +157,7 @@ public final class DiscoveredJson {
     public record Home(String router, String rule, String reason) {}
 
     static Discovered discovered(Stages stages) {
-        DiscoveryStatus status = stages.discovery().status();
+        DiscoveryStatus status = stages.discovery().view().status();
         return new Discovered(
                 status.on(),
                 status.fault(),
@@ -165,7 +165,7 @@ public final class DiscoveredJson {
                         .flatMap(service -> route(service).stream())
                         .toList(),
                 Stream.concat(
-                                stages.discovery().notReached().stream()
+                                stages.discovery().view().notReached().stream()
                                         .map(one -> new Home(one.container(), one.label(), one.reason())),
                                 status.home().stream()
                                         .map(home -> new Home(home.router(), ShownRule.of(home.rule()), home.reason())))
@@ -190,7 +190,9 @@ public final class DiscoveredJson {
                                 one.node().value(),
                                 one.reason()))
                         .toList(),
-                stages.discovery().passed().stream().map(DiscoveredJson::passed).toList(),
+                stages.discovery().view().passed().stream()
+                        .map(DiscoveredJson::passed)
+                        .toList(),
                 status.on() ? ports(stages) : List.of());
     }
 
@@ -231,7 +233,7 @@ public final class DiscoveredJson {
 
     private static List<Application> applications(Stages stages) {
         NodeName self = stages.services().nameOf(stages.settings().node());
-        return stages.discovery().own().stream()
+        return stages.discovery().view().own().stream()
                 .flatMap(word ->
                         org.bolabaden.outrider.fleet.discovery.Application.of(word, self, stages.services()).stream())
                 .map(one -> new Application(one.name(), one.routers(), one.services()))
@@ -241,7 +243,7 @@ public final class DiscoveredJson {
     private static List<Written> written(Stages stages) {
         return WrittenService.of(
                         stages.registry().running().registry(),
-                        stages.discovery().told())
+                        stages.discovery().view().told())
                 .stream()
                 .map(one -> new Written(one.name(), names(one.nodes()), names(one.labelled())))
                 .toList();

@@ -89,7 +89,7 @@ public class PeersResource {
             visitor.requireMeans(stages.settings().node());
             return removal(visitor);
         }
-        if (stages.discovery().lacksOwnContainers()) {
+        if (stages.discovery().view().lacksOwnContainers()) {
             throw new ServiceUnavailableException(
                     "this sidecar has lost its state, and has not read its containers yet");
         }

@@ -137,7 +137,7 @@ public final class StatusJson {
                 stages.health().isolation(),
                 DrainsJson.withoutSessions(stages),
                 stages.records().status().map(DnsJson::summary),
-                stages.discovery().status().fault(),
+                stages.discovery().view().status().fault(),
                 backends.stream()
                         .filter(backend -> !backend.up() && !isAbsent(backend))
                         .toList(),

@@ -72,6 +72,7 @@ final class ConfigurationCauses {
                 .ifPresent(status -> found.add(status, stages.settings().dns()));
         if (stages.traefik().silence().isEmpty()) {
             stages.discovery()
+                    .view()
                     .status()
                     .fault()
                     .ifPresent(fault -> found.causes.add(OutputCauses.ofDiscovery(fault, now)));
@@ -83,7 +84,7 @@ final class ConfigurationCauses {
                     "the other nodes cannot reach this node's Outrider",
                     "Set api.listen in watcher.yaml, and restart Outrider.");
         }
-        found.add(stages.discovery().status());
+        found.add(stages.discovery().view().status());
         found.add(
                 "stuck",
                 stages.faults().keySet().stream().reduce((one, other) -> one + ", " + other),

@@ -183,10 +183,10 @@ final class NameFaults {
         if (!peer.answersDirectly()
                 || peer.heardOnlyBy().isPresent()
                 || !report.deadProxies().isEmpty()
-                || stages.discovery().detour(peer.node()).isPresent()) {
+                || stages.discovery().view().detour(peer.node()).isPresent()) {
             return Stream.empty();
         }
-        return stages.discovery().watched().stream()
+        return stages.discovery().view().watched().stream()
                 .filter(name -> name.backend().node().equals(peer.node())
                         && report.healthyRoutes().contains(name.route()))
                 .flatMap(name -> Stream.ofNullable(health.get(name.backend().id()))

@@ -32,16 +32,16 @@ final class OwnFaults {
 
     private static Stream<NameFault> found(Stages stages) {
         return Stream.of(
-                        stages.discovery().labelFaults().stream(),
+                        stages.discovery().view().labelFaults().stream(),
                         stages.containers().faults().stream(),
                         PublishedPortFaults.of(stages, stages.health()::snapshot)
-                                .atOtherAddress(stages.discovery().containers(), Instant.now()))
+                                .atOtherAddress(stages.discovery().view().containers(), Instant.now()))
                 .flatMap(Function.identity());
     }
 
     /** Traefik drops an unhealthy container by itself. One with a label of Outrider's own stays in use while its port is open. */
     private static Stream<NameFault> unhealthy(Stages stages) {
-        return stages.discovery().containers().stream()
+        return stages.discovery().view().containers().stream()
                 .filter(container ->
                         container.health() == Container.Health.UNHEALTHY && container.hasLabelBelow("outrider."))
                 .flatMap(container -> PublishedPortFaults.of(stages, Map::of).backends().stream()

@@ -35,7 +35,7 @@ record PublishedPortFaults(List<Backend> backends, Map<BackendId, BackendHealth>
     private static final Duration HEAD_START = Duration.ofSeconds(3);
 
     static PublishedPortFaults of(Stages stages, Supplier<Map<BackendId, BackendHealth>> health) {
-        List<Backend> backends = stages.discovery().labelledServices().stream()
+        List<Backend> backends = stages.discovery().view().labelledServices().stream()
                 .sorted()
                 .flatMap(name -> stages.services().service(new ServiceName(name)).stream())
                 .flatMap(service -> service.backends().stream())

@@ -147,7 +147,10 @@ public record Stages(
      */
     public Map<BackendId, SessionCount.Busy> busy() {
         Map<BackendId, SessionCount.Busy> all = new HashMap<>(busyInHaproxy());
-        discovery.drainedServing().forEach((backend, serving) -> all.put(backend, new SessionCount.Busy(0, serving)));
+        discovery
+                .view()
+                .drainedServing()
+                .forEach((backend, serving) -> all.put(backend, new SessionCount.Busy(0, serving)));
         // Only its owner knows whether another node's container still gets visitors, and says so in its report.
         drained().stream()
                 .filter(backend -> services()

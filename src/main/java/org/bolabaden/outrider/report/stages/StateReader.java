@@ -81,7 +81,7 @@ final class StateReader {
                 names.failedAtOwners(),
                 stages.frontDoor().routed(),
                 stages.edgeCertificates().described(),
-                stages.discovery().status().hops());
+                stages.discovery().view().status().hops());
         return new NodeState(
                 now,
                 plan,
@@ -169,6 +169,7 @@ final class StateReader {
      */
     private Optional<Facts.MissingLink> link(Peer peer) {
         return stages.discovery()
+                .view()
                 .detour(peer.node())
                 .filter(via -> stages.peers().fleet().of(via).filter(Peer::up).isPresent())
                 .map(via -> new Facts.MissingLink(via.value(), true))

@@ -96,7 +96,10 @@ public final class TraefikSessions {
                 } else if (backend.local()) {
                     drained.put(
                             backend.id(),
-                            labelled(service.route().get(), stages.discovery().own(), traefik));
+                            labelled(
+                                    service.route().get(),
+                                    stages.discovery().view().own(),
+                                    traefik));
                 }
             }
         }

@@ -1,0 +1,125 @@
+package org.bolabaden.outrider.fleet.routing;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import org.bolabaden.outrider.config.registry.BackendId;
+import org.bolabaden.outrider.config.registry.NodeName;
+import org.bolabaden.outrider.fleet.discovery.DiscoveredState;
+import org.bolabaden.outrider.fleet.discovery.DiscoveryStatus;
+import org.bolabaden.outrider.fleet.discovery.RequestTaker;
+import org.bolabaden.outrider.fleet.discovery.offers.LocalOnlyRouter;
+import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers;
+import org.bolabaden.outrider.fleet.discovery.passthrough.PassedName;
+import org.bolabaden.outrider.fleet.discovery.services.WatchedBackend;
+import org.bolabaden.outrider.fleet.docker.Container;
+import org.bolabaden.outrider.fleet.docker.NodeContainers.NotReached;
+import org.bolabaden.outrider.support.cause.NameFault;
+import org.bolabaden.outrider.support.observe.LastResult;
+
+/** Answers other stages' questions from the last routing decision. Thread-safe, and never blocks. */
+public final class RoutingView {
+
+    private final Supplier<Routing> routing;
+    private final FactSources sources;
+    private final LastResult<DiscoveryStatus> status = new LastResult<>();
+
+    RoutingView(Supplier<Routing> routing, FactSources sources) {
+        this.routing = routing;
+        this.sources = sources;
+    }
+
+    /** Returns the discovered backends for which the user wrote no check. */
+    public List<WatchedBackend> watched() {
+        return routing.get().state().map(DiscoveredState::watched).orElse(List.of());
+    }
+
+    /** Returns the least time between two checks of a healthy backend, or empty if its own interval holds. */
+    public Optional<Duration> pace(BackendId backend) {
+        return routing.get().state().flatMap(state -> state.pace(backend));
+    }
+
+    /** Returns for each drained container of this node whether Traefik still sends it visitors. */
+    public Map<BackendId, Boolean> drainedServing() {
+        return sources.drained.serving();
+    }
+
+    /** Returns this node's offers to its peers, or empty if discovery is off or Traefik was not read yet. */
+    public Optional<NodeOffers> own() {
+        return routing.get().report().offers();
+    }
+
+    /** Returns true while a node that has lost its state does not know its containers. Its peers would take them for stopped. */
+    public boolean lacksOwnContainers() {
+        return routing.get()
+                .discovered()
+                .map(DiscoveredRouting::facts)
+                .filter(facts -> facts.recovering() && Recovery.lacksContainers(facts))
+                .isPresent();
+    }
+
+    /** Returns the latest offers of every node, this one included. */
+    public Map<NodeName, NodeOffers> told() {
+        return routing.get().discovered().map(now -> now.saved().routes()).orElse(Map.of());
+    }
+
+    /** Returns the state of each name that any node passes through. */
+    public List<PassedName> passed() {
+        return routing.get().discovered().map(now -> now.passed().names()).orElse(List.of());
+    }
+
+    /** Returns the labels of Outrider's own that give no working service on this node, with the reasons. */
+    public List<NotReached> notReached() {
+        return routing.get().discovered().map(DiscoveredRouting::notReached).orElse(List.of());
+    }
+
+    /** Returns why names that this node asks for have no working router in its Traefik; none while that cannot be read. */
+    public List<NameFault> labelFaults() {
+        return sources.poller.fault().isPresent()
+                ? List.of()
+                : routing.get().discovered().map(DiscoveredRouting::labelFaults).orElse(List.of());
+    }
+
+    /** Returns the names of the services that containers have by Outrider's own labels. */
+    public Set<String> labelledServices() {
+        return routing.get()
+                .discovered()
+                .map(DiscoveredRouting::labelledServices)
+                .orElse(Set.of());
+    }
+
+    /** Returns the containers that run on this node; none if Docker is not read. */
+    public List<Container> containers() {
+        return routing.get().discovered().map(DiscoveredRouting::containers).orElse(List.of());
+    }
+
+    /** Returns the node that relays this node's requests for the given one, or empty if they go there directly. */
+    public Optional<NodeName> detour(NodeName node) {
+        return own().map(offers -> offers.links().detours().get(node));
+    }
+
+    /** Returns what gets a request such as {@code example.org/api} at this node, or empty if no router takes it. */
+    public Optional<RequestTaker> taker(String asked) {
+        Routing now = routing.get();
+        return now.discovered()
+                .map(details -> details.taker(asked))
+                .orElseGet(() -> DiscoveredState.ofFiles(now.running()).taker(List.of(), asked));
+    }
+
+    /** Returns what {@code outrider discovered} shows. */
+    public DiscoveryStatus status() {
+        return routing.get().discovered().map(this::status).orElse(DiscoveryStatus.OFF);
+    }
+
+    private DiscoveryStatus status(DiscoveredRouting now) {
+        List<LocalOnlyRouter> home = now.home();
+        Optional<String> fault = sources.poller.fault();
+        List<String> faults = sources.faults();
+        return status.of(
+                List.of(now.state(), home, fault, now.advice(), faults),
+                () -> now.state().status(home, fault, now.advice(), faults));
+    }
+}

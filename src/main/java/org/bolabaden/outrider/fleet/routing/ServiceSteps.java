@@ -1,0 +1,153 @@
+package org.bolabaden.outrider.fleet.routing;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.bolabaden.outrider.config.registry.Configuration;
+import org.bolabaden.outrider.config.registry.NodeName;
+import org.bolabaden.outrider.config.registry.Registry;
+import org.bolabaden.outrider.fleet.discovery.DiscoveredState;
+import org.bolabaden.outrider.fleet.discovery.OwnOffers;
+import org.bolabaden.outrider.fleet.discovery.PassedNames;
+import org.bolabaden.outrider.fleet.discovery.hops.HopChoices;
+import org.bolabaden.outrider.fleet.discovery.hops.NodeMoves;
+import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers;
+import org.bolabaden.outrider.fleet.discovery.passthrough.ClaimAges;
+import org.bolabaden.outrider.fleet.discovery.passthrough.Outages;
+import org.bolabaden.outrider.fleet.discovery.passthrough.OwnNames;
+import org.bolabaden.outrider.fleet.discovery.passthrough.PassedOffers;
+import org.bolabaden.outrider.fleet.discovery.passthrough.PassedRouting;
+import org.bolabaden.outrider.fleet.discovery.services.SharedRoutes;
+import org.bolabaden.outrider.fleet.discovery.services.SharedServices;
+import org.bolabaden.outrider.fleet.docker.KnownContainers;
+import org.bolabaden.outrider.fleet.gone.GoneDecision;
+import org.bolabaden.outrider.fleet.gone.GoneLedger;
+import org.bolabaden.outrider.fleet.gone.GoneNames;
+import org.bolabaden.outrider.fleet.holder.Holdings;
+import org.bolabaden.outrider.fleet.ownership.NodeStates;
+import org.bolabaden.outrider.health.drain.Drain;
+import org.bolabaden.outrider.health.drain.DrainTarget;
+
+/** The steps of {@link FleetRouting} that let the claims compete, and make services of the winners. Pure. */
+record ServiceSteps(FleetFacts facts, RoutingMemory memory, Configuration files, Members members, StepResults steps) {
+
+    private record Passed(List<PassedService> services) {}
+
+    HostOwners owners(HopChoices choices, FleetOffers offers, NodeStates nodes, GoneLedger ledger, Holdings holdings) {
+        long forgotten = steps.of(GoneRoutes.class, List.of(choices), () -> GoneRoutes.of(choices.offers()))
+                .forgotten(facts.now());
+        return steps.of(
+                HostOwners.class,
+                List.of(files, choices.offers(), offers.containers(), nodes, forgotten, ledger.missing(), holdings),
+                () -> HostOwners.of(
+                        files.registry(), choices.offers(), offers.containers(), nodes, ledger, holdings, facts.now()));
+    }
+
+    LabelledServices labelled(FleetOffers offers, HostOwners owners, Holdings holdings, GoneLedger ledger) {
+        KnownContainers known = KnownContainers.binding(
+                offers.containers(), memory.ports, facts.own().freePorts());
+        return steps.of(
+                LabelledServices.class,
+                List.of(files, known, owners, holdings, ledger.missing()),
+                () -> LabelledServices.of(
+                        files, members.self(), known, owners.ownership(), holdings, ledger.stopping()));
+    }
+
+    DiscoveredState state(
+            LabelledServices labelled,
+            NodeMoves moves,
+            HopChoices choices,
+            HostOwners owners,
+            OwnOffers own,
+            ServiceTurns turns) {
+        SharedServices.Input known = new SharedServices.Input(
+                moves.offers(), own.containers(), choices.known(), facts.own().authorities(), turns.nodes());
+        return steps.of(DiscoveredState.class, List.of(labelled.files(), choices, owners, known, turns), () -> {
+            Registry registry = labelled.files().registry();
+            SharedRoutes routes = SharedRoutes.of(owners.routes(), owners.ownership(), registry);
+            SharedServices shared = turns.addTo(
+                    SharedServices.of(files.settings(), registry, known, choices, routes), labelled.names());
+            return DiscoveredState.of(labelled.files(), known, choices, shared, memory.state, facts.now());
+        });
+    }
+
+    PassedRouting passed(
+            Optional<OwnNames> ownNames,
+            FleetOffers offers,
+            HostOwners owners,
+            LabelledServices labelled,
+            HopChoices choices,
+            Holdings holdings) {
+        Set<DrainTarget> drained =
+                facts.drains().all().stream().map(Drain::target).collect(Collectors.toSet());
+        Outages outages = new Outages(
+                drained,
+                facts.links().dead().keySet(),
+                facts.passing().portTests().silent(),
+                owners.waiting(),
+                holdings);
+        Optional<PassedOffers> dated =
+                Optional.ofNullable(offers.routes().get(members.self())).map(NodeOffers::passed);
+        Configuration all = labelled.files();
+        Set<String> former = facts.peers().formerNodes();
+        return steps.of(
+                PassedRouting.class, List.of(ownNames, dated, all, choices, facts.passing(), outages, former), () -> {
+                    ClaimAges ages = ClaimAges.restored(dated.orElse(PassedOffers.NONE));
+                    // A host that a container has won by outrider.http is not passed through, like one of
+                    // services.yaml.
+                    boolean taken = ages.claims().stream()
+                            .anyMatch(claim -> labelled.hasService(claim.name().host()));
+                    Optional<OwnNames> names = taken
+                            ? facts.own()
+                                    .traefik()
+                                    .map(reading -> PassedNames.own(
+                                            reading, all, facts.links().hops().resolved()))
+                            : ownNames;
+                    return PassedRouting.decide(
+                            names,
+                            ages,
+                            PassedNames.fleet(all.registry(), choices, outages).closedTo(former),
+                            facts.passing(),
+                            facts.now());
+                });
+    }
+
+    List<PassedService> passedServices(PassedRouting passed, DiscoveredState state) {
+        Supplier<Passed> named = () ->
+                new Passed(PassedService.all(passed.copies(), state.running().registry(), members.self()));
+        return steps.of(Passed.class, List.of(passed, state), named).services();
+    }
+
+    GoneDecision gone(
+            DiscoveredState state,
+            HostOwners owners,
+            LabelledServices labelled,
+            List<PassedService> passed,
+            GoneLedger ledger,
+            Holdings holdings) {
+        Set<NodeName> unanswered = facts.peers().unanswered();
+        GoneNames before = memory.gone.names().orElse(GoneNames.NONE);
+        List<Object> inputs = List.of(
+                state,
+                owners,
+                labelled,
+                passed,
+                ledger,
+                holdings,
+                facts.drains(),
+                unanswered,
+                before,
+                memory.gone.expired(facts.now()));
+        return steps.of(
+                GoneDecision.class,
+                inputs,
+                () -> GoneDecision.of(
+                        new FleetCopies(state, owners, labelled, passed, holdings)
+                                .input(files.registry(), facts.drains(), unanswered),
+                        ledger,
+                        before,
+                        facts.now()));
+    }
+}
