@@ -3,8 +3,11 @@ package org.bolabaden.outrider.fleet.routing;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
+import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.fleet.discovery.services.SharedServices;
 import org.bolabaden.outrider.support.cause.Cause;
+import org.bolabaden.outrider.support.cause.NameFault;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
 
@@ -30,6 +33,16 @@ public final class SimulatedDecisions {
     /** Returns the causes that the decision adds to the verdict. */
     public static List<Cause> findings(Routing decided, Instant now) {
         return decided.discovered().orElseThrow().causes(now);
+    }
+
+    /** Returns what the node holds against the labels of its own containers. */
+    public static List<NameFault> labelFaults(Routing decided) {
+        return decided.discovered().orElseThrow().labelFaults();
+    }
+
+    /** Returns what a node has before its first decision. */
+    public static Routing undecided(Configuration files, RoutingMemory memory) {
+        return new Routing(files, PlannedRouting.NONE, OwnReport.NONE, Optional.empty(), memory);
     }
 
     /** Returns the events for what has changed between two decisions. */

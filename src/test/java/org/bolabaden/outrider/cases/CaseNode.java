@@ -1,0 +1,191 @@
+package org.bolabaden.outrider.cases;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
+import org.bolabaden.outrider.apply.render.model.TemplateModel;
+import org.bolabaden.outrider.apply.render.model.TemplateModelBuilder;
+import org.bolabaden.outrider.apply.traefik.SimulatedTraefikBeside;
+import org.bolabaden.outrider.config.registry.Backend;
+import org.bolabaden.outrider.config.registry.BackendId;
+import org.bolabaden.outrider.config.registry.Configuration;
+import org.bolabaden.outrider.config.registry.NodeMark;
+import org.bolabaden.outrider.config.registry.NodeName;
+import org.bolabaden.outrider.config.registry.NodeSettings;
+import org.bolabaden.outrider.config.registry.Service;
+import org.bolabaden.outrider.config.registry.TraefikVersion;
+import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
+import org.bolabaden.outrider.fleet.discovery.TraefikReading;
+import org.bolabaden.outrider.fleet.discovery.passthrough.PassFacts;
+import org.bolabaden.outrider.fleet.docker.SimulatedDocker;
+import org.bolabaden.outrider.fleet.holder.CopyState;
+import org.bolabaden.outrider.fleet.routing.FleetFacts;
+import org.bolabaden.outrider.fleet.routing.FleetRouting;
+import org.bolabaden.outrider.fleet.routing.Routing;
+import org.bolabaden.outrider.fleet.routing.RoutingMemory;
+import org.bolabaden.outrider.fleet.routing.SavedRouting;
+import org.bolabaden.outrider.fleet.routing.SimulatedDecisions;
+import org.bolabaden.outrider.fleet.traefik.PassedRouters;
+import org.bolabaden.outrider.fleet.traefik.RouterFile;
+import org.bolabaden.outrider.fleet.traefik.TraefikPoller;
+import org.bolabaden.outrider.fleet.traefik.TraefikSnapshot;
+import org.bolabaden.outrider.fleet.traefik.model.ApiAdapter;
+import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
+import org.bolabaden.outrider.health.probe.ProbeResult;
+import org.bolabaden.outrider.health.verdicts.BackendHealth;
+import org.bolabaden.outrider.health.verdicts.Thresholds;
+import org.bolabaden.outrider.health.verdicts.Verdict;
+import org.bolabaden.outrider.plan.CheckedCopies;
+import org.bolabaden.outrider.plan.Plan;
+import org.bolabaden.outrider.plan.PlanInput;
+import org.bolabaden.outrider.plan.Planner;
+
+/** One node of a case. In each turn it decides the routing, checks the backends and plans. */
+final class CaseNode {
+    private static final Optional<TraefikVersion> VERSION = Optional.of(new TraefikVersion(3, 6, 0));
+    private static final Thresholds THRESHOLDS = new Thresholds(2, 2);
+    private static final ProbeResult.Timings ONE_MILLISECOND = new ProbeResult.Timings(0, 0, 0, 0, 1_000_000);
+    private static final Set<Integer> FREE_PORTS = Set.of(5432, 6379);
+
+    final NodeName name;
+    private final Configuration files;
+    private final List<JsonNode> entryPoints;
+    private final CaseFacts facts;
+    private final SimulatedTraefikBeside routers = new SimulatedTraefikBeside();
+    private Map<BackendId, BackendHealth> health = Map.of();
+    private Routing routing;
+    private Plan plan;
+    private long readings;
+
+    CaseNode(NodeName name, CaseFolder folder, CaseFacts facts, Instant now)
+            throws IOException, ConfigurationException {
+        this.name = name;
+        this.files = folder.configuration(name, now);
+        this.entryPoints = folder.list("entry-points.yaml");
+        this.facts = facts;
+        RoutingMemory blank = RoutingMemory.of(
+                SavedRouting.NONE,
+                files,
+                new NodeMark("%032x".formatted(name.value().hashCode())),
+                now);
+        this.routing = SimulatedDecisions.undecided(files, blank);
+    }
+
+    void turn(List<CaseNode> others, Instant now) throws IOException {
+        CasePeers peers = new CasePeers(others, facts.dead);
+        Map<CopyState.Of, CopyState> checked = CheckedCopies.of(
+                routing, id -> Optional.ofNullable(health.get(id)).map(BackendHealth::verdict), facts.drains, now);
+        routing = FleetRouting.decide(
+                new FleetFacts(
+                        files,
+                        own(now),
+                        peers.reports(),
+                        peers.links(),
+                        passing(peers),
+                        facts.drains,
+                        now,
+                        false,
+                        checked),
+                routing.memory());
+        health = check(now);
+        Map<BackendId, Verdict> verdicts = new HashMap<>();
+        health.forEach((id, known) -> verdicts.put(id, known.verdict()));
+        PlanInput input = PlanInput.judged(
+                routing.running().registry(),
+                files.settings().healthChecks().pool(),
+                verdicts,
+                facts.primaries,
+                facts.drains,
+                now);
+        Plan pools = Planner.plan(0, input).plan();
+        plan = new Plan(0, pools.services(), pools.forwarding(), routing.planned());
+    }
+
+    private FleetFacts.OwnNode own(Instant now) throws IOException {
+        ArrayNode listed = JsonNodeFactory.instance.arrayNode();
+        facts.containersOn(name).forEach(container -> listed.add(container.inDocker()));
+        return new FleetFacts.OwnNode(
+                Optional.of(TraefikReading.of(
+                        ++readings, traefik(), VERSION, TraefikPoller.edge(files), files.settings(), () -> false)),
+                Optional.of(SimulatedDocker.listed(listed, routing.report().containers(), now)),
+                FREE_PORTS,
+                "",
+                true,
+                OptionalInt.empty());
+    }
+
+    /** The leases of the last decision are on the disk by now, and Traefik has loaded its routers. */
+    private PassFacts passing(CasePeers peers) {
+        return new PassFacts(
+                routing.discovered().map(last -> last.passed().toStore()).orElse(PassFacts.NONE.stored()),
+                passedRouters().stream().mapToLong(PassedRouters::mark).findFirst(),
+                false,
+                peers.portTests(),
+                Set.of(),
+                List.of());
+    }
+
+    private Map<BackendId, BackendHealth> check(Instant now) {
+        Map<BackendId, BackendHealth> next = new HashMap<>();
+        for (Service service : routing.running().registry().services().values()) {
+            boolean fromLabels = files.registry().service(service.name()).isEmpty();
+            for (Backend backend : service.backends()) {
+                ProbeResult result = new ProbeResult(
+                        now, ONE_MILLISECOND, facts.check(service, backend, fromLabels), Optional.empty(), 0);
+                next.put(
+                        backend.id(),
+                        health.getOrDefault(backend.id(), BackendHealth.unverified(now))
+                                .after(result, now, THRESHOLDS));
+            }
+        }
+        return next;
+    }
+
+    /** Returns what this node's Traefik has apart from Outrider's files. */
+    TraefikConfig traefik() {
+        List<CaseContainer> own = facts.containersOn(name);
+        return ApiAdapter.read(
+                entryPoints,
+                CaseContainer.inTraefik(own, "http"),
+                CaseContainer.inTraefik(own, "tcp"),
+                Optional.of(false));
+    }
+
+    TemplateModel model(NodeSettings.Template template) {
+        NodeSettings settings = routing.running().settings();
+        routers.take(new TraefikSnapshot(TraefikConfig.EMPTY, Optional.of(traefik()), VERSION), settings);
+        return TemplateModelBuilder.of(settings, "of-the-case", plan, routers).apply(template);
+    }
+
+    Optional<PassedRouters> passedRouters() {
+        return routing.planned()
+                .files()
+                .routers()
+                .getOrDefault(RouterFile.PASSED, Optional.empty())
+                .map(PassedRouters.class::cast);
+    }
+
+    String address() {
+        return files.registry().nodes().get(name).address().orElseThrow();
+    }
+
+    Routing routing() {
+        return routing;
+    }
+
+    Plan plan() {
+        return plan;
+    }
+
+    Map<BackendId, BackendHealth> health() {
+        return health;
+    }
+}

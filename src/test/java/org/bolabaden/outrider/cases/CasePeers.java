@@ -1,0 +1,76 @@
+package org.bolabaden.outrider.cases;
+
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.EdgeScheme;
+import org.bolabaden.outrider.config.registry.NodeName;
+import org.bolabaden.outrider.fleet.discovery.links.HopTestResult;
+import org.bolabaden.outrider.fleet.discovery.links.KnownHops;
+import org.bolabaden.outrider.fleet.discovery.links.Links;
+import org.bolabaden.outrider.fleet.discovery.links.NodeEntryPoint;
+import org.bolabaden.outrider.fleet.discovery.links.PassedPortTests;
+import org.bolabaden.outrider.fleet.holder.HeardHolders;
+import org.bolabaden.outrider.fleet.routing.FleetFacts;
+import org.bolabaden.outrider.fleet.routing.OwnReport;
+import org.bolabaden.outrider.fleet.routing.PeerFacts;
+import org.bolabaden.outrider.support.names.Endpoint;
+
+/** What a node of a case knows of the others. Every link works, and a dead node's last report stays. */
+record CasePeers(List<CaseNode> all, Map<NodeName, Instant> dead) {
+    private static final int HTTPS = 443;
+
+    CasePeers {
+        dead = Map.copyOf(dead);
+    }
+
+    PeerFacts reports() {
+        Set<NodeName> answering = all.stream()
+                .map(peer -> peer.name)
+                .filter(name -> !dead.containsKey(name))
+                .collect(Collectors.toSet());
+        return new PeerFacts(
+                        part(OwnReport::offers),
+                        part(OwnReport::containers),
+                        part(OwnReport::ages),
+                        part(OwnReport::gone),
+                        dead.keySet())
+                .with(new HeardHolders(part(report -> Optional.of(report.holders())), answering, Set.of()));
+    }
+
+    private <T> Map<NodeName, T> part(Function<OwnReport, T> of) {
+        Map<NodeName, T> parts = new TreeMap<>();
+        all.forEach(peer -> parts.put(peer.name, of.apply(peer.routing().report())));
+        return parts;
+    }
+
+    FleetFacts.LinkFacts links() {
+        Map<NodeEntryPoint, HopTestResult> tests = new HashMap<>();
+        all.forEach(peer -> tests.put(
+                new NodeEntryPoint(peer.name, EdgeScheme.HTTPS), new HopTestResult(edge(peer), true, true, true)));
+        return new FleetFacts.LinkFacts(
+                new KnownHops("the-key-of-this-node", Map.of(), tests, "", tests.keySet(), Map.of()),
+                Links.WHOLE,
+                dead);
+    }
+
+    PassedPortTests.Results portTests() {
+        return new PassedPortTests.Results(
+                ports(all.stream()), ports(all.stream().filter(peer -> dead.containsKey(peer.name))));
+    }
+
+    private static Set<PassedPortTests.Port> ports(Stream<CaseNode> peers) {
+        return peers.map(peer -> new PassedPortTests.Port(edge(peer), HTTPS)).collect(Collectors.toSet());
+    }
+
+    private static Endpoint edge(CaseNode peer) {
+        return new Endpoint(peer.address(), HTTPS);
+    }
+}

@@ -1,0 +1,7 @@
+node: node1
+discovery: {docker: /run/docker.sock}
+haproxy: {socket: /run/haproxy/admin.sock, tcp_bind: 127.0.0.1}
+traefik: {http_entrypoint: web, https_entrypoint: websecure}
+templates:
+  - {input: "builtin:haproxy-tcp", output: /etc/haproxy/conf.d/haproxy.cfg}
+  - {input: "builtin:traefik-http", output: /etc/traefik/dynamic/traefik.yaml}
