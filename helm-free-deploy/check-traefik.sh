@@ -19,7 +19,7 @@ ENV_FILE=${BOLABADEN_ETC:-/etc/bolabaden}/node.env
 case " $* " in *' -h '* | *' --help '*) usage "${BASH_SOURCE[0]}" && exit ;; esac
 [ -r "$ENV_FILE" ] || die "this host is no node yet: sudo $HERE/bootstrap.sh makes it one"
 settle "$ENV_FILE" no
-is_beside || die "this node has the bundle's Traefik, which bootstrap.sh keeps complete"
+is_beside || die "this node has the installer's Traefik, which bootstrap.sh keeps complete"
 docker version &>/dev/null || die "Docker does not answer, or you may not use it: sudo outrider check-traefik"
 look_at_traefik "$@" || exit 2
 report_traefik

@@ -163,5 +163,5 @@ if [ $DRY = yes ]; then exit; fi
 "$HERE/bootstrap.sh" --no-input
 say "${SETTINGS[NODE]} is restored; start your own containers again"
 if [ "$ADDRESS" != "$FORMER" ] && ! registry_travels && [ "$(node_count)" -gt 1 ]; then
-    say "write $ADDRESS in place of $FORMER into your registry, and run on each other node: sudo $BUNDLE/bootstrap.sh --nodes '${SETTINGS[NODES]}'"
+    say "write $ADDRESS in place of $FORMER into your services.yaml, and run on each other node: sudo $BUNDLE/bootstrap.sh --nodes '${SETTINGS[NODES]}'"
 fi

@@ -35,10 +35,10 @@ prefer_own_traefik() { # NODE.ENV
 check_kind_of_node() {
     local was_beside=no
     if [ -e "$ROOT$(beside_home)/traefik.env" ]; then was_beside=yes; fi
-    if is_beside && has_profile edge; then die "PROFILES has edge and beside: choose the bundle's Traefik or your own"; fi
+    if is_beside && has_profile edge; then die "PROFILES has edge and beside: choose the installer's Traefik or your own"; fi
     if is_beside && ! discovers; then die "DISCOVERY is no, and the profile beside needs it: set DISCOVERY=yes"; fi
     if ! is_new_node && { { is_beside && [ $was_beside = no ]; } || { ! is_beside && [ $was_beside = yes ]; }; }; then
-        die "$(etc_so_far)/watcher.yaml was not written for the profiles '${SETTINGS[PROFILES]}'. To change between the bundle's Traefik" \
+        die "$(etc_so_far)/watcher.yaml was not written for the profiles '${SETTINGS[PROFILES]}'. To change between the installer's Traefik" \
             "and your own, first run: sudo outrider uninstall"
     fi
 }
@@ -54,7 +54,7 @@ check_own_traefik() {
     if ! is_new_node || [ -n "${SETTINGS[TRAEFIK_CONTAINER]}" ]; then return; fi
     found=$(other_traefiks)
     if [ -z "$found" ]; then
-        fail "no container of Traefik runs on this host" "start it, or name it with --container NAME; --profiles edge takes the bundle's Traefik"
+        fail "no container of Traefik runs on this host" "start it, or name it with --container NAME; --profiles edge takes the installer's Traefik"
     elif ! grep -qvE 'traefik:v?[12]([.@-]|$)' <<<"$found"; then
         fail "${found%% *} runs ${found##* }, and Outrider needs Traefik 3" "upgrade Traefik first"
     else

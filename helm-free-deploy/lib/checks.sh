@@ -175,6 +175,6 @@ check_project_name() {
     if ! has_bundled_containers; then return; fi
     names=$(labelled com.docker.compose.project=bolabaden | of_bundle no | awk '$2 !~ /^outrider(-haproxy|-docker-filter)?$/ { print $6 }')
     if [ -n "$names" ]; then
-        fail "a Compose project of yours is called bolabaden, as the bundle's is, and has $(words "$names")" "give that project another name"
+        fail "a Compose project of yours is called bolabaden, as the installer's is, and has $(words "$names")" "give that project another name"
     fi
 }

@@ -54,13 +54,13 @@ check_features() {
         die "REGISTRY is peers, but $etc/distribution.yaml has another method. Delete that file, or write REGISTRY=own into node.env"
     fi
     if registry_travels && watcher_has '^source:' && ! watcher_has '^source: registry/'; then
-        die "REGISTRY is peers, but $etc/watcher.yaml has a source of its own. Move the registry to $etc/services.yaml, and delete that line"
+        die "REGISTRY is peers, but $etc/watcher.yaml has a source of its own. Move that file to $etc/services.yaml, and delete that line"
     fi
     if registry_travels && ! is_new_node && ! watcher_has '^peers:'; then
         die "REGISTRY is peers, which needs the peers' token. First add this to $etc/watcher.yaml on every node: $PEERS_LINE"
     fi
     if ! registry_travels && watcher_has '^source: registry/'; then
-        die "REGISTRY is own, but the registry is in $etc/registry. Move its files to $etc, and delete the line source: from watcher.yaml"
+        die "REGISTRY is own, but services.yaml is in $etc/registry. Move the files there to $etc, and delete the line source: from watcher.yaml"
     fi
     if keeps_record && ! has_dns_token; then
         die "DNS is cloudflare, but there is no token: sudo CF_DNS_API_TOKEN=your-token $HERE/bootstrap.sh"

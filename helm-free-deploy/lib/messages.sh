@@ -16,13 +16,13 @@ die() {
 # Reports and counts a failed check. WHAT is the problem; REMEDY is the command that fixes it, ready to be copied.
 fail() { # WHAT REMEDY
     echo "$PROGRAM: FAILED: $1" >&2
-    echo "    to mend it: $2" >&2
+    echo "    to fix it: $2" >&2
     FAILED=$((FAILED + 1))
 }
 
 end_if_failed() {
     if [ "$FAILED" -eq 0 ]; then return; fi
-    say "nothing was changed: mend what FAILED, and run this again"
+    say "nothing was changed: fix what FAILED, and run this again"
     exit 1
 }
 

@@ -50,7 +50,7 @@ copy_registry() {
     foreign=$(keys_of "$(<"$etc/services.yaml")" | sed -n '/^include:/,/^[a-z]/{/^include:/p;/^ *-/p}' | sed 's/^include://' |
         tr -s "][,\"' \r" '\n' | grep -vE '^(-|services\.d/.*|)$' || true)
     if [ -n "$foreign" ]; then
-        die "REGISTRY is peers, but services.yaml includes $(words "$foreign"). Copy all files of the registry into $etc/registry," \
+        die "REGISTRY is peers, but services.yaml includes $(words "$foreign"). Copy it and all that it includes into $etc/registry," \
             "give them to the user 65532, and run this again"
     fi
     changed "$etc/registry/services.yaml"

@@ -109,7 +109,7 @@ groups:
         for: 1m
         labels: {severity: warning}
         annotations:
-          summary: '{{ $labels.backend }} of {{ $labels.service }} comes and goes.'
+          summary: '{{ $labels.backend }} of {{ $labels.service }} is flapping.'
           description: >-
             {{ $labels.backend }} (node {{ $labels.node }}) of {{ $labels.service }} changes between up and down; while it is
             held it serves only when nobody else can.
@@ -184,7 +184,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: 'The certificate for {{ $labels.name }} at {{ $labels.instance }} ends in {{ $value | humanizeDuration }}.'
-          description: The edge of {{ $labels.instance }} shows a certificate that should have been renewed by now.
+          description: The proxy of {{ $labels.instance }} shows a certificate that should have been renewed by now.
           runbook: docs/monitoring.md#outrideredgecertificateexpiressoon
 
       - alert: OutriderEdgeCertificateAboutToExpire
@@ -193,7 +193,7 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: 'The certificate for {{ $labels.name }} at {{ $labels.instance }} ends in {{ $value | humanizeDuration }}.'
-          description: The edge of {{ $labels.instance }} shows a certificate that visitors are about to refuse, or refuse already.
+          description: The proxy of {{ $labels.instance }} shows a certificate that visitors are about to refuse, or refuse already.
           runbook: docs/monitoring.md#outrideredgecertificateabouttoexpire
 
   - name: outrider.node
@@ -232,8 +232,8 @@ groups:
         for: 5m
         labels: {severity: warning}
         annotations:
-          summary: '{{ $labels.instance }} and {{ $labels.peer }} serve different registries.'
-          description: For five minutes {{ $labels.peer }} has been serving another version of the registry than {{ $labels.instance }}.
+          summary: '{{ $labels.instance }} and {{ $labels.peer }} serve different versions of services.yaml.'
+          description: For five minutes {{ $labels.peer }} has been serving another version of services.yaml than {{ $labels.instance }}.
           runbook: docs/monitoring.md#outriderregistryskew
 
       # Only where peers.via names a store.
@@ -271,10 +271,10 @@ groups:
         for: 1m
         labels: {severity: warning}
         annotations:
-          summary: '{{ $labels.instance }} rejects the registry ({{ $labels.result }}).'
+          summary: '{{ $labels.instance }} rejects services.yaml ({{ $labels.result }}).'
           description: >-
             services.yaml or watcher.yaml of {{ $labels.instance }} has mistakes, or lacks more than half of what runs; the
-            registry before goes on serving.
+            last good version goes on serving.
           runbook: docs/monitoring.md#outriderregistryrejected
 
       - alert: OutriderRegistryServingLastGood
@@ -282,8 +282,8 @@ groups:
         for: 15m
         labels: {severity: warning}
         annotations:
-          summary: '{{ $labels.instance }} has served an earlier registry for a quarter of an hour.'
-          description: The files of {{ $labels.instance }} are broken, held or rolled back, and nobody has corrected them.
+          summary: '{{ $labels.instance }} has served an earlier services.yaml for a quarter of an hour.'
+          description: The files of {{ $labels.instance }} are broken, unconfirmed or rolled back, and nobody has corrected them.
           runbook: docs/monitoring.md#outriderregistryservinglastgood
 
       - alert: OutriderRegistryNotFetched
@@ -291,7 +291,7 @@ groups:
         for: 5m
         labels: {severity: warning}
         annotations:
-          summary: '{{ $labels.instance }} has not been able to look at the registry''s repository for {{ $value | humanizeDuration }}.'
+          summary: '{{ $labels.instance }} has not been able to fetch the repository of services.yaml for {{ $value | humanizeDuration }}.'
           description: What runs goes on, but no commit reaches {{ $labels.instance }}. The reason is in the event registry_fetch_failed.
           runbook: docs/monitoring.md#outriderregistrynotfetched
 

@@ -92,7 +92,7 @@ say_how_to_add() { # IMAGES HOW IT STARTS
     step "copy these scripts to $BUNDLE_HOME there"
     if [ -n "$1" ]; then step "bring the images $(words "$1")"; fi
     if ! has_same_processor; then step "its processor is ${HOST[processor]}: there, $(how_to_get_image)"; fi
-    step "write it into the registry, and bring it the registry and the fleet's secrets"
+    step "write it into services.yaml, and bring it that file and the fleet's secrets"
     if [ -n "${GIVEN[LOKI_URL]:-}" ]; then step "have Loki, which has no login, take its logs at $(loki_host):3100"; fi
     step "$2"
     step "$(if is_beside; then echo "make it known"; else echo "have Traefik trust it"; fi) on $(words "$(members_but "${NEW[NODE]}" | sed 's/=.*//')")"
@@ -103,8 +103,8 @@ prepare_host() { # TARGET IMAGES [OPTION OF node enter]
     if [[ ${NEW[PROFILES]} == *redis* ]]; then options+=(--redis); fi
     share_target "${NEW[NODE]}" "$1"
     bring_version "$1" "$2"
-    must "the registry cannot be changed" outrider node enter "${NEW[NODE]}" "${NEW[NODE_ADDRESS]}" "${options[@]}"
-    must "the secrets and the registry cannot be copied" bring_settings "$1"
+    must "services.yaml cannot be changed" outrider node enter "${NEW[NODE]}" "${NEW[NODE_ADDRESS]}" "${options[@]}"
+    must "the secrets and services.yaml cannot be copied" bring_settings "$1"
 }
 
 # A node that serves another version is drained for its upgrade. One that is new, or half set up, has nothing to drain.
@@ -115,7 +115,7 @@ start_new_node() { # TARGET
 
 start_failed() {
     tail -n 20 "$WORK/start" | said_by "${NEW[NODE]}" >&2
-    fail "${NEW[NODE]} does not start, see above" "mend that, and run this again"
+    fail "${NEW[NODE]} does not start, see above" "fix that, and run this again"
 }
 
 await_peer() { # NAME

@@ -125,7 +125,7 @@ say_how_to_move() { # FORMER NEW
     say "$(if [ "$DRY" = yes ]; then echo would; else echo will; fi) move ${SETTINGS[NODE]} from $1 to $2:"
     step "have the nodes trust both addresses, and send to them from $2"
     if has_profile redis; then step "move Redis' primary if it is here, and restart Redis at $2"; fi
-    step "write $2 into watcher.yaml, node.env and the registry, and restart Outrider"
+    step "write $2 into watcher.yaml, node.env and services.yaml, and restart Outrider"
     step "end the nodes' trust in $1"
 }
 
@@ -154,7 +154,7 @@ address_node() { # ADDRESS
         must "this host cannot send from $new" send_from "$new"
         if has_profile redis; then must "Redis cannot be moved" move_redis "$former" "$new" "${others[@]:0:1}"; fi
         must "Outrider cannot be moved" move_outrider "$former" "$new"
-        must "the registry cannot be changed" announce_address "$new" "${others[@]:0:1}"
+        must "services.yaml cannot be changed" announce_address "$new" "${others[@]:0:1}"
     fi
     begin_syncs "--await=+$self" "${others[@]}" "$self"
     await_syncs "has ${SETTINGS[NODE]} at $new"

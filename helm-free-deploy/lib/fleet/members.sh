@@ -16,11 +16,11 @@ lock_fleet() {
 MEMBERS=''
 check_fleet() {
     if ! registry_travels || has_other_distribution; then
-        die "this needs a registry that travels between the nodes: see \"A host by hand\" in docs/install.md, and docs/upgrading.md"
+        die "this needs a services.yaml that the nodes share: see \"A host by hand\" in docs/install.md, and docs/upgrading.md"
     fi
     command -v ssh >/dev/null || die "no program ssh: sudo apt install openssh-client"
     outrider status --live &>/dev/null || die "Outrider does not run on this host: sudo $BUNDLE/bootstrap.sh starts it"
-    MEMBERS=$(registry_members) || die "the registry has a mistake, see above; correct it first"
+    MEMBERS=$(registry_members) || die "services.yaml has a mistake, see above; correct it first"
     [[ $MEMBERS =~ $(pattern_of NODES) ]] || die "each node in $(registry_file) needs an IP address, and there are: $MEMBERS"
     is_member "${SETTINGS[NODE]}" || die "$(registry_file) does not name this node, expected ${SETTINGS[NODE]} at ${SETTINGS[NODE_ADDRESS]} under nodes"
 }
@@ -99,9 +99,9 @@ sync_here() { # AWAITED SENTINELS ALSO TRUSTED ADDRESS
     local until=$((SECONDS + 30))
     [[ -z $3 || $3 =~ $(pattern_of NODE_ADDRESS) ]] || die "--trust is '$3', expected an IP address"
     while true; do
-        MEMBERS=$(registry_members) || die "the registry has a mistake, see above; correct it first"
+        MEMBERS=$(registry_members) || die "services.yaml has a mistake, see above; correct it first"
         if has_arrived "$1"; then break; fi
-        [ $SECONDS -lt $until ] || die "the changed registry does not arrive at ${SETTINGS[NODE]}: sudo outrider status says why"
+        [ $SECONDS -lt $until ] || die "the changed services.yaml does not arrive at ${SETTINGS[NODE]}: sudo outrider status says why"
         sleep 0.5
     done
     check_own_entry

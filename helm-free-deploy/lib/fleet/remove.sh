@@ -46,7 +46,7 @@ erase_node() { # NAME
     local exit=0
     outrider node erase "$1" || exit=$?
     if [ $exit -eq 1 ]; then outrider render --allow-shrink >/dev/null && exit=0; fi
-    [ $exit -eq 0 ] || step_failed "the registry cannot be changed"
+    [ $exit -eq 0 ] || step_failed "services.yaml cannot be changed"
 }
 
 say_how_to_remove() { # NAME ALIVE REACHED
@@ -54,7 +54,7 @@ say_how_to_remove() { # NAME ALIVE REACHED
     if is_member "$1"; then
         step "drain it$(if has_profile redis; then echo ", and move Redis' primary if it has that"; fi)"
         if watcher_has '^dns:'; then step "withdraw its DNS record"; fi
-        step "take it and its backends out of the registry"
+        step "take it and its backends out of services.yaml"
     fi
     step "$(if is_beside; then echo "have it forgotten"; else echo "end Traefik's trust in it"; fi) on $(words "$(members_but "$1" | sed 's/=.*//')")"
     if [ "$3" = yes ]; then step "uninstall Outrider there; its other containers go on running"; fi

@@ -42,7 +42,7 @@ upgrade_member() { # NAME=ADDRESS
     images=$(images_to_bring "$target" "${HOST[PROFILES]:-edge}")
     bring_version "$target" "$images"
     upgrade_there "$target" 2>&1 | said_by "$name" ||
-        step_failed "$name is not upgraded, and no further node is" "mend that, and run this again"
+        step_failed "$name is not upgraded, and no further node is" "fix that, and run this again"
     remove_incoming "$target"
     await_recovery "$name" $well "$target"
 }
@@ -76,7 +76,7 @@ check_identity() { # NAME=ADDRESS
 upgrade_fleet() { # OPTION OF upgrade.sh...
     local member well=no
     MEMBERS=${SETTINGS[NODES],,} NODE=${NODE,,}
-    if registry_travels; then MEMBERS=$(registry_members) || die "nothing was changed: the registry has a mistake, see above"; fi
+    if registry_travels; then MEMBERS=$(registry_members) || die "nothing was changed: services.yaml has a mistake, see above"; fi
     survey_fleet
     if is_well; then well=yes; fi
     bash "$HERE/upgrade.sh" "$@" 8>&- 9<&-

@@ -15,14 +15,14 @@ export function render({ certificates, edge }) {
   section.hidden = certificates.length + own.length === 0;
   section.querySelector("ol").replaceChildren(
     ...certificates.map((set) => item(set.names, set.certificate, [
-      set.certificate && `${set.certificate.origin} by ${set.certificate.by}, held by ${set.held_by.join(", ")}`,
+      set.certificate && `${set.certificate.origin} by ${set.certificate.by}, stored on ${set.held_by.join(", ")}`,
       set.missing_at.length > 0 && bad(`missing at ${set.missing_at.join(", ")}`),
       local(set.state),
-      set.due && ["next order at ", time(set.due)],
-      set.failure && bad(`the order of ${set.failure.node} failed: ${set.failure.reason}`),
+      set.due && ["next request at ", time(set.due)],
+      set.failure && bad(`the request of ${set.failure.node} failed: ${set.failure.reason}`),
       set.failure?.remedy,
     ])),
-    ...own.map((one) => item(one.names, one, ["shown by this node's edge"])));
+    ...own.map((one) => item(one.names, one, ["shown by this node's proxy"])));
 }
 
 const bad = (...words) => el("span", { "data-kind": "bad" }, "! ", words);

@@ -104,7 +104,7 @@ function targets(service, backend) {
 const cellOf = (row, backend) => row.backends.find((one) => one.backend === backend.backend) ?? backend;
 
 function ofBackend(row, backend) {
-  if (!backend) return [el("p", {}, "This backend is no longer in the registry.")];
+  if (!backend) return [el("p", {}, "This backend is no longer in services.yaml.")];
   const cell = cellOf(row, backend);
   const now = condition(cell);
   return [

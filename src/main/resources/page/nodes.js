@@ -39,7 +39,7 @@ function state({ page, drains }, node) {
 /** Builds the content of a node's sheet. */
 export function sheet(known, node) {
   const { page, peers } = known;
-  if (!page.nodes.includes(node)) return [el("p", {}, "This node is not in the registry.")];
+  if (!page.nodes.includes(node)) return [el("p", {}, "This node is not in services.yaml.")];
   const { sign, kind } = CONDITIONS[page.node_conditions[node]];
   const cells = page.services.flatMap((service) => service.backends).filter((cell) => cell.node === node);
   const causes = page.overview.causes.filter((cause) => cause.about.node === node && cause.kind !== "drain");
@@ -57,7 +57,7 @@ function peerView(peer) {
   if (!peer) return "";
   const words = [STATES[peer.state]];
   if (peer.state === "down") words.push(peer.last_seen ? `last seen ${ago(peer.last_seen)}` : "not seen yet", peer.reason);
-  if (peer.in_step === false) words.push(`! runs another version of the registry, ${peer.registry}`);
+  if (peer.in_step === false) words.push(`! runs another version of services.yaml, ${peer.registry}`);
   if (peer.isolated) words.push(`! seems to be cut off: ${peer.isolated}`);
   const lost = Object.entries(peer.sees).filter(([, up]) => !up).map(([other]) => short(other));
   if (peer.up && lost.length > 0) words.push(`! does not reach ${lost.join(", ")}`);

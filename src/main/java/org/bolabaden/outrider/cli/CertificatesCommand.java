@@ -15,7 +15,7 @@ import picocli.CommandLine.Option;
 @Command(
         name = "certificates",
         description =
-                "Lists the certificates of the fleet and of this node's edge. Exit code 1 if one is missing, expired or in trouble.")
+                "Lists the certificates of the fleet and of this node's proxy. Exit code 1 if one is missing, expired or in trouble.")
 final class CertificatesCommand extends JsonCommand {
     private static final String PATH = "/api/v1/certificates";
 
@@ -23,7 +23,7 @@ final class CertificatesCommand extends JsonCommand {
             names = "--renew",
             arity = "0..1",
             paramLabel = "NAME",
-            description = "Order the certificate for this host name now; without a name, all certificates")
+            description = "Request the certificate for this host name now; without a name, all certificates")
     private @Nullable String renew;
 
     @Override
@@ -41,7 +41,7 @@ final class CertificatesCommand extends JsonCommand {
         CertificatesJson.Renewals begun = Json.read(response, CertificatesJson.Renewals.class);
         return tell(response, true, terminal -> {
             begun.renewing()
-                    .forEach(names -> terminal.say("ordering a new certificate for " + String.join(", ", names)));
+                    .forEach(names -> terminal.say("requesting a new certificate for " + String.join(", ", names)));
             terminal.say("'outrider certificates' shows the result");
         });
     }

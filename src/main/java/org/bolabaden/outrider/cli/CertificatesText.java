@@ -16,12 +16,12 @@ record CertificatesText(Terminal terminal, Instant now) {
             terminal.say("This node shares no certificates: watcher.yaml has no certificates:");
         } else if (all.certificates().isEmpty()) {
             terminal.say(
-                    "The fleet has no certificate yet. With certificates.email it orders one for each host name that it serves;"
+                    "The fleet has no certificate yet. With certificates.email it requests one for each host name that it serves;"
                             + " otherwise fill certificates.import_dir on one node");
         }
         if (!all.edge().isEmpty()) {
             terminal.say("");
-            terminal.say("This node's edge shows:");
+            terminal.say("This node's proxy shows:");
             all.edge()
                     .forEach(one ->
                             terminal.say("  " + hosts(one.hosts()) + ": " + validity(one.valid(), one.notAfter())));
@@ -45,12 +45,12 @@ record CertificatesText(Terminal terminal, Instant now) {
             String missing = set.missingAt().isEmpty()
                     ? ""
                     : "; " + terminal.bad("missing at " + String.join(", ", set.missingAt()));
-            terminal.say("  held by " + String.join(", ", set.heldBy()) + missing);
+            terminal.say("  stored on " + String.join(", ", set.heldBy()) + missing);
         }
         set.state().ifPresent(state -> terminal.say("  " + state));
-        set.due().ifPresent(due -> terminal.say("  next order at " + seconds(due)));
+        set.due().ifPresent(due -> terminal.say("  next request at " + seconds(due)));
         set.failure().ifPresent(last -> {
-            terminal.say("  " + terminal.bad("the order of " + last.node() + " failed") + " at " + seconds(last.at())
+            terminal.say("  " + terminal.bad("the request of " + last.node() + " failed") + " at " + seconds(last.at())
                     + ": " + last.reason());
             terminal.say("  " + last.remedy());
         });

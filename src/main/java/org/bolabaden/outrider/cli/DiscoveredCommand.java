@@ -154,6 +154,6 @@ final class DiscoveredCommand extends JsonCommand {
         if (route.guard().equals(Optional.of(RouteGuard.LOGIN.word()))) {
             return ", behind a login";
         }
-        return route.login() ? ", behind a plugin or another guard" : "";
+        return route.login() ? ", behind a plugin or another access check" : "";
     }
 }

@@ -82,7 +82,7 @@ final class DnsPlanCommand extends JsonCommand {
 
     private static String described(ZoneRecord record) {
         return record.address().getHostAddress() + " ttl " + record.ttl() + (record.proxied() ? " proxied" : "")
-                + record.mark().node().map(node -> " of " + node).orElse(" without a mark")
+                + record.mark().node().map(node -> " of " + node).orElse(" without Outrider's tag")
                 + (record.mark().leaving() ? ", about to be removed" : "");
     }
 }

@@ -17,7 +17,7 @@ import picocli.CommandLine.Parameters;
             "Exit code 1 if one stays, because this node has no record of that name."
         })
 final class DnsWithdrawCommand extends BaseCommand {
-    @Parameters(paramLabel = "NODE", description = "The node, as its records' marks name it")
+    @Parameters(paramLabel = "NODE", description = "The node, as its records' tags name it")
     private String node = "";
 
     @Override

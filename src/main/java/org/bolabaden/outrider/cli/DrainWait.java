@@ -40,7 +40,7 @@ record DrainWait(Terminal terminal, SidecarClient sidecar, boolean quiet) {
             try {
                 Optional<Drain> now = find(started);
                 if (now.isEmpty()) {
-                    printResult(terminal.bad("somebody ended the drain, or its time is over"));
+                    printResult(terminal.bad("the drain was ended, or its time is over"));
                     return new Outcome(drain, false);
                 }
                 drain = now.get();

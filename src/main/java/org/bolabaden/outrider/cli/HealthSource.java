@@ -44,7 +44,7 @@ record HealthSource(Map<BackendId, Verdict> verdicts, boolean fromSidecar) {
                         backend.id(),
                         known.getOrDefault(
                                 backend.id().toString(),
-                                verdict(Verdict.Status.UP, "assumed healthy: nobody has checked it"))));
+                                verdict(Verdict.Status.UP, "assumed healthy: it has not been checked"))));
         return new HealthSource(verdicts, response.isPresent());
     }
 

@@ -77,7 +77,7 @@ abstract class HostCommand extends BaseCommand {
         boolean dryRun;
     }
 
-    @Command(name = "sync", description = "Has this host's proxies trust the nodes that the registry names.")
+    @Command(name = "sync", description = "Has this host's proxies trust the nodes that services.yaml names.")
     static final class Sync extends HostCommand {}
 
     @Command(name = "upgrade", description = "Upgrades all nodes of the fleet in turn, over ssh.")

@@ -120,7 +120,7 @@ final class LintCommand extends JsonCommand {
         if (fetched.isEmpty()) {
             boolean pulled =
                     files.distribution().flatMap(DistributionSettings::git).isPresent();
-            warn(List.of("the registry is not checked: "
+            warn(List.of("services.yaml is not checked: "
                     + (pulled
                             ? "no commit was fetched yet, 'outrider run' does that"
                             : settings.source() + " does not exist")));

@@ -13,7 +13,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** The step of {@code outrider node add} that writes the node into the registry. A second run changes nothing. */
-@Command(name = "enter", hidden = true, description = "Writes a node into the registry's files.")
+@Command(name = "enter", hidden = true, description = "Writes a node into services.yaml or a file that it includes.")
 final class NodeEnterCommand extends BaseCommand {
     @Parameters(index = "0", paramLabel = "NODE")
     private String name = "";
@@ -24,7 +24,7 @@ final class NodeEnterCommand extends BaseCommand {
     @Option(names = "--redis", description = "Add its Redis and its Sentinel to redis-main")
     private boolean redis;
 
-    @Option(names = "--move", description = "If the registry has the node at another address, change that address")
+    @Option(names = "--move", description = "If services.yaml has the node at another address, change that address")
     private boolean move;
 
     @Override
@@ -43,7 +43,7 @@ final class NodeEnterCommand extends BaseCommand {
                     .map(Map.Entry::getKey)
                     .findFirst()
                     .orElseThrow(() -> new IllegalArgumentException(
-                            "the registry names no node; write this node under nodes: in services.yaml first"));
+                            "services.yaml names no node; write this node under nodes: in services.yaml first"));
             edit.change((file, text) -> file.equals(listing) ? lines.amongNodes(text) : text);
         }
         if (redis) {
@@ -51,7 +51,7 @@ final class NodeEnterCommand extends BaseCommand {
         }
         Node written = edit.after().nodes().get(node.name());
         if (written == null || !written.address().equals(node.address())) {
-            throw new IllegalArgumentException("the registry does not give " + name + " the address " + address
+            throw new IllegalArgumentException("services.yaml does not give " + name + " the address " + address
                     + "; correct that under nodes: in services.yaml");
         }
         edit.write();

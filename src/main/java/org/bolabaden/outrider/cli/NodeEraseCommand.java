@@ -15,7 +15,7 @@ import picocli.CommandLine.Parameters;
         name = "erase",
         hidden = true,
         description = {
-            "Takes a node and its backends out of the registry's files.",
+            "Takes a node and its backends out of services.yaml and the files that it includes.",
             "Exit code 1 if so many backends go that the sidecar holds the change."
         })
 final class NodeEraseCommand extends BaseCommand {

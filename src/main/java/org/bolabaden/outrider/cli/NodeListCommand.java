@@ -8,7 +8,7 @@ import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
 import picocli.CommandLine.Command;
 
 /** {@code outrider node list}: the scripts of helm-free-deploy read its two columns. */
-@Command(name = "list", description = "Prints the name and the private address of each node in the registry.")
+@Command(name = "list", description = "Prints the name and the private address of each node in services.yaml.")
 final class NodeListCommand extends JsonCommand {
     @Override
     public Integer call() throws Exception {

@@ -59,7 +59,7 @@ record OfflinePlan(
                 ? Optional.empty()
                 : history.newest(settings)
                         .flatMap(last -> MassRemovalGuard.suspect(last.registry(), registry))
-                        .map(loss -> "the registry would lose " + loss
+                        .map(loss -> "services.yaml would lose " + loss
                                 + ", so the sidecar does not take it; if that is meant, run 'outrider render"
                                 + " --allow-shrink', or set 'allow_shrink: true' in services.yaml");
     }

@@ -42,7 +42,8 @@ final class PeersCommand extends JsonCommand {
             notes.add("runs an old Outrider that is sent the token of peers.token_file itself: upgrade it");
         }
         if (!peer.inStep().orElse(true)) {
-            notes.add("runs another version of the registry: " + peer.registry().orElse("unknown"));
+            notes.add(
+                    "runs another version of services.yaml: " + peer.registry().orElse("unknown"));
         }
         peer.isolated().ifPresent(why -> notes.add("seems to be cut off: " + why));
         peer.sees().forEach((node, reached) -> {

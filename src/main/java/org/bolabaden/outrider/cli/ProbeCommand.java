@@ -33,7 +33,7 @@ final class ProbeCommand extends JsonCommand {
                                 || backend.id().endpoint().toString().equalsIgnoreCase(target)))
                 .toList();
         if (backends.isEmpty()) {
-            throw new IOException("no service or backend '" + target + "' in the registry; services: "
+            throw new IOException("no service or backend '" + target + "' in services.yaml; services: "
                     + registry.services().keySet());
         }
         Map<Backend, ProbeResult> results = ProgressMessage.during(

@@ -30,14 +30,13 @@ final class RenderCommand extends JsonCommand {
             description = "Also replace files that somebody else wrote or edited; a copy is kept")
     private boolean overwrite;
 
-    @Option(
-            names = "--allow-shrink",
-            description = "Accept a held change, such as one that removes most services or nodes")
+    @Option(names = "--allow-shrink", description = "Confirm a change, such as one that removes most services or nodes")
     private boolean allowShrink;
 
     @Option(
             names = "--force",
-            description = "Replace held files, as --overwrite does; if there are none, do as --allow-shrink")
+            description =
+                    "Replace files that were edited by hand, as --overwrite does; if there are none, do as --allow-shrink")
     private boolean force;
 
     @Override

@@ -21,7 +21,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "rollback",
         description = {
-            "Goes back to an earlier registry on this node, until services.yaml changes.",
+            "Goes back to an earlier services.yaml on this node, until services.yaml changes.",
             "The file itself is not changed."
         })
 final class RollbackCommand extends JsonCommand {
@@ -32,7 +32,7 @@ final class RollbackCommand extends JsonCommand {
             description = "How many steps back (default: ${DEFAULT-VALUE})")
     private int steps = 1;
 
-    @Option(names = "--list", description = "List the earlier registries, and change nothing")
+    @Option(names = "--list", description = "List the earlier versions of services.yaml, and change nothing")
     private boolean list;
 
     @Override
@@ -49,7 +49,7 @@ final class RollbackCommand extends JsonCommand {
         }
         SavedRegistry target = history.rollback(steps, settings);
         if (!json()) {
-            terminal.say("serving registry " + target + " until services.yaml changes");
+            terminal.say("serving services.yaml " + target + " until services.yaml changes");
         }
         // After a rollback the registry is meant to differ from services.yaml, so the command fails only if a rendered
         // file did not take effect.
@@ -63,7 +63,7 @@ final class RollbackCommand extends JsonCommand {
         } catch (SidecarClient.NotRunningException notRunning) {
             Registry pinned = history.pinned(settings)
                     .map(PinnedRegistry::lastGood)
-                    .orElseThrow(() -> new IllegalStateException("the registry that was pinned a moment ago is gone"))
+                    .orElseThrow(() -> new IllegalStateException("the version that was pinned a moment ago is gone"))
                     .registry();
             OfflinePlan offline = OfflinePlan.of(new LoadedConfiguration(settings, pinned));
             return printer.print(ProgressMessage.during(

@@ -46,7 +46,7 @@ final class SimulateCommand extends JsonCommand {
     @Override
     public Integer call() throws Exception {
         if (down.isEmpty() || down.stream().anyMatch(String::isBlank)) {
-            throw misused("--down names nobody, expected nodes or backends such as --down node1,redis-main/node2:6379");
+            throw misused("--down is empty, expected nodes or backends such as --down node1,redis-main/node2:6379");
         }
         LoadedConfiguration configured = LoadedConfiguration.load(files());
         Registry registry = configured.registry();

@@ -91,7 +91,7 @@ final class StatusTable {
         PrintWriter out = terminal.out();
         StatusJson.RegistryStatus registry = status.registry();
         out.printf(
-                "%s  %s  registry %s  haproxy %s  services %s  backends %s%s%n",
+                "%s  %s  config %s  haproxy %s  services %s  backends %s%s%n",
                 terminal.strong(status.node()),
                 status.status().equals("ok") ? terminal.good("ok") : terminal.bad("degraded"),
                 registry.version(),

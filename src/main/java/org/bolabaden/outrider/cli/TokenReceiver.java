@@ -44,7 +44,7 @@ final class TokenReceiver {
 
     private static String describe(Set<Integer> listeners) {
         return listeners.isEmpty()
-                ? "nobody on this machine listens there"
+                ? "no program on this machine listens there"
                 : "the program that listens there runs as user "
                         + listeners.stream().map(Integer::toUnsignedString).collect(Collectors.joining(", "))
                         + ", who may not read that file";

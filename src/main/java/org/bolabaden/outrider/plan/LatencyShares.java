@@ -60,6 +60,7 @@ record LatencyShares(Percent floor) {
     }
 
     private static String evidence(double nanos, double median) {
-        return String.format(Locale.ROOT, "answers in %.1f ms, its pool in %.1f ms", nanos / 1e6, median / 1e6);
+        return String.format(
+                Locale.ROOT, "answers in %.1f ms, the service's backends in %.1f ms", nanos / 1e6, median / 1e6);
     }
 }

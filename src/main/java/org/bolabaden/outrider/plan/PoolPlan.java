@@ -92,12 +92,12 @@ final class PoolPlan {
         if (isUp(backend)) {
             Role role = backend.local() || !localServes ? Role.ACTIVE : Role.FALLBACK;
             String only = drainReason
-                    .map(why -> "; " + why + ", but nobody else can serve")
+                    .map(why -> "; " + why + ", but no other backend can serve")
                     .orElse("");
             return plan(backend, Admin.READY, backend.weight(), role, serving(backend, role) + only);
         }
         if (standsByHeld(backend)) {
-            String why = "held, stands by because no other peer is up: " + evidence(backend);
+            String why = "flapping, stands by because no other peer is up: " + evidence(backend);
             return plan(backend, Admin.READY, backend.weight(), Role.FALLBACK, why);
         }
         if (stays(backend)) {
@@ -106,7 +106,7 @@ final class PoolPlan {
                     Admin.READY,
                     backend.weight(),
                     Role.ACTIVE,
-                    "down, and stays in service: nobody else can serve, and our check has never passed, so that it may"
+                    "down, and stays in service: no other backend can serve, and our check has never passed, so that it may"
                             + " be wrong; " + evidence(backend));
         }
         if (asIfUp(backend)) {
@@ -285,7 +285,7 @@ final class PoolPlan {
 
     private String serving(Backend backend, Role role) {
         if (status(backend) == Status.HELD) {
-            return "held, serves because nobody else is up: " + evidence(backend);
+            return "flapping, serves because no other backend is up: " + evidence(backend);
         }
         return isAdopted(backend) ? evidence(backend) : reason(backend, role);
     }

@@ -43,7 +43,7 @@ record PrimaryPlan(Service service, PlanInput circumstances) {
                         ? server.because(drain.toString())
                         : drain.forced()
                                 ? server.draining(drain.toString())
-                                : server.because(drain + ", but nobody else can serve"))
+                                : server.because(drain + ", but no other backend can serve"))
                 .orElse(server);
     }
 
@@ -63,7 +63,7 @@ record PrimaryPlan(Service service, PlanInput circumstances) {
         Optional<Verdict> down =
                 down(backend).filter(verdict -> !verdict.since().isBefore(offered.since()));
         return down.isPresent()
-                ? out(backend, "the primary" + epoch(offered), "nobody else serves until another one is proven")
+                ? out(backend, "the primary" + epoch(offered), "no backend serves until a new primary is confirmed")
                 : ready(backend, "the primary" + epoch(offered) + ": " + offered.proof());
     }
 

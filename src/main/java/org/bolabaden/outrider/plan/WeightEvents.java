@@ -30,7 +30,7 @@ final class WeightEvents {
                 .service(now.backend().id().service())
                 .backend(now.backend().id().endpoint())
                 .change(was.weight().value(), now.weight().value())
-                .reason(isSlow(now) ? now.reason() : "it is no longer slower than its pool"));
+                .reason(isSlow(now) ? now.reason() : "it is no longer slower than the other backends"));
     }
 
     /** A server that goes out or comes back has an event of its own. */

@@ -129,7 +129,7 @@ class BrokenPushIT {
                 file("duplicate keys", "services.yaml:", small + "tcp: {}\n"),
                 file("unknown field", "unknown key", small + "htpp: {}\n"),
                 file("YAML bomb", "services.yaml:", bomb()),
-                file("everything removed", "is held", "version: 1\n"),
+                file("everything removed", "needs confirmation", "version: 1\n"),
                 file("an include that escapes", "include", "version: 1\ninclude: [../README]\n"),
                 file("huge file", "too large", small + "#".repeat(5 << 20)),
                 file(

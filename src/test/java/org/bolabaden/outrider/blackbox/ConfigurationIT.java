@@ -130,7 +130,9 @@ class ConfigurationIT {
         Files.writeString(directory.resolve("secrets/cf.env"), "CF_API_TOKEN=swordfish\nCF_ZONE_ID: marzipan\n");
         sidecar.awaitEvent(
                 "registry_rejected",
-                event -> event.path("reason").asText().contains("secrets/cf.env:1:1: is no part of a registry"));
+                event -> event.path("reason")
+                        .asText()
+                        .contains("secrets/cf.env:1:1: cannot be included in services.yaml"));
 
         String said = sidecar.events()
                 + sidecar.get("/api/v1/status").body()

@@ -110,8 +110,8 @@ class LastGoodIT {
         sidecar.services(services(1, 2));
         sidecar.awaitEvent("registry_held", event -> true);
         assertThat(outrider("lint").err())
-                .contains("warning: the registry would lose 4 of 6 services", "--allow-shrink");
-        assertThat(outrider("render", "--diff").err()).contains("the registry would lose", output + ": was edited");
+                .contains("warning: services.yaml would lose 4 of 6 services", "--allow-shrink");
+        assertThat(outrider("render", "--diff").err()).contains("services.yaml would lose", output + ": was edited");
 
         assertThat(outrider("render", "--force").err()).contains("--allow-shrink");
         assertThat(output).hasContent(names(1, 6));

@@ -152,7 +152,7 @@ class PageIT {
 
             shows(section, "shop.example.org");
             shows(section, "valid until");
-            shows(section, "imported by n1, held by n1");
+            shows(section, "imported by n1, stored on n1");
         }
     }
 

@@ -61,7 +61,7 @@ class ReadOnlyIT {
             node list                              | 0 | n1
             node enter n2 127.0.0.3                | 0 |
             node erase n2                          | 0 |
-            rollback                               | 0 | serving registry
+            rollback                               | 0 | serving services.yaml
             schema services                        | 0 | $schema
             template haproxy-tcp                   | 0 | server
             completion                             | 0 | complete

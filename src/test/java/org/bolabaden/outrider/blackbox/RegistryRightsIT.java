@@ -46,7 +46,7 @@ class RegistryRightsIT {
                 event -> event.path("reason")
                         .asText()
                         .contains(
-                                "services.yaml:3:49: tcp.a.check.command: a registry may run no commands on this node"));
+                                "services.yaml:3:49: tcp.a.check.command: services.yaml may run no commands on this node"));
         assertThat(sidecar.get("/api/v1/status")
                         .json()
                         .path("registry")

@@ -135,6 +135,6 @@ class OtherHostsTest {
         Ended ended = on("info*Security*) echo '" + info + "'; exit ;;", INSTALL);
 
         assertThat(ended.exit()).as(ended.said()).isOne();
-        assertThat(ended.said()).containsSubsequence("FAILED: Docker " + fault, "to mend it", "nothing was changed");
+        assertThat(ended.said()).containsSubsequence("FAILED: Docker " + fault, "to fix it", "nothing was changed");
     }
 }

@@ -44,7 +44,7 @@ final class ContainerMistakes {
                                 owner -> owner.deploy(container -> container.withHealth("unhealthy")))
                         .namedBy("failing-check.example.org", "Docker calls failing-check unhealthy")
                         .mendedBy(Remedy.described(
-                                "Mend the application or its health check",
+                                "Fix the application or its health check",
                                 (owner, _) -> owner.change(container -> container.withHealth("healthy")))),
                 Mistake.of(
                                 "wrong-network",

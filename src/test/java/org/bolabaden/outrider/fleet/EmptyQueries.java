@@ -31,7 +31,7 @@ final class EmptyQueries {
             entry("outrider_notifications_total", NO_RECEIVER),
             entry("outrider_dns_out_of_step", NO_DNS),
             entry("outrider_peer_store_up", "the installer's nodes ask each other, and have no store"),
-            entry("outrider_distribution_last_success_timestamp_seconds", "the registry does not come from git"));
+            entry("outrider_distribution_last_success_timestamp_seconds", "services.yaml does not come from git"));
 
     private EmptyQueries() {}
 }

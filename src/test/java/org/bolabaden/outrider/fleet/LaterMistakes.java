@@ -122,7 +122,7 @@ final class LaterMistakes {
                 })
                 .namedBy(name, word)
                 .mendedBy(Remedy.described(
-                        "(?i)correct|mend|set ", (owner, _) -> owner.node().label(name, rightFile(owner, name))));
+                        "(?i)correct|fix|set ", (owner, _) -> owner.node().label(name, rightFile(owner, name))));
     }
 
     private static String rightFile(MistakenOwner owner, String name) {

@@ -156,7 +156,7 @@ class MembersIT {
     void aHalfSavedNodeListIsHeldAndNoVisitorNotices() {
         try (SteadyVisitors visitors = visitors()) {
             birch.installed().registry().edit(_ -> cutShort());
-            awaitCause(birch, "a change that removes most nodes is held", "it lacks 1 of 2 nodes (birch)");
+            awaitCause(birch, "a change that removes most nodes needs confirmation", "it lacks 1 of 2 nodes (birch)");
             visitors.awaitRounds(5);
             assertThat(alder.installed().registry().text()).isEqualTo(whole);
 

@@ -216,7 +216,7 @@ class OwnersIT {
     @Test
     void aSecondCopyWithoutAWordIsToldOnce() {
         run(birch, "wiki", "wiki", OPEN, birch.service("wiki"));
-        Reports.awaitOutput(alder, "status", "wiki.example.org has become a pool", "one-at-a-time");
+        Reports.awaitOutput(alder, "status", "wiki.example.org is now load-balanced across nodes", "one-at-a-time");
 
         birch.unlabel("wiki");
         awaitAnswers("cedar", "wiki", birch);

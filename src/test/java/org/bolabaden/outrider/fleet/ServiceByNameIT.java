@@ -161,7 +161,7 @@ class ServiceByNameIT {
                 () -> assertThat(other.outrider().get("/api/v1/events").body())
                         .containsOnlyOnce("route_pooled")
                         .contains("the copies on alder, birch share the clients of db"));
-        assertThat(Reports.overview(other).toString()).contains("db has become a pool");
+        assertThat(Reports.overview(other).toString()).contains("db is now load-balanced across nodes");
     }
 
     @Test

@@ -198,7 +198,7 @@ class SharedCertificatesIT {
         KeySearch search = new KeySearch(all.issued);
 
         assertThat(outputs.get("alder certificates"))
-                .contains("imported by cedar", "held by alder, birch, cedar", "cut.key is not imported");
+                .contains("imported by cedar", "stored on alder, birch, cedar", "cut.key is not imported");
         assertThat(outputs.get("alder certificates --renew " + SHOP)).contains("renew it there");
         assertThat(outputs.get("birch render --dry-run --diff")).doesNotContain("cannot");
         assertThat(new KeySearch(List.of(decoy)).in(outputs))

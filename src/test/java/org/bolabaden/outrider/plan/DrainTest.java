@@ -61,7 +61,7 @@ class DrainTest {
         Situation forced = new Situation().drained(node(ONE), true).up(ONE).down(TWO);
 
         assertThat(kept.server(ONE).serving()).isTrue();
-        assertThat(kept.server(ONE).reason()).endsWith(WORDS + ", but nobody else can serve");
+        assertThat(kept.server(ONE).reason()).endsWith(WORDS + ", but no other backend can serve");
         assertThat(forced.server(ONE).admin()).isEqualTo(Admin.DRAIN);
     }
 
@@ -194,7 +194,7 @@ class DrainTest {
                 .server(ONE);
 
         assertThat(server.serving()).isTrue();
-        assertThat(server.reason()).endsWith(WORDS + ", but nobody else can serve");
+        assertThat(server.reason()).endsWith(WORDS + ", but no other backend can serve");
     }
 
     @Test

@@ -41,7 +41,7 @@ class LatencySharesTest {
     void oneThatTakesTwiceAsLongAsItsPoolGetsHalfOfItsWeight() {
         assertThat(weights(pool(10, 10, 20))).containsExactly(100, 100, 50);
         assertThat(pool(10, 10, 20).server(SLOW).reason())
-                .endsWith("50% of its weight: answers in 20.0 ms, its pool in 10.0 ms");
+                .endsWith("50% of its weight: answers in 20.0 ms, the service's backends in 10.0 ms");
     }
 
     @Test

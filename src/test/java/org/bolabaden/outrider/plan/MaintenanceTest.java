@@ -46,7 +46,7 @@ class MaintenanceTest {
         Situation all = new Situation().serviceWindow("site", Mode.DRAIN).up(ONE, TWO);
 
         assertThat(alone.server(ONE).serving()).isTrue();
-        assertThat(alone.server(ONE).reason()).endsWith(OPEN + ", but nobody else can serve");
+        assertThat(alone.server(ONE).reason()).endsWith(OPEN + ", but no other backend can serve");
         assertThat(all.servers()).allMatch(ServerPlan::serving);
     }
 

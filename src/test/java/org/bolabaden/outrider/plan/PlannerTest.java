@@ -153,7 +153,7 @@ class PlannerTest {
         assertThat(servers.get(0).serving()).isTrue();
         assertThat(servers.get(0).caveats().contains(ServerPlan.Caveat.AS_IF_UP))
                 .isFalse();
-        assertThat(servers.get(0).reason()).startsWith("held, serves because nobody else is up: ");
+        assertThat(servers.get(0).reason()).startsWith("flapping, serves because no other backend is up: ");
         assertThat(servers.get(1).admin()).isEqualTo(Admin.MAINT);
     }
 

@@ -96,8 +96,8 @@ class PrimaryPlanTest {
 
             assertThat(ready(situation)).isEmpty();
             assertThat(situation.server(TWO).reason())
-                    .isEqualTo("down: a test says so; the primary (epoch 7); nobody else serves until another one is"
-                            + " proven");
+                    .isEqualTo("down: a test says so; the primary (epoch 7); "
+                            + "no backend serves until a new primary is confirmed");
         }
     }
 

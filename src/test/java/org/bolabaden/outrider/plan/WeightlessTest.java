@@ -23,7 +23,7 @@ class WeightlessTest {
         Situation situation = new Situation().up(IDLE).with(OTHER, Status.HELD);
 
         assertThat(situation.server(OTHER).admin()).isEqualTo(ServerPlan.Admin.READY);
-        assertThat(situation.server(OTHER).reason()).startsWith("held, serves because nobody else is up");
+        assertThat(situation.server(OTHER).reason()).startsWith("flapping, serves because no other backend is up");
     }
 
     @Test
@@ -31,7 +31,7 @@ class WeightlessTest {
         Situation situation = new Situation().up(IDLE, OTHER).drained(new DrainTarget.OfBackend(OTHER.id()), false);
 
         assertThat(situation.server(OTHER).admin()).isEqualTo(ServerPlan.Admin.READY);
-        assertThat(situation.server(OTHER).reason()).endsWith("but nobody else can serve");
+        assertThat(situation.server(OTHER).reason()).endsWith("but no other backend can serve");
     }
 
     @Test

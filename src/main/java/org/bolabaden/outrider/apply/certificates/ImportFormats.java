@@ -111,7 +111,7 @@ final class ImportFormats {
         }
         if (isTraefiks(file)) {
             throw new UnusableCertificateException(
-                    "it is Traefik's own store; export its certificates as PEM files, or let Outrider order them");
+                    "it is Traefik's own store; export its certificates as PEM files, or let Outrider request them");
         }
     }
 

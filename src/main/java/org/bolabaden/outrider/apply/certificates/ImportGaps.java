@@ -47,7 +47,7 @@ record ImportGaps(Path top, Map<Path, PemText> files, ImportedPairs pairs) {
                 file + " is served without its chain",
                 "no file has the certificate of its issuer '" + issuer + "', so curl and many other clients refuse it",
                 "Put the vendor's intermediate certificates beside it, often a file called ca-bundle or chain."
-                        + " If an authority of your own has signed it, put that authority's certificate there.");
+                        + " If a CA of your own has signed it, put that CA's certificate there.");
     }
 
     /**

@@ -120,7 +120,7 @@ public final class ZonePlanner {
                 ? SetPlan.settled(
                         wish.key(),
                         Standing.REFUSED,
-                        "the comment of the record with this node's address has no room for this node's mark; shorten it by "
+                        "the comment of the record with this node's address has no room for this node's tag; shorten it by "
                                 + excess + " characters")
                 : SetPlan.changing(wish.key(), List.of(adoption));
     }
@@ -224,7 +224,7 @@ public final class ZonePlanner {
                         last,
                         last.marked(last.mark().leaving(false)),
                         Purpose.STAY,
-                        "nobody else stays, so that this record does although " + wish.reason())));
+                        "no other record would be left, so this one stays although " + wish.reason())));
     }
 
     private String last(List<ZoneRecord> others) {
@@ -232,7 +232,7 @@ public final class ZonePlanner {
             return "it is the last proxied record";
         }
         return others.stream().anyMatch(record -> record.mark().node().isEmpty())
-                ? "it is the last record with a node's mark"
+                ? "it is the last record with a node's tag"
                 : "it is the last record";
     }
 

@@ -25,7 +25,7 @@ final class BindTrials {
     private static final Path OUR_NETWORK = Path.of("/proc/self/net");
 
     /** The start of the message for a port on which another program listens. */
-    static final String HELD = "the port is held by another program";
+    static final String HELD = "the port is in use by another program";
 
     private @Nullable Set<Integer> ipv6Listeners;
 

@@ -48,7 +48,7 @@ public final class HaproxyMetrics implements ApplierListener {
             suspicions.put(signal, counter(registry, "outrider.haproxy.suspicions", help, "signal", signal.word()));
         }
         applied = Timer.builder("outrider.apply")
-                .description("From the verdict to the proof that HAProxy follows it.")
+                .description("From the verdict until HAProxy is seen to follow it.")
                 .serviceLevelObjectives(
                         Duration.ofNanos(500_000),
                         Duration.ofMillis(1),

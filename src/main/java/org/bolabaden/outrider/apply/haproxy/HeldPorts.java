@@ -126,7 +126,7 @@ final class HeldPorts {
     }
 
     private static String why(int port) {
-        return "port " + port + " is held by another program on this node";
+        return "port " + port + " is in use by another program on this node";
     }
 
     /** A cause for each service that the last rendering left out. Any thread may ask. */

@@ -248,7 +248,7 @@ public final class ProxyFiles implements Stage, CauseSource, RouterWriter {
                 .map(why -> Cause.ofConfiguration(
                         "routers",
                         "",
-                        "Outrider's routers for hop tests, challenges and passed names are not kept up to date",
+                        "Outrider's routers for hop tests, challenges and TLS passthrough are not kept up to date",
                         why,
                         "Let Outrider write into Traefik's directory.",
                         now))

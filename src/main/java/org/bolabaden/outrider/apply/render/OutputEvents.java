@@ -67,7 +67,7 @@ final class OutputEvents {
         String how =
                 switch (trouble) {
                     case PENDING -> "its proxy runs it now";
-                    case HELD -> "has what is rendered again, and is no longer held";
+                    case HELD -> "has what is rendered again, and is kept up to date";
                     case REJECTED, FAILED, CHECKING, LIVE ->
                         "what is rendered is what it has, so that nothing was written";
                 };
@@ -85,7 +85,7 @@ final class OutputEvents {
                 "",
                 output + ": is written, but " + failure,
                 "Traefik watches its files by itself: delete 'reload' from this template in watcher.yaml. Only with"
-                        + " providers.file.watch: false, mend the command instead.",
+                        + " providers.file.watch: false, fix the command instead.",
                 now,
                 Cause.About.CONFIGURATION,
                 List.of());

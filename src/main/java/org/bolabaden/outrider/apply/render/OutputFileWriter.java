@@ -76,8 +76,7 @@ record OutputFileWriter(OutputStore store, OutputEvents reports, InstantSource c
             reports.once(
                     output,
                     Event.warn("output_overwritten")
-                            .reason(output + ": was edited by somebody else and is overwritten as asked; the edit is "
-                                    + where));
+                            .reason(output + ": was edited by hand and is overwritten as asked; the edit is " + where));
         }
         // The proxy may have loaded the content that Outrider did not write, so forget which version it runs.
         return record.live(Optional.empty());

@@ -55,7 +55,7 @@ record OutputResult(
         return held.lost().isEmpty()
                 ? held(
                         template,
-                        template.output() + ": was edited by somebody else and is left alone; delete it, or run"
+                        template.output() + ": was edited by hand and is left alone; delete it, or run"
                                 + " 'outrider render --overwrite', to have it written again",
                         "output_edited")
                 : held(

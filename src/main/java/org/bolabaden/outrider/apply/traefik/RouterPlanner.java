@@ -244,7 +244,7 @@ final class RouterPlanner {
                     service.name().value(),
                     true,
                     "has paths that " + guarding.getFirst().shown()
-                            + " guards, so that these and the name for peers are not" + " served by Outrider; "
+                            + " protects, so that these and the name for peers are not" + " served by Outrider; "
                             + remedy(guarding.getFirst())));
         }
         return rankedRouters(service, hosts, taking.keySet(), guarding, middlewares, guarding.isEmpty());
@@ -296,7 +296,7 @@ final class RouterPlanner {
         notes.add(new Note(
                 service.name().value(),
                 true,
-                (refused ? "has guarded paths, which are refused, at a host that is left to " : "is left to ")
+                (refused ? "has protected paths, which are refused, at a host that is left to " : "is left to ")
                         + guard.shown() + (isGone(guard) ? ", which is gone," : "")
                         + " so that nobody gets round it: " + why));
         return new OfService(false, false, false, refused ? TraefikRouters.ABOVE_LABELS : 0, List.of(), List.of());

@@ -87,7 +87,7 @@ public final class RunningTraefik implements TraefikBeside {
         this.changed = changed;
         this.events = events;
         this.keepsMemory = keepsMemory;
-        this.disk = new StateWriter(events, "which routers of Traefik guard a service, after a restart");
+        this.disk = new StateWriter(events, "which routers of Traefik protect a service, after a restart");
         this.memory = TraefikMemory.read(settings.get().stateDir());
     }
 

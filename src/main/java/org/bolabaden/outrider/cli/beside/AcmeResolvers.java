@@ -37,7 +37,7 @@ final class AcmeResolvers {
 
     private static void checkChallenge(String name, KeyTree acme, Map<String, EntryPoint> entryPoints, Lacks lacks) {
         if (acme.at("tlsChallenge").exists()) {
-            lacks.warnings.add("the resolver " + name + " uses TLS-ALPN-01, which fails whenever the authority asks"
+            lacks.warnings.add("the resolver " + name + " uses TLS-ALPN-01, which fails whenever the CA asks"
                     + " another node: give it a dnsChallenge or an httpChallenge in place of its tlsChallenge");
         }
         Optional.ofNullable(

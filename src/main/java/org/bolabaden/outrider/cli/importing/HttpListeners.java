@@ -20,7 +20,7 @@ import org.bolabaden.outrider.config.registry.HostPattern;
  * @param services makes the services of one port, or of a TLS port and a plain one
  */
 record HttpListeners(String file, Function<List<HaproxyListener>, List<Finding>> services) {
-    private static final String SHARED = ", and all http services share the edge's two ports";
+    private static final String SHARED = ", and all http services share the proxy's two ports";
 
     /**
      * Returns the services behind the given listeners. Those behind a port that does not become the edge's are closed.

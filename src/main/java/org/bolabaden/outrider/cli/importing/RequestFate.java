@@ -106,7 +106,7 @@ record RequestFate(Optional<Line> line, String backend, boolean toHttps, Service
     String told() {
         if (isServed()) {
             return line.orElseThrow() + " sent such requests to " + backend
-                    + (draft.isGuarded() ? ", which is guarded or closed" : "");
+                    + (draft.isGuarded() ? ", which is protected or closed" : "");
         }
         return draft.notes.isEmpty() ? "no rule took such requests" : String.join("; ", draft.notes);
     }

@@ -124,7 +124,7 @@ record StaticSettings(
         }
         return tree.at("providers", "file").exists() && !dynamicFiles
                 ? List.of(new LeftOut(
-                        "Traefik's dynamic files", "they were not read, and may guard a path: import them too"))
+                        "Traefik's dynamic files", "they were not read, and may protect a path: import them too"))
                 : List.of();
     }
 

@@ -17,11 +17,11 @@ public final class DistributionMetrics {
     public static void register(RegistryStage registry, DistributionStage distribution, SampledMeters meters) {
         meters.gauges(
                 "outrider.registry.info",
-                "1; the version of the registry that runs is in the label, equal on nodes with equal files.",
+                "1; the version of the running services.yaml is in the label, equal on nodes with equal files.",
                 () -> Map.of(Tags.of("version", registry.running().registry().version()), 1));
         meters.counters(
                 "outrider.distribution.fetches",
-                "Looks at the registry's repository, by result.",
+                "Fetches from the repository of services.yaml, by result.",
                 () -> distribution.looks().entrySet().stream()
                         .collect(Collectors.toMap(look -> Tags.of("result", look.getKey()), Map.Entry::getValue)));
         meters.gauge(

@@ -37,7 +37,7 @@ final class GitErrors {
             Map.entry(Pattern.compile("error: 429"), "the host limits requests: raise interval"),
             Map.entry(
                     Pattern.compile("certificate"),
-                    "renew the server's certificate, or name its authority in the variable GIT_SSL_CAINFO"));
+                    "renew the server's certificate, or name its CA in the variable GIT_SSL_CAINFO"));
 
     private GitErrors() {}
 

@@ -18,7 +18,7 @@ public record AddressRule(Supplier<RegistryRights> rights, Predicate<String> isO
     public static final AddressRule ANY = new AddressRule(() -> RegistryRights.EVERYTHING, host -> false);
 
     /** The message of the exception that is thrown when a name has no allowed address. */
-    public static final String LOOPBACK = "leads to this node's loopback, which the registry may not use";
+    public static final String LOOPBACK = "leads to this node's loopback, which services.yaml may not use";
 
     /**
      * Creates the rule for which addresses this node may connect to. It looks at the current settings and registry at

@@ -19,7 +19,7 @@ public record Edition(long generation, int services, String version) implements 
 
     public Edition {
         if (generation < 1 || generation > LAST_GENERATION || services < 0 || !version.matches("[0-9a-f]{1,64}")) {
-            throw new IllegalArgumentException("not an edition of a registry");
+            throw new IllegalArgumentException("not a version of services.yaml");
         }
     }
 
@@ -31,7 +31,7 @@ public record Edition(long generation, int services, String version) implements 
     public static Edition parse(String text) {
         String[] parts = text.split("-", -1);
         if (parts.length != 3) {
-            throw new IllegalArgumentException("not an edition of a registry");
+            throw new IllegalArgumentException("not a version of services.yaml");
         }
         return new Edition(Long.parseLong(parts[0]), Integer.parseInt(parts[1]), parts[2]);
     }

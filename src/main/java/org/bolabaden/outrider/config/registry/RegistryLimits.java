@@ -20,7 +20,7 @@ public record RegistryLimits(RegistryRights rights) {
     public Optional<String> ofCommand(List<String> command) {
         return rights.runCommands()
                 ? Optional.empty()
-                : Optional.of("a registry may run no commands on this node, expected a check of another type, or"
+                : Optional.of("services.yaml may run no commands on this node, expected a check of another type, or"
                         + " run_commands: true" + ALLOW);
     }
 
@@ -28,7 +28,7 @@ public record RegistryLimits(RegistryRights rights) {
         return rights.useLoopback() || !Loopback.has(host)
                 ? Optional.empty()
                 : Optional.of(
-                        "leads to this node's own loopback or link-local network, which a registry may not use here,"
+                        "leads to this node's own loopback or link-local network, which services.yaml may not use here,"
                                 + " expected a node's name or private address, or use_loopback: true" + ALLOW);
     }
 
@@ -41,9 +41,9 @@ public record RegistryLimits(RegistryRights rights) {
             String places = rights.places();
             return Optional.of(
                     places.isEmpty()
-                            ? "a registry may read no files on this node, expected none, or its directory as read_files_in"
+                            ? "services.yaml may read no files on this node, expected none, or its directory as read_files_in"
                                     + ALLOW
-                            : "a registry may not read this file on this node, expected one in " + places
+                            : "services.yaml may not read this file on this node, expected one in " + places
                                     + ", or its directory as read_files_in" + ALLOW);
         }
         return rights.readFilesIn().isPresent() && hasForeignLink(file)

@@ -74,7 +74,7 @@ record OwnerCauses(NodeName self, DiscoveredState state, Instant now) {
                         route.name().value(),
                         route.route().host() + " may be served by two copies at a time",
                         why,
-                        "Mend that, or stop one of the copies.",
+                        "Fix that, or stop one of the copies.",
                         now));
     }
 
@@ -92,7 +92,7 @@ record OwnerCauses(NodeName self, DiscoveredState state, Instant now) {
         }
         return state.known().offers().entrySet().stream()
                 .filter(node -> node.getValue().facts().isEmpty())
-                .map(node -> node.getKey() + " runs an earlier release, which takes the copies for a pool")
+                .map(node -> node.getKey() + " runs an earlier release, which balances requests across the copies")
                 .findFirst();
     }
 

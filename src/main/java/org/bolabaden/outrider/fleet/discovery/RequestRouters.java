@@ -114,7 +114,7 @@ record RequestRouters(DiscoveredState state, List<LocalOnlyRouter> home, AskedRe
                 .filter(one -> one.requests().equals(closed))
                 .map(one -> "is served by " + one.node() + " alone: " + one.reason())
                 .findFirst()
-                .orElse("stays at home on another node; 'outrider discovered' there says why");
+                .orElse("is local only on another node; 'outrider discovered' there says why");
     }
 
     private Stream<Candidate> atHome(EdgeScheme scheme) {
@@ -129,7 +129,7 @@ record RequestRouters(DiscoveredState state, List<LocalOnlyRouter> home, AskedRe
                                     part.priority(),
                                     rule.takesUnnamedHosts() ? Rival.Kind.WIDE : Rival.Kind.HOME,
                                     false,
-                                    yours(router.router(), rule, "which stays at home: " + router.reason()));
+                                    yours(router.router(), rule, "which is local only: " + router.reason()));
                         }));
     }
 

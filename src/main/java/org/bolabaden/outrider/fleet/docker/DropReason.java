@@ -44,7 +44,7 @@ record DropReason(String kind, String why, String next) {
                 Optional.of(new DropReason(
                         "unhealthy",
                         "Docker calls " + name + " unhealthy",
-                        "Mend the application or its health check. 'docker inspect --format \"{{json .State.Health}}\" "
+                        "Fix the application or its health check. 'docker inspect --format \"{{json .State.Health}}\" "
                                 + name + "' shows what the check prints."));
             case RESTARTING ->
                 Optional.of(new DropReason(

@@ -127,7 +127,7 @@ final class LoginSlips {
                 "unused " + login.name(),
                 "no router uses the login " + login.name(),
                 owner.map(one -> "the labels of " + one.container().place() + " define it, but a")
-                                .orElse("a") + " login guards only the routers that name it",
+                                .orElse("a") + " login protects only the routers that name it",
                 attach + ". If it is not needed, remove it.");
     }
 

@@ -16,7 +16,8 @@ public sealed interface TakenPort {
                     "held_port",
                     service,
                     service + " is not served on this node",
-                    "port " + port + " is held by another program on this node, and is kept for it while it is stopped",
+                    "port " + port
+                            + " is in use by another program on this node, and is kept for it while it is stopped",
                     "'sudo ss -ltnp sport = :" + port
                             + "' names that program. Stop it, or let it listen at an address that"
                             + " haproxy.tcp_bind does not have, and then run 'outrider render --force' on this node."

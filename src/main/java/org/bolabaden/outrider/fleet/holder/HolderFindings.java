@@ -74,7 +74,7 @@ public record HolderFindings(HolderDecision decision) {
                         ? "the copy on " + inTurn
                                 + " has the turn, and without a majority this node cannot tell a dead node from a cut link"
                         : HolderWords.OUTVOTED,
-                "Mend the link. If the other side is really off, type "
+                "Fix the link. If the other side is really off, type "
                         + unreached.stream()
                                 .map(node -> "'outrider drain " + node + "'")
                                 .collect(Collectors.joining(" and "))

@@ -38,8 +38,8 @@ public record Refusal(Claim claim, Kind kind, Optional<Claim> holder, String rea
         return of(
                 claim,
                 Kind.GUARDED,
-                claim.description() + " has no guard, and " + holder + " had " + claim.host()
-                        + " first, with an address list or client certificates: give one of them another host name, or say in"
+                claim.description() + " is open to all, and " + holder + " had " + claim.host()
+                        + " first, with an IP allowlist or client certificates: give one of them another host name, or say in"
                         + " services.yaml whose it is: " + owner(claim));
     }
 
@@ -54,7 +54,7 @@ public record Refusal(Claim claim, Kind kind, Optional<Claim> holder, String rea
     static Refusal contested(Claim claim, Claim holder, NodeStates nodes) {
         String remedy = nodes.isDead(holder.node())
                 ? ". " + holder.node()
-                        + " is dead, but a name with a guard does not pass to a container that was there before."
+                        + " is dead, but a protected name does not pass to a container that was there before."
                         + " To hand it over, write into services.yaml: " + owner(claim)
                 : ": give one of them another host name, or say in services.yaml whose it is: " + owner(holder);
         return new Refusal(

@@ -51,7 +51,8 @@ record MemberCauses(Roster roster, Peers fleet, Instant now) {
                                 "unlisted",
                                 node,
                                 node + " lists this node, and is not listed here",
-                                "its Outrider calls from " + call.said().source() + ", and gets no key and no registry",
+                                "its Outrider calls from " + call.said().source()
+                                        + ", and gets no key and no services.yaml",
                                 "Add it under nodes: in services.yaml on this node, or stop its Outrider.")
                         : Optional.empty();
             case LISTED -> lasting ? elsewhere(call) : Optional.empty();
@@ -96,12 +97,12 @@ record MemberCauses(Roster roster, Peers fleet, Instant now) {
 
     private static String returns(NodeName node, PeerCall call) {
         return "the Outrider of " + node + " calls from " + call.source()
-                + ", and gets no report, no key and no registry";
+                + ", and gets no report, no key and no services.yaml";
     }
 
     private static String whyRemoved(Roster roster) {
         Stream<String> by = roster.removedBy().stream().sorted().map(NodeName::value);
-        return (roster.dropped() ? "its services.yaml" : "the registry of " + by.collect(Collectors.joining(", ")))
+        return (roster.dropped() ? "its services.yaml" : "services.yaml of " + by.collect(Collectors.joining(", ")))
                 + " no longer lists it, so it serves only its own containers and publishes no DNS record";
     }
 }

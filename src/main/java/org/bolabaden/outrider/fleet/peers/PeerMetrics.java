@@ -34,7 +34,7 @@ record PeerMetrics(
                 () -> each(peer -> peer.contact() != Peer.Contact.UNKNOWN, peer -> peer.up() ? 1 : 0));
         meters.gauges(
                 "outrider.peer.registry.in.step",
-                "1 while the peer serves the same version of the registry as this node.",
+                "1 while the peer serves the same version of services.yaml as this node.",
                 this::inStep);
         meters.gauges(
                 "outrider.peer.disagreements",

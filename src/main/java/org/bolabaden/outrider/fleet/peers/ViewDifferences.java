@@ -117,7 +117,7 @@ public record ViewDifferences(Map<Topic, Since> open) {
                 .map(one -> Cause.ofConfiguration(
                         "skew",
                         "",
-                        one.getKey().peer() + " serves another registry than this node",
+                        one.getKey().peer() + " serves another services.yaml than this node",
                         one.getValue().words(),
                         "'outrider status' on the node with the older one says why it keeps that. 'outrider peers' lists all versions.",
                         one.getValue().at()));
@@ -153,7 +153,7 @@ public record ViewDifferences(Map<Topic, Since> open) {
         if (!peer.registry().equals(own.registry())) {
             found.put(
                     new Registries(peer.node()),
-                    "this node serves version " + own.registry() + " of the registry since " + own.loaded() + ", "
+                    "this node serves version " + own.registry() + " of services.yaml since " + own.loaded() + ", "
                             + peer.node() + " version " + peer.registry() + " since " + peer.loaded());
             return;
         }
@@ -205,7 +205,8 @@ public record ViewDifferences(Map<Topic, Since> open) {
                         .took(lasted);
             case Registries registries ->
                 Event.info("registry_in_step")
-                        .reason(topic.peer() + " and this node serve the same registry, or one of them does not answer")
+                        .reason(topic.peer()
+                                + " and this node serve the same services.yaml, or one of them does not answer")
                         .took(lasted);
         };
     }

@@ -216,9 +216,8 @@ final class FactSources implements AutoCloseable {
         return Stream.concat(
                         relayFault.stream(),
                         copy.stream()
-                                .map(why ->
-                                        "there is no PROXY hop, since HAProxy cannot be given the authorities of the nodes'"
-                                                + " certificates: " + why))
+                                .map(why -> "there is no PROXY hop, since HAProxy cannot be given the CAs of the nodes'"
+                                        + " certificates: " + why))
                 .toList();
     }
 

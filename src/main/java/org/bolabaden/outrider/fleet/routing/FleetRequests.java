@@ -95,7 +95,7 @@ final class FleetRequests {
     }
 
     private static String atHome(NodeName node) {
-        return node + " keeps it at home; 'outrider discovered' on " + node + " says why";
+        return node + " keeps it local only; 'outrider discovered' on " + node + " says why";
     }
 
     private static Stream<WantedName> rows(

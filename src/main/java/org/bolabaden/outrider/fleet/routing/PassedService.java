@@ -86,7 +86,7 @@ public record PassedService(Service service, PassedCopies copies) {
                         service.name().value(),
                         copies.name().host() + " may be served by two copies at a time",
                         why,
-                        "Mend that, or stop one of the copies.",
+                        "Fix that, or stop one of the copies.",
                         now));
     }
 }

@@ -76,7 +76,7 @@ record OutlierReport(
         ejections
                 .ended()
                 .forEach(backend -> events.add(about(backend, Event.info("backend_readmitted"))
-                        .reason("it no longer does worse than its twins; its check decides again")));
+                        .reason("it no longer does worse than the other copies; its check decides again")));
         sites.begun()
                 .forEach(service -> events.add(Event.warn("site_failing")
                         .service(service)
@@ -126,7 +126,7 @@ record OutlierReport(
                 backend.toString(),
                 Condition.TROUBLE,
                 "a backend of " + service + " fails visitors' requests",
-                suspicion instanceof Ejection ? "its twins serve" : "it is on trial with a small share",
+                suspicion instanceof Ejection ? "the other copies serve" : "it is on trial with a small share",
                 backend.endpoint() + ": its check passes, but " + suspicion.evidence(),
                 "Look at that backend's log, at what it depends on, such as a database or a login server, and at the network to it. It returns by itself.",
                 now,

@@ -210,7 +210,7 @@ public final class OutlierStage implements Stage, CauseSource {
     public void register(SampledMeters meters) {
         meters.gauges(
                 "outrider.backend.ejected",
-                "1 while the backend is out or on trial because it failed visitors' requests and a twin did not.",
+                "1 while the backend is out or on trial because it failed visitors' requests and another copy did not.",
                 () -> report.ejected().keySet().stream()
                         .collect(Collectors.toMap(
                                 backend -> Tags.of(
@@ -221,7 +221,7 @@ public final class OutlierStage implements Stage, CauseSource {
                                 _ -> 1)));
         meters.gauges(
                 "outrider.service.failing",
-                "1 while visitors' requests fail although the checks pass, and no twin does better.",
+                "1 while visitors' requests fail although the checks pass, and no other copy does better.",
                 () -> report.failing().keySet().stream()
                         .collect(Collectors.toMap(service -> Tags.of("service", service.value()), _ -> 1)));
     }

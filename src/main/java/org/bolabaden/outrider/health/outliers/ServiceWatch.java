@@ -157,7 +157,7 @@ final class ServiceWatch {
             return Optional.empty();
         }
         return pages.against(backend, trusted)
-                .map(how -> new Ejection(now, ejections + 1, true, how + ", while a twin serves that page"));
+                .map(how -> new Ejection(now, ejections + 1, true, how + ", while another copy serves that page"));
     }
 
     private Optional<Suspicion> trial(BackendId backend, Set<BackendId> trusted, Instant now) {
@@ -173,7 +173,7 @@ final class ServiceWatch {
         Outcomes own = recent.since(trial.since(), Set.of(backend));
         Outcomes others = recent.since(trial.since(), trusted);
         if (Trial.convicts(own, others) && !now.isBefore(trial.since().plus(GRACE))) {
-            String evidence = own + ", at its twins " + others.bad() + " of " + others.requests();
+            String evidence = own + ", at the other copies " + others.bad() + " of " + others.requests();
             return Optional.of(new Ejection(now, trial.ejections() + 1, false, evidence));
         }
         if (Trial.blamesTheRequests(others)) {

@@ -12,6 +12,6 @@ import org.bolabaden.outrider.config.registry.BackendId;
 record ConfiguredPrimary(TrackedMaster followed, BackendId backend, Instant since) implements PrimaryDetector {
     @Override
     public Primary primary() {
-        return new Primary.Offered(backend, since, Optional.empty(), "named by hand in the registry");
+        return new Primary.Offered(backend, since, Optional.empty(), "named by hand in services.yaml");
     }
 }

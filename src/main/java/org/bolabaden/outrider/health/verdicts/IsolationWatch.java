@@ -88,7 +88,7 @@ final class IsolationWatch {
     void retain(Set<BackendId> listed, Instant now) {
         if (unheard.retainAll(listed) && unheard.isEmpty()) {
             link = new LocalLinkState.Working();
-            end(now, "the registry lists none of the silent backends any more");
+            end(now, "services.yaml lists none of the silent backends any more");
         }
     }
 
@@ -96,7 +96,7 @@ final class IsolationWatch {
     void off(Instant now) {
         unheard.clear();
         link = new LocalLinkState.Working();
-        end(now, "the guard was turned off");
+        end(now, "health_checks.isolation was turned off");
     }
 
     private void end(Instant now, String why) {
@@ -110,7 +110,7 @@ final class IsolationWatch {
         List<String> witnesses = reachability.witnesses();
         if (hosts.size() == 1 && witnesses.isEmpty()) {
             return hosts.iterator().next()
-                    + " does not answer, and there is nobody else to ask: it may be dead, or this node"
+                    + " does not answer, and there is no other host to ask: it may be dead, or this node"
                     + " cut off; its verdicts stay as they are, because taking out all there is helps nobody. Name"
                     + " health_checks.isolation.witnesses to be able to tell";
         }

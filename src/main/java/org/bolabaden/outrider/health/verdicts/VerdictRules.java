@@ -22,7 +22,7 @@ import org.bolabaden.outrider.health.verdicts.Verdict.Status;
  */
 record VerdictRules(BackendHealth before, State next, FlapPenalty flap, ProbeResult result, BackendHealth.Rules rules) {
     private static final String FORBIDDEN =
-            "its name leads to this node's own loopback, which the registry may not use here:"
+            "its name leads to this node's own loopback, which services.yaml may not use here:"
                     + " give the node an address in nodes:, or see registry_may in watcher.yaml";
 
     Verdict at(Instant now) {
@@ -70,7 +70,7 @@ record VerdictRules(BackendHealth before, State next, FlapPenalty flap, ProbeRes
 
     private String absence() {
         return result.failure().equals(Optional.of(FailureReason.PRIMARY_IN_READ_POOL))
-                ? "it is the primary, and this pool is for its replicas"
+                ? "it is the primary, and this service is for its replicas"
                 : "its node has no container of it now";
     }
 
@@ -98,7 +98,7 @@ record VerdictRules(BackendHealth before, State next, FlapPenalty flap, ProbeRes
                     .heldDownSince()
                     .map(since -> ", after " + seconds(Duration.between(since, now)))
                     .orElse("");
-            return verdict(Status.UP, now, "it no longer comes and goes: released" + after, DecidingRule.FLAP, 0);
+            return verdict(Status.UP, now, "it has stopped flapping: released" + after, DecidingRule.FLAP, 0);
         }
         int rise = rules.thresholds().rise();
         return verdict(Status.UP, now, rise + " checks in a row passed", DecidingRule.RISE, rise);
@@ -121,7 +121,7 @@ record VerdictRules(BackendHealth before, State next, FlapPenalty flap, ProbeRes
         int fall = rules.thresholds().fall();
         String reason = fall + " checks in a row failed, the last: " + why;
         if (flap.heldDown()) {
-            reason += "; it comes and goes (" + penalty(now) + "), so that it is held down even when its checks pass";
+            reason += "; it is flapping (" + penalty(now) + "), so that it stays out even when its checks pass";
         }
         boolean doubtful = before.served() && !rules.credit().proven();
         return verdict(Status.DOWN, now, reason, doubtful ? DecidingRule.NEVER_PASSED : DecidingRule.FALL, fall);
@@ -134,13 +134,13 @@ record VerdictRules(BackendHealth before, State next, FlapPenalty flap, ProbeRes
                 before.verdict().status(),
                 now,
                 fall + " checks in a row failed, the last: " + why
-                        + "; but no other host was heard since, so that this node may be cut off: held as it was",
+                        + "; but no other host was heard since, so that this node may be cut off: left as it was",
                 DecidingRule.ISOLATION,
                 fall);
     }
 
     private String held(Instant now) {
-        return "its checks pass, but it comes and goes (" + penalty(now) + "): trusted again"
+        return "its checks pass, but it is flapping (" + penalty(now) + "): trusted again"
                 + rules.flap()
                         .map(damping -> " below " + damping.reuse() + ", in "
                                 + seconds(flap.until(damping.reuse(), now)) + " if it stays up")

@@ -50,7 +50,7 @@ public class CertificatesResource {
     @Blocking
     @Operation(
             summary =
-                    "The certificates of the fleet and of this node's edge: names, expiry, origin, holders, last failure")
+                    "The certificates of the fleet and of this node's proxy: names, expiry, origin, holders, last failure")
     public CertificatesJson.Listing certificates() {
         return CertificatesJson.of(stages, Instant.now());
     }
@@ -60,12 +60,12 @@ public class CertificatesResource {
     @Path("/renewals")
     @Blocking
     @ResponseStatus(202)
-    @Operation(summary = "Has this node order the certificate for a name now, or without a name all certificates")
+    @Operation(summary = "Has this node request the certificate for a name now, or without a name all certificates")
     @APIResponse(
             responseCode = "202",
-            description = "The orders have begun",
+            description = "The requests have begun",
             content = @Content(schema = @Schema(implementation = CertificatesJson.Renewals.class)))
-    @APIResponse(responseCode = "409", description = "This node orders no such certificate")
+    @APIResponse(responseCode = "409", description = "This node requests no such certificate")
     public CertificatesJson.Renewals renew(
             @Context HttpServerRequest request, @QueryParam("name") @Nullable String name) {
         guard.require(request);
@@ -91,9 +91,9 @@ public class CertificatesResource {
                     + imported.get().origin() + ": renew it there, with the program that fills certificates.import_dir";
         }
         if (stages.settings().certificates().flatMap(CertificateSettings::email).isEmpty()) {
-            return "this node orders no certificates: set certificates.email in watcher.yaml";
+            return "this node requests no certificates: set certificates.email in watcher.yaml";
         }
-        return "this node orders no certificate"
+        return "this node requests no certificate"
                 + name.map(text -> " for " + PrintableText.escaped(text, LONGEST_NAME))
                         .orElse("") + ": 'outrider certificates' lists the names";
     }

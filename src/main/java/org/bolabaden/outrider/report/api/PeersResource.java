@@ -71,8 +71,9 @@ public class PeersResource {
     @Path("/local")
     @Blocking
     @Operation(
-            summary = "What this node tells its peers: drains, what it sees down, its registry; for those who know the"
-                    + " token of peers.token_file, where one is set")
+            summary =
+                    "What this node tells its peers: drains, what it sees down, its version of services.yaml; for those who know the"
+                            + " token of peers.token_file, where one is set")
     @APIResponse(
             responseCode = "200",
             description = "The report",

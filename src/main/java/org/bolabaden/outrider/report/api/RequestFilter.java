@@ -78,7 +78,7 @@ class RequestFilter {
                     "the sidecar does not answer to this name: use its address or its node's name, or add the name to"
                             + " api.hosts in watcher.yaml");
         } else if (!operator && !hasTrustedCertificate(request)) {
-            refuse(context, FORBIDDEN, "this needs a client certificate of the authority in api.tls.client_ca_file");
+            refuse(context, FORBIDDEN, "this needs a client certificate of the CA in api.tls.client_ca_file");
         } else {
             WholeRequest.await(
                     context,

@@ -38,9 +38,9 @@ public class SealedRegistryResource {
     @Produces(MediaType.TEXT_PLAIN)
     @Operation(
             summary =
-                    "The files of the registry, sealed for the sidecar that asks; with method: peers in distribution.yaml")
+                    "services.yaml and the files that it includes, sealed for the sidecar that asks; with method: peers in distribution.yaml")
     @APIResponse(responseCode = "200", description = "The sealed files")
-    @APIResponse(responseCode = "404", description = "This node passes no registry on")
+    @APIResponse(responseCode = "404", description = "This node does not share services.yaml")
     public String edition(@Context HttpServerRequest request) {
         String askersKey = Objects.requireNonNullElse(request.getHeader(Seal.HEADER), "");
         PeerAuthentication.Proven asked =
@@ -48,7 +48,7 @@ public class SealedRegistryResource {
         try {
             return new Seal().close(stages.editions().textForPeer(), asked.key(), asked.question(), askersKey);
         } catch (IOException unreadable) {
-            throw new NotFoundException("this node cannot read its copy of the registry in state_dir");
+            throw new NotFoundException("this node cannot read its copy of services.yaml in state_dir");
         } catch (GeneralSecurityException unusable) {
             throw new BadRequestException(Seal.HEADER + " is not an X25519 key");
         }
@@ -56,7 +56,8 @@ public class SealedRegistryResource {
 
     private PeerKey token() {
         if (stages.editions().edition().isEmpty()) {
-            throw new NotFoundException("this node passes no registry on: its distribution.yaml has not method: peers");
+            throw new NotFoundException(
+                    "this node does not share services.yaml: its distribution.yaml has not method: peers");
         }
         try {
             return stages.peers()
@@ -64,7 +65,7 @@ public class SealedRegistryResource {
                     .keyForCertificates(stages.settings().peers().tokenFile());
         } catch (IOException unfit) {
             throw new ForbiddenException(
-                    "this node passes no registry on: its peers.token_file is missing, unreadable or too short");
+                    "this node does not share services.yaml: its peers.token_file is missing, unreadable or too short");
         }
     }
 }

@@ -40,7 +40,7 @@ final class CertificateFaults {
                     "no_certificate",
                     "no certificate",
                     proxy + " refuses the TLS handshake",
-                    "Give " + proxy + " a certificate for the name. Its log says why an order has failed.",
+                    "Give " + proxy + " a certificate for the name. Its log says why it got none.",
                     true));
         }
         X509Certificate leaf = shown.chain().getFirst();
@@ -50,8 +50,7 @@ final class CertificateFaults {
                     "wrong_certificate",
                     "a certificate for another name",
                     proxy + " shows " + quoted(leaf.getSubjectX500Principal().getName()) + ", which browsers refuse",
-                    "Give " + proxy + " a certificate for the name. Its log says why an order has failed."
-                            + BEHIND_A_CDN,
+                    "Give " + proxy + " a certificate for the name. Its log says why it got none." + BEHIND_A_CDN,
                     false));
         }
         return outOfDate(proxy, leaf, now).or(() -> trusted.test(shown) ? Optional.empty() : untrusted(proxy, leaf));
@@ -86,8 +85,8 @@ final class CertificateFaults {
                 "untrusted",
                 "an untrusted certificate",
                 "the certificate that " + proxy + " shows is signed by "
-                        + quoted(leaf.getIssuerX500Principal().getName()) + ", which is no known authority",
-                "Give " + proxy + " the whole chain of a public authority. If your visitors trust this one, name it in"
+                        + quoted(leaf.getIssuerX500Principal().getName()) + ", which is no known CA",
+                "Give " + proxy + " the whole chain of a public CA. If your visitors trust this one, name it in"
                         + " health_checks.front_door.ca_file." + BEHIND_A_CDN,
                 false));
     }

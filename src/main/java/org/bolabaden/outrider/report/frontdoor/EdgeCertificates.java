@@ -205,7 +205,7 @@ public final class EdgeCertificates {
     public void register(SampledMeters meters) {
         meters.gauges(
                 "outrider.edge.certificate.expiry.seconds",
-                "Until a certificate ends that this node's edge shows.",
+                "Until a certificate ends that this node's proxy shows.",
                 () -> seconds(certificate -> Duration.between(clock.instant(), certificate.notAfter())));
         meters.gauges(
                 "outrider.edge.certificate.lifetime.seconds",

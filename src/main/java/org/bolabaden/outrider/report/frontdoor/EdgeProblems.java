@@ -41,7 +41,7 @@ final class EdgeProblems {
                 subject(certificate),
                 "The certificate for " + certificate.names().names().getFirst()
                         + (over ? " has expired" : " ends " + left),
-                "this node's edge shows it, and it " + (over ? "has expired" : "should have been renewed by now"),
+                "this node's proxy shows it, and it " + (over ? "has expired" : "should have been renewed by now"),
                 "Find out why it was not renewed: 'outrider certificates' for the fleet's, Traefik's log for its own.");
     }
 

@@ -122,8 +122,8 @@ final class MessageText {
                     + " not over");
         }
         message.heldBack()
-                .ifPresent(late -> remarks.add(
-                        "held back for " + duration(late) + ", by the limit or because nobody could be reached"));
+                .ifPresent(late -> remarks.add("held back for " + duration(late)
+                        + ", by the limit or because the receiver could not be reached"));
         if (message.missed() > 0) {
             remarks.add(message.missed() + " more events came than could be kept; the event log has them");
         }

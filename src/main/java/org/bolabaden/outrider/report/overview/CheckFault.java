@@ -6,7 +6,7 @@ package org.bolabaden.outrider.report.overview;
 public enum CheckFault {
     UNTRUSTED_CERTIFICATE(
             "the certificate of %s is not trusted here",
-            "Use a certificate from a public authority, or name its authority: discovery.ca_file in watcher.yaml for a"
+            "Use a certificate from a public CA, or name its CA: discovery.ca_file in watcher.yaml for a"
                     + " node's Traefik, 'ca' in services.yaml for a written backend."),
     OUTDATED_CERTIFICATE(
             "the certificate of %s is out of date", "Renew it. If its dates are right, set this node's clock."),

@@ -172,7 +172,7 @@ final class ServiceCauses {
                 service.name() + "/" + backend.name(),
                 Condition.TROUBLE,
                 "a backend of " + service.name() + " on " + words.node(backend.node())
-                        + (backend.isDown() ? " is down" : " comes and goes"),
+                        + (backend.isDown() ? " is down" : " is flapping"),
                 "",
                 why(backend),
                 names.ofContainer(backend)

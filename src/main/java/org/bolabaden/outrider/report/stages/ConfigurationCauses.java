@@ -43,7 +43,7 @@ final class ConfigurationCauses {
             found.add(
                     DegradingFault.REGISTRY.word(),
                     stages.registry().error(),
-                    "an earlier registry runs",
+                    "an earlier services.yaml runs",
                     "Correct the files: 'outrider lint' names each mistake.");
         }
         DistributionStatus distribution = stages.distribution().status();
@@ -55,12 +55,12 @@ final class ConfigurationCauses {
         found.add(
                 "edition",
                 stages.editions().fault(),
-                "the registry does not travel between the nodes",
-                "Mend what is named. 'outrider peers' shows which nodes run another version.");
+                "services.yaml is not shared between the nodes",
+                "Fix what is named. 'outrider peers' shows which nodes run another version.");
         found.add(
                 "conflict",
                 distribution.conflicts().stream().reduce((one, other) -> one + ", " + other),
-                "two nodes edited the registry, and one edit is set aside",
+                "two nodes edited services.yaml, and one edit is set aside",
                 "Merge it into the original, then delete it.");
         found.add(
                 "unread",
@@ -154,7 +154,7 @@ final class ConfigurationCauses {
         add(
                 "edge",
                 discovery.refused().stream().findFirst(),
-                "a node names an edge that is not its own",
+                "a node names a Traefik URL that is not its own",
                 "Correct discovery.edge on that node.");
         add(
                 "shared",

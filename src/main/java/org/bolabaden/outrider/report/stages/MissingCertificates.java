@@ -28,7 +28,7 @@ record MissingCertificates(
         Supplier<Set<String>> served,
         Function<String, List<String>> stray) {
 
-    private static final String MORE = "'outrider certificates' shows each order.";
+    private static final String MORE = "'outrider certificates' shows each request.";
 
     /**
      * Returns a fault for each name whose order fails, and for each name that is known to be without a good certificate.
@@ -62,8 +62,8 @@ record MissingCertificates(
         return new StepFault(
                 VisitorStep.CERTIFICATE,
                 "order_failed",
-                lacks.test(host) ? "no certificate" : "a certificate whose order fails",
-                "the order failed on " + failure.node() + ": " + failure.reason(),
+                lacks.test(host) ? "no certificate" : "a certificate whose request fails",
+                "the certificate request failed on " + failure.node() + ": " + failure.reason(),
                 withMore(failure.remedy()),
                 false);
     }
@@ -103,8 +103,8 @@ record MissingCertificates(
                 VisitorStep.CERTIFICATE,
                 "not_ordered",
                 "no certificate",
-                "the proxy shows its default certificate for the name, and Outrider orders none",
-                "If Traefik's own resolver orders it, Traefik's log says why that fails. Otherwise set certificates.email in"
+                "the proxy shows its default certificate for the name, and Outrider requests none",
+                "If Traefik's own resolver requests it, Traefik's log says why that fails. Otherwise set certificates.email in"
                         + " watcher.yaml, or give Traefik a certificate for the name.",
                 false);
     }

@@ -55,7 +55,7 @@ final class OutputCauses {
                 cause(
                         output,
                         "is not up to date",
-                        "Correct the template or the registry: 'outrider lint' names the mistake.");
+                        "Correct the template or services.yaml: 'outrider lint' names the mistake.");
             case FAILED ->
                 output.isUnwritable()
                         ? cause(

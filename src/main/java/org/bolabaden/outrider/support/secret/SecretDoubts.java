@@ -75,7 +75,7 @@ public final class SecretDoubts {
             doubts.add(file + ": the secret is in quotes, which are part of it; expected none unless they are meant");
         }
         if (UNSEEN.matcher(line.strip()).find()) {
-            doubts.add(file + ": the secret has a character that nobody sees, which is part of it; type it anew");
+            doubts.add(file + ": the secret has an invisible character, which is part of it; type it anew");
         }
         return doubts;
     }

@@ -92,7 +92,7 @@ public final class SecretFile {
         Set<PosixFilePermission> mode = Files.getPosixFilePermissions(file);
         if (mode.stream().anyMatch(WRITERS::contains)) {
             throw new IOException(file + ": others than its owner may write it (" + PosixFilePermissions.toString(mode)
-                    + "), so that it is nobody's secret; expected chmod go-w");
+                    + "), so that it is not secret; expected chmod go-w");
         }
     }
 

@@ -144,7 +144,7 @@ public final class HostRoots extends X509ExtendedTrustManager {
 
     private static CertificateException untrusted() {
         return new CertificateException(
-                "no authority that this host trusts has signed the certificate", new CertPathBuilderException());
+                "no CA that this host trusts has signed the certificate", new CertPathBuilderException());
     }
 
     private static Optional<X509ExtendedTrustManager> load(RootFiles files, Set<X500Principal> names)
@@ -161,7 +161,7 @@ public final class HostRoots extends X509ExtendedTrustManager {
                     ? Optional.empty()
                     : Optional.of((X509ExtendedTrustManager) PemFiles.trusting(roots)[0]);
         } catch (IOException | GeneralSecurityException unusable) {
-            throw new CertificateException("the host's authorities cannot be loaded", unusable);
+            throw new CertificateException("the host's CAs cannot be loaded", unusable);
         }
     }
 
@@ -186,7 +186,7 @@ public final class HostRoots extends X509ExtendedTrustManager {
 
     @Override
     public void checkClientTrusted(X509Certificate[] chain, String type) throws CertificateException {
-        throw new CertificateException("the host's authorities identify no client");
+        throw new CertificateException("the host's CAs identify no client");
     }
 
     @Override

@@ -55,9 +55,10 @@ class RegistryRightsTest {
         String check = "{type: exec, command: ['/bin/true']}";
 
         assertThat(check("nothing", check))
-                .containsExactly("services.yaml:2:46: http.a.test.check.command: a registry may run no commands on this"
-                        + " node, expected a check of another type, or run_commands: true under registry_may in"
-                        + " watcher.yaml");
+                .containsExactly(
+                        "services.yaml:2:46: http.a.test.check.command: services.yaml may run no commands on this"
+                                + " node, expected a check of another type, or run_commands: true under registry_may in"
+                                + " watcher.yaml");
         assertThat(check("{use_loopback: yes}", check)).hasSize(1);
         assertThat(check("{run_commands: yes}", check)).isEmpty();
         assertThat(check("everything", check)).isEmpty();
@@ -156,7 +157,7 @@ class RegistryRightsTest {
                 .singleElement()
                 .asString()
                 .startsWith("services.yaml:2:")
-                .endsWith("which a registry may not use here, " + ADDRESS);
+                .endsWith("which services.yaml may not use here, " + ADDRESS);
         assertThat(lint("{use_loopback: yes}", services)).isEmpty();
         assertThat(lint("", services)).isEmpty();
     }

@@ -101,7 +101,7 @@ class RequestRoutersAtHomeTest {
         keepAtHome(ADMIN, kept(ADMIN, 50));
 
         assertThat(explain(SHOP + "/admin", node1(PAGES)))
-                .isEqualTo("goes to your router 'own@file' by " + ADMIN + ", which stays at home: it is the dashboard");
+                .isEqualTo("goes to your router 'own@file' by " + ADMIN + ", which is local only: it is the dashboard");
         assertThat(explain("http://" + SHOP + "/admin", node1(PAGES))).isEqualTo(NO_ROUTER);
     }
 

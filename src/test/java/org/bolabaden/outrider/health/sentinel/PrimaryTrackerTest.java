@@ -323,7 +323,7 @@ class PrimaryTrackerTest {
     }
 
     private static Primary offeredByHand(Endpoint backend, Instant since) {
-        return new Primary.Offered(id(backend), since, Optional.empty(), "named by hand in the registry");
+        return new Primary.Offered(id(backend), since, Optional.empty(), "named by hand in services.yaml");
     }
 
     private boolean matters(SentinelUpdate signal) {

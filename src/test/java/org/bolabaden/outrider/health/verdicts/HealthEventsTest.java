@@ -92,7 +92,7 @@ class HealthEventsTest {
         assertThat(names()).containsExactly("backend_down", "backend_up", "backend_down", "backend_held");
         assertThat(told.getLast().level()).isEqualTo(Level.WARN);
         assertThat(told.getLast().reason().orElseThrow())
-                .startsWith("its checks pass, but it comes and goes (flap penalty ")
+                .startsWith("its checks pass, but it is flapping (flap penalty ")
                 .contains("trusted again below 1500, in ");
 
         now = now.plus(Duration.ofSeconds(130));

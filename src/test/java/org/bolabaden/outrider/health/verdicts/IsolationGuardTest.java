@@ -136,7 +136,7 @@ class IsolationGuardTest {
 
         assertThat(nodes(1, 2)).allMatch(backend -> status(network, backend) == Status.UP);
         assertThat(network.events).hasSize(1);
-        assertThat(network.events.getFirst()).startsWith("isolated: node0 does not answer, and there is nobody else");
+        assertThat(network.events.getFirst()).startsWith("isolated: node0 does not answer, and there is no other host");
     }
 
     @Test
@@ -155,7 +155,7 @@ class IsolationGuardTest {
             assertThat(verdict.up()).isTrue();
             assertThat(verdict.rule()).isEqualTo(DecidingRule.ISOLATION);
             assertThat(verdict.evidence().checks()).isEqualTo(3);
-            assertThat(verdict.reason()).contains("connect_timeout").contains("held as it was");
+            assertThat(verdict.reason()).contains("connect_timeout").contains("left as it was");
         });
     }
 
@@ -261,7 +261,10 @@ class IsolationGuardTest {
         network.board.configure(judgement(3, false));
         network.run(3);
 
-        assertThat(network.events).last().asString().startsWith("isolation_ended: the guard was turned off");
+        assertThat(network.events)
+                .last()
+                .asString()
+                .startsWith("isolation_ended: health_checks.isolation was turned off");
         assertThat(nodes(3, 1)).allMatch(backend -> status(network, backend) == Status.DOWN);
     }
 
@@ -275,7 +278,7 @@ class IsolationGuardTest {
         network.board.replace(List.of(peer("other", "127.0.0.1", 80)));
 
         assertThat(network.board.isolation()).isEmpty();
-        assertThat(network.events).last().asString().contains("the registry lists none of the silent backends");
+        assertThat(network.events).last().asString().contains("services.yaml lists none of the silent backends");
     }
 
     @Test

@@ -191,7 +191,7 @@ class IsolationWatchTest {
 
         assertThat(watch.unheard()).isEmpty();
         assertThat(watch.waits()).isFalse();
-        assertThat(world.told).last().isEqualTo("over: the guard was turned off, after 2 s");
+        assertThat(world.told).last().isEqualTo("over: health_checks.isolation was turned off, after 2 s");
     }
 
     @Test

@@ -129,8 +129,8 @@ class VerdictRulesTest {
         assertThat(verdict.rule()).isEqualTo(DecidingRule.FALL);
         assertThat(verdict.evidence().penalty()).isEqualTo(3_000);
         assertThat(verdict.reason())
-                .isEqualTo("1 checks in a row failed, the last: refused; it comes and goes (flap penalty 3000 of 4000),"
-                        + " so that it is held down even when its checks pass");
+                .isEqualTo("1 checks in a row failed, the last: refused; it is flapping (flap penalty 3000 of 4000),"
+                        + " so that it stays out even when its checks pass");
     }
 
     @Test
@@ -141,7 +141,7 @@ class VerdictRulesTest {
         assertThat(verdict.rule()).isEqualTo(DecidingRule.FLAP);
         assertThat(verdict.evidence().heldDownSince()).contains(START);
         assertThat(verdict.reason())
-                .isEqualTo("its checks pass, but it comes and goes (flap penalty 4000 of 4000): trusted again below"
+                .isEqualTo("its checks pass, but it is flapping (flap penalty 4000 of 4000): trusted again below"
                         + " 1500, in 128 s if it stays up");
     }
 
@@ -154,7 +154,7 @@ class VerdictRulesTest {
 
         assertThat(verdict.status()).isEqualTo(Status.UP);
         assertThat(verdict.rule()).isEqualTo(DecidingRule.FLAP);
-        assertThat(verdict.reason()).isEqualTo("it no longer comes and goes: released, after 128 s");
+        assertThat(verdict.reason()).isEqualTo("it has stopped flapping: released, after 128 s");
     }
 
     @Test
@@ -162,7 +162,7 @@ class VerdictRulesTest {
         // Turned off while it is held: nothing is held any more.
         Verdict verdict = passed(passed(fallenTwice(), 0, DAMPED), 0, PLAIN).verdict();
 
-        assertThat(verdict.reason()).isEqualTo("it no longer comes and goes: released, after 1 s");
+        assertThat(verdict.reason()).isEqualTo("it has stopped flapping: released, after 1 s");
     }
 
     @Test
@@ -185,7 +185,7 @@ class VerdictRulesTest {
         assertThat(health.verdict().rule()).isEqualTo(DecidingRule.ISOLATION);
         assertThat(health.verdict().reason())
                 .isEqualTo("2 checks in a row failed, the last: connect_timeout; but no other host was heard since, so"
-                        + " that this node may be cut off: held as it was");
+                        + " that this node may be cut off: left as it was");
     }
 
     @Test

@@ -75,7 +75,7 @@ class LongOrders {
             await().atMost(Duration.ofMinutes(2))
                     .untilAsserted(() -> assertThat(
                                     node.outrider().get("/api/v1/certificates").body())
-                            .contains("is ordering it"));
+                            .contains("is requesting it"));
 
             long began = System.nanoTime();
             run(node, List.of("new.example.org"));

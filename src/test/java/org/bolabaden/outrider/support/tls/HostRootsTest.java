@@ -131,7 +131,7 @@ class HostRootsTest {
         environment.put("SSL_CERT_FILE", host.resolve("absent").toString());
         environment.put("SSL_CERT_DIR", host.resolve("absent").toString());
         assertThatThrownBy(() -> roots.checkServerTrusted(new X509Certificate[] {builtIn.getFirst()}, "UNKNOWN"))
-                .hasMessage("no authority that this host trusts has signed the certificate")
+                .hasMessage("no CA that this host trusts has signed the certificate")
                 .hasCauseInstanceOf(CertPathBuilderException.class);
     }
 

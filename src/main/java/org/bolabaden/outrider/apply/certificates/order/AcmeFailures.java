@@ -16,7 +16,7 @@ import org.shredzone.acme4j.exception.AcmeServerException;
 
 /** Explains a failure of the ACME authority, with the remedy. */
 final class AcmeFailures {
-    static final String TRIED_AGAIN = "the order is tried again later";
+    static final String TRIED_AGAIN = "the request is tried again later";
 
     private static final int LONGEST_DETAIL = 300;
     private static final String NO_ACCOUNT = "accountDoesNotExist";
@@ -32,14 +32,14 @@ final class AcmeFailures {
      * @param reached the kind of failure that applies at the step that the order has reached
      */
     static OrderException of(Throwable thrown, URI directory, Kind reached, Duration retryAfter) {
-        String authority = "the authority at " + directory.getAuthority();
+        String authority = "the CA at " + directory.getAuthority();
         return switch (thrown) {
             case AcmeServerException refusal -> refused(refusal.getProblem(), reached, retryAfter);
             case SSLHandshakeException untrusted ->
                 new OrderException(
                         reached,
                         authority + " shows a certificate that this node does not trust",
-                        "name its signer in certificates.ca_file or add it to the host's authorities, and check this node's clock",
+                        "name its signer in certificates.ca_file or add it to the host's CAs, and check this node's clock",
                         retryAfter);
             case SocketTimeoutException late ->
                 new OrderException(reached, authority + " did not answer in time", CHECK_REACHABILITY, retryAfter);
@@ -74,7 +74,7 @@ final class AcmeFailures {
         String meaning = closed ? NO_ACCOUNT : type;
         return new OrderException(
                         type.equals("serverInternal") ? reached : Kind.REFUSED,
-                        "the authority refused (" + type + "): " + line(problem.toString()),
+                        "the CA refused (" + type + "): " + line(problem.toString()),
                         remedy(meaning),
                         retryAfter)
                 .ofProblem(meaning);
@@ -96,16 +96,16 @@ final class AcmeFailures {
 
     private static String remedy(String type) {
         return switch (type) {
-            case "rateLimited" -> "the fleet waits as long as the authority asks";
+            case "rateLimited" -> "the fleet waits as long as the CA asks";
             case "connection" -> "open port 80 on every node that the name leads to, and take dead nodes out of DNS";
             case "dns" -> "check the name in public DNS";
             case "unauthorized", "incorrectResponse" -> "check that public DNS leads the name to this fleet alone";
-            case "caa" -> "allow the authority in the domain's CAA record";
+            case "caa" -> "allow the CA in the domain's CAA record";
             case "rejectedIdentifier" -> "put a certificate for this name into certificates.import_dir instead";
             case "invalidContact", "unsupportedContact" -> "correct certificates.email";
-            case "externalAccountRequired" -> "choose an authority that needs no external account";
+            case "externalAccountRequired" -> "choose a CA that needs no external account";
             case NO_ACCOUNT ->
-                "this node has made a new account already, and makes one a day at most: ask the authority why it closes them";
+                "this node has made a new account already, and makes one a day at most: ask the CA why it closes them";
             default -> TRIED_AGAIN;
         };
     }

@@ -127,11 +127,11 @@ final class AcmeOrder {
             if (authorization.getStatus() != Status.VALID) {
                 String name = authorization.getIdentifier().getDomain();
                 if (!names.names().contains(name) && !names.names().contains("*." + name)) {
-                    throw refusal("the authority asks about a name that was not ordered");
+                    throw refusal("the CA asks about a name that was not requested");
                 }
                 Challenge challenge = authorization
                         .<Challenge>findChallenge(answers.type())
-                        .orElseThrow(() -> refusal("the authority offers no " + answers.type() + " for " + name));
+                        .orElseThrow(() -> refusal("the CA offers no " + answers.type() + " for " + name));
                 challenges.add(challenge);
                 asked.add(new ChallengeAnswers.Asked(
                         name, challenge instanceof Dns01Challenge dns ? dns.getDigest() : ""));
@@ -154,11 +154,11 @@ final class AcmeOrder {
             KeyedCertificate issued = KeyedCertificate.of(
                     order.getCertificate().getCertificateChain(), key.getPrivate(), CertificateOrigin.orderedBy(node));
             if (!issued.facts().names().equals(names)) {
-                throw OrderException.lost("the authority issued a certificate for other names");
+                throw OrderException.lost("the CA issued a certificate for other names");
             }
             return issued;
         } catch (UnusableCertificateException unusable) {
-            throw OrderException.lost("the authority issued what cannot be served: " + unusable.getMessage());
+            throw OrderException.lost("the CA issued what cannot be served: " + unusable.getMessage());
         }
     }
 
@@ -172,9 +172,9 @@ final class AcmeOrder {
             if (resource.getStatus() == Status.INVALID) {
                 throw problem.get()
                         .map(found -> AcmeFailures.refused(found, Kind.REFUSED, Duration.ZERO))
-                        .orElseGet(() -> refusal("the authority refused and gave no reason"));
+                        .orElseGet(() -> refusal("the CA refused and gave no reason"));
             } else if (end.hasPassed()) {
-                String reason = "the authority did not decide within " + LONGEST_STEP.toSeconds() + " s";
+                String reason = "the CA did not decide within " + LONGEST_STEP.toSeconds() + " s";
                 throw new OrderException(reached, reason, AcmeFailures.TRIED_AGAIN, Duration.ZERO);
             }
             Thread.sleep(pause);

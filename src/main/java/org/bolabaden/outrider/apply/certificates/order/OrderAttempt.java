@@ -47,7 +47,7 @@ record OrderAttempt(NameSet names, OrderDesk desk, FleetCertificates fleet, Orde
 
     /** Goes on to the next kind only after a failure that the authority has not counted. */
     private Optional<Validation> tryInTurn(List<ChallengeAnswers> kinds) throws InterruptedException {
-        OrderException last = OrderException.local("dns: was removed during the order", AcmeFailures.TRIED_AGAIN);
+        OrderException last = OrderException.local("dns: was removed during the request", AcmeFailures.TRIED_AGAIN);
         for (ChallengeAnswers kind : kinds) {
             try {
                 return Optional.of(place(kind));

@@ -142,8 +142,7 @@ final class OrderBook {
         }
         OrderTurn turn = since == null || forced.contains(names) ? queue.forcedTurn() : queue.turn(since);
         return turn.orLater(new OrderTurn(
-                pace(names),
-                "this node keeps to the authority's limit of orders in three hours, and goes on by itself"));
+                pace(names), "this node keeps to the CA's limit of requests in three hours, and goes on by itself"));
     }
 
     private Instant pace(NameSet names) {

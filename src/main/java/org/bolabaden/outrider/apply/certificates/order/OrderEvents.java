@@ -50,7 +50,8 @@ final class OrderEvents {
      */
     void failing(Set<NameSet> sets) {
         if (told.keySet().retainAll(sets) && told.isEmpty()) {
-            events.emit(Event.info("certificate_order_recovered").reason("no order that failed here is open any more"));
+            events.emit(Event.info("certificate_order_recovered")
+                    .reason("no certificate request that failed here is open any more"));
         }
     }
 

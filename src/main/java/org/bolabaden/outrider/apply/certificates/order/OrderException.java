@@ -55,7 +55,7 @@ final class OrderException extends Exception {
     }
 
     static OrderException interrupted() {
-        return lost("Outrider was stopped in the middle of the order");
+        return lost("Outrider was stopped in the middle of the request");
     }
 
     /** Returns this failure as the authority's answer of that type. */

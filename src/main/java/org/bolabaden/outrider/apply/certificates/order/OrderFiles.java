@@ -38,8 +38,8 @@ final class OrderFiles {
         this.orders = directory.resolve("orders.json");
         this.texts = directory.resolve("texts.json");
         this.events = events;
-        this.disk =
-                new StateWriter(events, "after a restart, this node would not know its account and its failed orders");
+        this.disk = new StateWriter(
+                events, "after a restart, this node would not know its account and its failed certificate requests");
     }
 
     /**
@@ -74,7 +74,7 @@ final class OrderFiles {
                     .orElse(empty);
         } catch (IOException damaged) {
             events.emit(Event.warn("state_unreadable")
-                    .reason(orders + " is damaged; earlier orders are known once the peers answer"));
+                    .reason(orders + " is damaged; earlier certificate requests are known once the peers answer"));
             return empty;
         }
     }

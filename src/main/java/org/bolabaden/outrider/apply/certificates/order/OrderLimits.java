@@ -81,7 +81,7 @@ final class OrderLimits {
                             set -> true,
                             PER_FLEET + beyond,
                             "the fleet",
-                            "'outrider certificates --renew NAME' orders one more")
+                            "'outrider certificates --renew NAME' requests one more")
                     .ifPresent(limits::add);
         }
         return limits.stream().reduce(FREE, OrderTurn::orLater);
@@ -95,9 +95,8 @@ final class OrderLimits {
                     case FORCED -> failure.at();
                 };
         return new OrderTurn(
-                        at,
-                        "the fleet waits after a failure; 'outrider certificates --renew NAME' asks the authority at once")
-                .orLater(new OrderTurn(failure.retryAfter(), "the authority has asked the fleet to wait"));
+                        at, "the fleet waits after a failure; 'outrider certificates --renew NAME' asks the CA at once")
+                .orLater(new OrderTurn(failure.retryAfter(), "the CA has asked the fleet to wait"));
     }
 
     /**
@@ -121,7 +120,7 @@ final class OrderLimits {
                 forced ? Instant.EPOCH : held.map(RenewalTime::lastCall).orElse(sparing);
         return new OrderTurn(
                 Times.greatest(bucket(history.counted(), PER_SET), Times.least(sparing, urgent)),
-                "these names have had as many certificates as the authority allows for now");
+                "these names have had as many certificates as the CA allows for now");
     }
 
     /**

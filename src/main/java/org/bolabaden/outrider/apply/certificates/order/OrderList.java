@@ -48,7 +48,7 @@ record OrderList(OrderReport own, OrderInput input, Instant now) {
         }
         Optional<Failure> failure = lastFailure(names);
         if (failure.isPresent() && isSuperfluous(set)) {
-            String state = "no name needs this wildcard, since each has another certificate; its last order failed: "
+            String state = "no name needs this wildcard, since each has another certificate; its last request failed: "
                     + failure.get().reason();
             return new Order(names, state, Optional.of(turn.get().at()), Optional.empty(), true);
         }
@@ -89,7 +89,7 @@ record OrderList(OrderReport own, OrderInput input, Instant now) {
 
         OrderTurn limit = OrderLimits.earliest(names, own, input.heldFor(names), OrderLimits.Occasion.DUE);
         return peer.activity(names, now)
-                .orElse(peer.node() + " orders it" + (limit.at().isAfter(now) ? ", but " + limit.state() : ""));
+                .orElse(peer.node() + " requests it" + (limit.at().isAfter(now) ? ", but " + limit.state() : ""));
     }
 
     private Optional<Failure> lastFailure(NameSet names) {

@@ -56,7 +56,7 @@ record OrderReport(
     /** Returns the sentence for an operator while this node orders the certificate. */
     Optional<String> activity(NameSet names, Instant now) {
         return claimOf(names, now)
-                .map(held -> node + " is ordering it"
+                .map(held -> node + " is requesting it"
                         + Optional.ofNullable(held.findings().get(names))
                                 .map(found -> ", but " + found)
                                 .orElse(""));

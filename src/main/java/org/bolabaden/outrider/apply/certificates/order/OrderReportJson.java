@@ -122,7 +122,7 @@ record OrderReportJson(
                     instant(at),
                     Math.clamp(count, 1, Short.MAX_VALUE),
                     instant(retryAfter),
-                    PrintableText.line(reason.orElse("the order failed"), LONGEST_TEXT),
+                    PrintableText.line(reason.orElse("the certificate request failed"), LONGEST_TEXT),
                     PrintableText.line(remedy.orElse("see the events of that node"), LONGEST_TEXT),
                     challenge.map(Challenged::toChallenge),
                     instant(challenge.map(Challenged::forgivenAt).orElse(at)));

@@ -225,11 +225,11 @@ public final class OrderStage implements Stage, CertificateOrderer {
     public void register(SampledMeters meters) {
         meters.counters(
                 "outrider.certificate.orders",
-                "This node's orders of certificates, by result.",
+                "This node's certificate requests, by result.",
                 () -> desk.isPresent() ? outcomes.counts() : Map.of());
         meters.gauge(
                 "outrider.certificate.orders.failing",
-                "Wanted certificates whose last order failed, at any node.",
+                "Wanted certificates whose last request failed, at any node.",
                 () -> desk.map(open -> failing().count()));
     }
 

@@ -69,8 +69,8 @@ record SelfTestResult(String name, List<InetAddress> addresses, List<Miss> misse
         List<Miss> blamed = blamed(refusal);
         if (blamed.isEmpty()) {
             return passed()
-                    ? "this node gets the right answer from " + text(addresses.stream())
-                            + ", but the authority does not: " + refusal.remedy()
+                    ? "this node gets the right answer from " + text(addresses.stream()) + ", but the CA does not: "
+                            + refusal.remedy()
                     : refusal.remedy();
         }
         Miss first = blamed.getFirst();

@@ -59,13 +59,13 @@ final class WantedSets {
         if (!bare(name).contains(".")) {
             why = "the name has no domain";
         } else if (name.contains("_")) {
-            why = "no authority signs a name with an underscore";
+            why = "no CA signs a name with an underscore";
         } else if (publicOnly && PRIVATE.matcher(name).matches()) {
             why = "Let's Encrypt signs no name under " + name.substring(name.lastIndexOf('.'));
         } else {
             return Optional.empty();
         }
-        return Optional.of("nothing is ordered, because " + why
+        return Optional.of("no certificate is requested, because " + why
                 + ": use another name, or put a certificate into certificates.import_dir");
     }
 

@@ -223,7 +223,7 @@ final class Rfc2136Zone implements Zone {
         String text = record.mark().text() + " " + record.address().getHostAddress();
         if (text.length() > LONGEST_TEXT) {
             throw ZoneException.because(
-                    "this node's name is too long for a mark, expected one of at most 190 characters");
+                    "this node's name is too long for the tag of a DNS record, expected one of at most 190 characters");
         }
         return text;
     }

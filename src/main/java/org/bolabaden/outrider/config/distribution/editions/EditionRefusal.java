@@ -69,13 +69,13 @@ record EditionRefusal(ConfigurationDirectory files, NodeSettings settings, Path 
     private Optional<String> placeFault(String name, Set<Path> own) throws IOException {
         if (!isPlain(name)) {
             return Optional.of(
-                    "is no name for a file of the registry, expected a .yaml, .yml or .json file that is not hidden and is"
+                    "is no name for a file that the nodes share, expected a .yaml, .yml or .json file that is not hidden and is"
                             + " called neither watcher.yaml nor distribution.yaml");
         }
         Path file = base().resolve(name);
         if (!own.contains(file) && (Files.exists(file, LinkOption.NOFOLLOW_LINKS) || isBesideOutput(file))) {
             return Optional.of(
-                    "would take the place of a file that is not the registry's; rename it, or remove the one on this node");
+                    "would take the place of a file that services.yaml does not include; rename it, or remove the one on this node");
         }
         Path directory = file.resolveSibling("").normalize();
         while (!Files.exists(directory, LinkOption.NOFOLLOW_LINKS)) {
@@ -130,7 +130,7 @@ record EditionRefusal(ConfigurationDirectory files, NodeSettings settings, Path 
                             offered.contents().keySet(),
                             offered.edition().version())
                     .orElseThrow(() -> new IOException(
-                            "it has files that its first file does not include; edit the registry again on any node"));
+                            "it has files that its first file does not include; edit services.yaml again on any node"));
         } catch (ConfigurationException mistakes) {
             throw new IOException(
                     "it does not load here: "

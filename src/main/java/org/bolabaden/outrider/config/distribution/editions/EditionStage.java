@@ -184,7 +184,7 @@ public final class EditionStage implements Stage {
                 reload.accept(this::write);
             }
         } catch (UncheckedIOException failed) {
-            throw new IOException("a peer's registry cannot be written: " + failed.getCause(), failed);
+            throw new IOException("a peer's services.yaml cannot be written: " + failed.getCause(), failed);
         }
     }
 

@@ -23,7 +23,7 @@ final class EditionText {
     private static final int LONGEST = 3_000_000;
     private static final int LARGEST_UNPACKED = 16 * 1024 * 1024;
     private static final String TOO_LARGE =
-            "the registry is too large to travel between peers, expected at most 12 MB that gzip packs into 2 MB; use method: git";
+            "services.yaml is too large to share between peers, expected at most 12 MB that gzip packs into 2 MB; use method: git";
 
     private EditionText() {}
 
@@ -69,7 +69,7 @@ final class EditionText {
                 return files(JsonTrees.parse(json));
             }
         } catch (IOException | IllegalArgumentException foreign) {
-            throw new IOException("it is no edition of a registry", foreign);
+            throw new IOException("it is not a version of services.yaml", foreign);
         }
         throw new IOException(TOO_LARGE);
     }

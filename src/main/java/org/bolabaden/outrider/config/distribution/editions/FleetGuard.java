@@ -51,7 +51,7 @@ public record FleetGuard(Replica replica, BooleanSupplier byPeers, Supplier<Know
                 .ancestorWith(nodes.after().version())
                 .flatMap(old -> harm(nodes, old, fresh))
                 .map(harm -> new HeldChange(
-                        "brings an old registry back", "the fleet has had these files before, and they " + harm));
+                        "brings an old services.yaml back", "the fleet has had these files before, and they " + harm));
     }
 
     /** Returns what going back to an earlier edition would undo. A correction of the node list undoes none of these. */

@@ -43,16 +43,16 @@ public final class AccessAdvice {
                 && settings.registryMay().isEmpty()) {
             advice.warn(
                     "registry_may",
-                    "is not set, so that whoever may change the registry where it comes from (distribution.yaml, method: "
+                    "is not set, so that whoever may change services.yaml where it comes from (distribution.yaml, method: "
                             + distribution.method().key()
                             + ") may run commands and read files on this node; expected 'registry_may: nothing' in watcher.yaml,"
-                            + " or what the registry needs");
+                            + " or what services.yaml needs");
         }
         if (distribution.method() == DistributionSettings.Method.PEERS
                 && settings.peers().tokenFile().isEmpty()) {
             advice.warn(
                     "peers.token_file",
-                    "is not set, so the registry does not travel (distribution.yaml, method: peers); expected a file with the"
+                    "is not set, so services.yaml is not shared (distribution.yaml, method: peers); expected a file with the"
                             + " same token on all nodes: openssl rand -hex 32");
         }
         return advice.lines;
@@ -151,7 +151,7 @@ public final class AccessAdvice {
                 .readFilesIn()
                 .orElse(List.of())
                 .forEach(place ->
-                        look.at("registry_may.read_files_in", place, "have the registry read other files, by links"));
+                        look.at("registry_may.read_files_in", place, "have services.yaml read other files, by links"));
         look.at("state_dir", settings.stateDir(), "change what is served after a restart");
         return advice.lines;
     }

@@ -19,8 +19,8 @@ final class CertificatesSchema {
                     "a mail address",
                     "one address such as admin@example.org",
                     "[A-Za-z0-9._+=-]{1,64}@[A-Za-z0-9-]{1,63}(\\.[A-Za-z0-9-]{1,63}){1,10}"),
-            "The contact for the authority. With it this node orders certificates, and accepts the authority's terms."
-                    + " Default: it orders none.");
+            "The contact for the CA. With it this node requests certificates, and accepts the CA's terms."
+                    + " Default: it requests none.");
     private static final Key<URI> DIRECTORY = Key.optional(
             "directory",
             ScalarSchema.text(
@@ -28,10 +28,9 @@ final class CertificatesSchema {
                     "an https:// URL such as " + CertificateSettings.LETS_ENCRYPT,
                     CertificatesSchema::url,
                     schema -> schema.put("pattern", "^https://[^@\\s]+$")),
-            "The ACME directory of the authority. Default: Let's Encrypt.");
+            "The ACME directory of the CA. Default: Let's Encrypt.");
     private static final Key<Path> CA_FILE = FilePaths.key(
-            "ca_file",
-            "PEM file with the authorities that signed the certificate of `directory`. Default: the system's.");
+            "ca_file", "PEM file with the CAs that signed the certificate of `directory`. Default: the system's.");
     private static final Key<Path> IMPORT_DIR = FilePaths.key(
             "import_dir",
             "A directory on this node that lego, certbot or you fill with certificates and keys. All nodes get them.");

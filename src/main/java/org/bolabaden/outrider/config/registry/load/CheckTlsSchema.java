@@ -13,7 +13,7 @@ import org.bolabaden.outrider.support.tls.CheckTls;
 /** Describes {@code tls:} of a check, which is either true or false, or a mapping of settings. */
 final class CheckTlsSchema {
     private static final Key<Path> CA =
-            FilePaths.limited("ca", "PEM file with the authorities to trust. Default: as for the traffic.");
+            FilePaths.limited("ca", "PEM file with the CAs to trust. Default: as for the traffic.");
     private static final Key<String> SERVER_NAME = Key.optional(
             "server_name", Scalars.HOST, "The name to ask for and to verify. Default: as for the traffic.");
     private static final Key<Path> CERTIFICATE =

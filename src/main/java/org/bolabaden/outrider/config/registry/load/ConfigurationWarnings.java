@@ -58,7 +58,7 @@ public final class ConfigurationWarnings {
                             name -> advice.warn(
                                     "status_page.services",
                                     "names " + name
-                                            + ", which the registry lacks, so that it is shown as unknown; expected the name of a service"));
+                                            + ", which services.yaml lacks, so that it is shown as unknown; expected the name of a service"));
             registry.discovery().hosts().keySet().stream()
                     .sorted()
                     .forEach(
@@ -100,7 +100,7 @@ public final class ConfigurationWarnings {
                                     service.section().key() + "." + service.name() + ".middlewares",
                                     "are Traefik's, and HAProxy serves " + service.name() + " without "
                                             + service.middlewares().orElse(List.of())
-                                            + "; expected builtin:traefik-http alone, or keys that both edges know, such as basic_auth"));
+                                            + "; expected builtin:traefik-http alone, or keys that both proxies know, such as basic_auth"));
         }
     }
 

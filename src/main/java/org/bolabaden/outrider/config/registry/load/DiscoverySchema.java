@@ -25,7 +25,7 @@ final class DiscoverySchema {
     private static final Key<Path> CA_FILE = Key.optional(
             "ca_file",
             FilePaths.PLAIN_FORM,
-            "PEM file with the authorities that signed the nodes' certificates. Default: the system's.");
+            "PEM file with the CAs that signed the nodes' certificates. Default: the system's.");
 
     private static final Key<Path> DOCKER = Key.optional(
             "docker",

@@ -73,7 +73,7 @@ final class DnsSchema {
     private static final Key<Boolean> ADOPT = Scalars.flag(
             "adopt",
             false,
-            "Take over a record without a mark that has this node's address already. It keeps its TTL, proxy and comment.");
+            "Take over a record without Outrider's tag that has this node's address already. It keeps its TTL, proxy and comment.");
     private static final Key<Duration> INTERVAL = Key.optional(
             "interval", Scalars.duration("1s", "1h"), Duration.ofMinutes(1), "How often the zone is read.");
 

@@ -21,7 +21,7 @@ final class FrontDoorSchema {
                     "Look each new name up, on a node with `certificates:`. Switch it off if the node's resolver lacks names that visitors find.")
             .byDefault(true, "on");
     private static final Key<Path> CA_FILE = FilePaths.key(
-            "ca_file", "PEM file with authorities that visitors trust besides the system's and `discovery.ca_file`.");
+            "ca_file", "PEM file with CAs that visitors trust besides the system's and `discovery.ca_file`.");
 
     static final Key<Optional<FrontDoorRules>> KEY = Key.optional(
                     "front_door",
@@ -33,7 +33,7 @@ final class FrontDoorSchema {
                                     List.of(CERTIFICATES, DNS, CA_FILE),
                                     fields -> Optional.of(new FrontDoorRules(
                                             fields.value(CERTIFICATES), fields.value(DNS), fields.get(CA_FILE))))),
-                    "Report names that this node's own edge does not serve, or serves with a bad certificate.")
+                    "Report names that this node's own proxy does not serve, or serves with a bad certificate.")
             .byDefault(Optional.of(FrontDoorRules.DEFAULT), "on");
 
     private FrontDoorSchema() {}

@@ -41,7 +41,7 @@ final class HealthRulesSchema {
             "suppress",
             PENALTY,
             FlapDamping.DEFAULT.suppress(),
-            "The penalty from which a backend that goes down is held.");
+            "The penalty from which a backend that goes down counts as flapping.");
     private static final Key<Integer> REUSE = Key.optional(
             "reuse",
             PENALTY,
@@ -51,7 +51,7 @@ final class HealthRulesSchema {
             "ceiling",
             PENALTY,
             FlapDamping.DEFAULT.ceiling(),
-            "The highest penalty. It limits how long a backend is held.");
+            "The highest penalty. It limits how long a flapping backend stays out.");
     private static final Key<Optional<FlapDamping>> FLAP = Key.optional(
                     "flap",
                     new EitherSchema<>(
@@ -60,7 +60,7 @@ final class HealthRulesSchema {
                                     "a mapping such as {half_life: 90s, suppress: 2400, reuse: 1500}",
                                     List.of(HALF_LIFE, SUPPRESS, REUSE, CEILING),
                                     HealthRulesSchema::flap)),
-                    "Hold a backend that comes and goes until it is steady.")
+                    "Keep a flapping backend out until it is steady.")
             .byDefault(HealthRules.DEFAULT.flap(), "on");
 
     private static final Key<List<Endpoint>> WITNESSES = Key.optional(

@@ -55,8 +55,7 @@ final class NotifySchema {
             key(Receiver.Messenger.MATRIX, "A Matrix room, by its homeserver."),
             key(Receiver.Messenger.TEAMS, "A Teams channel, by a workflow's webhook."),
             ALERTMANAGER);
-    private static final Key<Path> CA =
-            FilePaths.key("ca", "PEM file with the authorities to trust. Default: the system's.");
+    private static final Key<Path> CA = FilePaths.key("ca", "PEM file with the CAs to trust. Default: the system's.");
     private static final Key<Level> MIN_LEVEL = Key.optional(
                     "min_level", Scalars.word("a level", Level.class), "The lowest level of events to report.")
             .byDefault(Selection.DEFAULT.minLevel(), "warn");

@@ -55,7 +55,7 @@ public final class PeerStoreSchema {
     private static final Key<Path> PASSWORD =
             FilePaths.key("password_file", "File with the password in its first line.");
     private static final Key<Path> CA =
-            FilePaths.key("ca_file", "PEM file with the authorities to trust. With it a Redis is spoken to over TLS.");
+            FilePaths.key("ca_file", "PEM file with the CAs to trust. With it a Redis is spoken to over TLS.");
     private static final Key<Path> CERTIFICATE = FilePaths.key("certificate", "PEM file with the client certificate.");
     private static final Key<Path> KEY =
             FilePaths.key("key", "PEM file with its private key. Default: the certificate's file.");

@@ -56,7 +56,7 @@ final class PeersSchema {
             "token_file",
             "File with a token that is the same on all nodes. Without it, every client that reaches the port is believed.");
     private static final Key<Path> CA = FilePaths.key(
-            "ca_file", "PEM file with the authorities to trust for nodes reached by https. Default: the system's.");
+            "ca_file", "PEM file with the CAs to trust for nodes reached by https. Default: the system's.");
     private static final Key<Path> CERTIFICATE = FilePaths.key(
             "certificate_file",
             "PEM file with the certificate to show to other nodes, and its chain. Default: that of api.tls.");

@@ -94,7 +94,7 @@ final class RegistryAssembly {
             if (isTooLarge()) {
                 problems.add(
                         service.name(),
-                        "the registry is too large from here on, expected at most " + LARGEST
+                        "services.yaml is too large from here on, expected at most " + LARGEST
                                 + " backends in all its files, where each service counts as " + SERVICE_SIZE
                                 + " more; divide the services among several groups of nodes");
                 services.clear();

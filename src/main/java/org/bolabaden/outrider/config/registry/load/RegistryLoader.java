@@ -114,7 +114,7 @@ public final class RegistryLoader {
         if (isTooLarge()) {
             problems.add(
                     SourcePosition.startOf(file),
-                    "the registry is too large from here on, expected at most " + MOST_MIB + " MiB and " + MOST_VALUES
+                    "services.yaml is too large from here on, expected at most " + MOST_MIB + " MiB and " + MOST_VALUES
                             + " values in all its files");
             return;
         }
@@ -153,7 +153,7 @@ public final class RegistryLoader {
                         : tree.filter(read -> ForeignFile.is(read, form)).isPresent())) {
             problems.add(
                     SourcePosition.startOf(source.path()),
-                    "is no part of a registry, expected " + form.expected()
+                    "cannot be included in services.yaml, expected " + form.expected()
                             + (included
                                     ? "; name files of services in 'include' alone, and keep secrets in another directory"
                                     : ""));

@@ -28,11 +28,11 @@ final class RegistryRightsSchema {
                                     : CommonMistakes.path(text))),
                     0,
                     "a directory or a list of them, such as /etc/bolabaden/secrets/registry"),
-            "The directories from which the registry may name passwords, keys and certificates. Default: none.");
+            "The directories from which services.yaml may name passwords, keys and certificates. Default: none.");
     private static final Key<Boolean> USE_LOOPBACK =
             Scalars.flag("use_loopback", false, "Allow backends on this node's loopback, and at link-local addresses.");
     private static final ScalarSchema<RegistryRights> IN_A_WORD = Scalars.word(
-            "what a registry may do",
+            "what services.yaml may do",
             List.of(RegistryRights.NOTHING, RegistryRights.EVERYTHING),
             rights -> rights.equals(RegistryRights.NOTHING) ? "nothing" : "everything");
 

@@ -62,7 +62,7 @@ public final class RegistrySchema {
     static final Key<Boolean> ALLOW_SHRINK = Scalars.flag(
             "allow_shrink",
             false,
-            "Accept that more than half of the services or backends are gone. Without it such a change is held.");
+            "Accept that more than half of the services or backends are gone. Without it such a change needs confirmation.");
     static final Key<DiscoverySchema.Written> DISCOVERY = Key.optional(
             "discovery", DiscoverySchema.OF_REGISTRY, "Rules for the services that containers' labels bring.");
     private static final Key<List<TableSchema.Row<String, Values>>> HTTP = Key.optional(
@@ -79,7 +79,7 @@ public final class RegistrySchema {
 
     /** The schema of services.yaml itself. */
     public static final MappingSchema<RawRegistry> ROOT = MappingSchema.checked(
-                    "a registry that begins with version: 1",
+                    "a file that begins with version: 1",
                     List.of(VERSION, INCLUDE, ALLOW_SHRINK, NODES, DEFAULTS, DISCOVERY, HTTP, TCP),
                     RegistrySchema::build)
             .refusing(Map.of("udp", NO_UDP));

@@ -39,7 +39,7 @@ final class SiteAdvice {
                                     "builtin:.*-" + service.section().key()))) {
                 of.accept(
                         "",
-                        "has rules for the edge, and no built-in template renders them on this node; expected one, or service.site in your own");
+                        "has rules for the proxy, and no built-in template renders them on this node; expected one, or service.site in your own");
             }
             if (!service.wire().verified()) {
                 of.accept(

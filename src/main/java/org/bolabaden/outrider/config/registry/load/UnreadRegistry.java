@@ -22,8 +22,8 @@ public final class UnreadRegistry {
         }
         Path link = source.resolveSibling("../services.yaml").normalize();
         return Files.isRegularFile(link, LinkOption.NOFOLLOW_LINKS)
-                ? Optional.of(link + " is not read, because the registry is " + source + "; to serve it: mv " + link
-                        + " " + source)
+                ? Optional.of(link + " is not read, because the services are read from " + source + "; to serve it: mv "
+                        + link + " " + source)
                 : Optional.empty();
     }
 }

@@ -28,7 +28,7 @@ final class WatcherSchema {
     private static final Key<String> NODE =
             Key.optional("node", Scalars.HOST, "This node's name. Default: the machine's host name.");
     private static final Key<Path> SOURCE =
-            FilePaths.key("source", "The registry file.").byDefault(Path.of("services.yaml"));
+            FilePaths.key("source", "The path of services.yaml.").byDefault(Path.of("services.yaml"));
     private static final Key<List<Template>> TEMPLATES = Key.optional(
             "templates",
             new ListSchema<>(TemplateSchema.FORM, 0, "a list of templates"),

@@ -45,9 +45,7 @@ final class WireSchema {
             "Speak the PROXY protocol to backends.");
 
     private static final Key<Path> CA = Key.optional(
-            "ca",
-            LimitedSchema.file(FilePaths.PLAIN_FORM),
-            "PEM file with the authorities to trust, instead of the system's.");
+            "ca", LimitedSchema.file(FilePaths.PLAIN_FORM), "PEM file with the CAs to trust, instead of the system's.");
     private static final Key<String> SERVER_NAME =
             Key.optional("server_name", Scalars.HOST, "The name to ask for and to verify, instead of the URL's host.");
     private static final Key<Boolean> VERIFY = Scalars.flag("verify", true, "With false any certificate will do.");

@@ -111,12 +111,13 @@ final class ConfigurationEvents {
         String mistakes = reject.mistakes().errors().stream()
                 .map(ConfigurationError::toString)
                 .collect(Collectors.joining("; "));
-        String stays = "the last good registry " + reject.stays().registry().version() + " stays";
+        String stays =
+                "the last good services.yaml " + reject.stays().registry().version() + " stays";
         return fault(mistakes, Event.error("registry_rejected").reason(mistakes + "; " + stays));
     }
 
     private Optional<Event> held(RegistryDecision.Hold hold, Path source) {
-        String text = source + ": version " + hold.version() + " is held, because "
+        String text = source + ": version " + hold.version() + " needs confirmation, because "
                 + hold.change().why()
                 + "; if that is meant, set 'allow_shrink: true' in services.yaml, or run 'outrider render"
                 + " --allow-shrink'";
@@ -137,7 +138,7 @@ final class ConfigurationEvents {
     private static Event lastGood(LastGood serves) {
         return Event.warn("registry_last_good")
                 .change("none", serves.registry().version())
-                .reason("serving the last good registry " + serves + " until the files can be used");
+                .reason("serving the last good services.yaml " + serves + " until the files can be used");
     }
 
     /**

@@ -12,6 +12,6 @@ public record HeldChange(String what, String why) {
     }
 
     public String title() {
-        return "a change that " + what + " is held";
+        return "a change that " + what + " needs confirmation";
     }
 }

@@ -84,7 +84,7 @@ public final class RegistryHistory {
             }
         } catch (IOException refused) {
             unsaved = Optional.of(new Unkept(loaded, since));
-            warn(NOT_WRITTEN, refused, "a start with broken files does not have this registry to fall back on");
+            warn(NOT_WRITTEN, refused, "a start with broken files does not have this services.yaml to fall back on");
         }
     }
 
@@ -155,7 +155,7 @@ public final class RegistryHistory {
         int older = Math.max(0, own.size() - 1 - current);
         if (steps < 1 || steps > older) {
             String kept = own.isEmpty() ? "none is kept" : "it is " + generation(own.get(current), true, false);
-            throw new RollbackException("%s: no registry %d steps before the one that runs: %s, with %d older ones"
+            throw new RollbackException("%s: no version %d steps before the one that runs: %s, with %d older ones"
                     .formatted(store.directory(), steps, kept, older));
         }
         Stored target = own.get(current + steps);
@@ -213,7 +213,7 @@ public final class RegistryHistory {
         try {
             return ownGenerations();
         } catch (IOException unreadable) {
-            warn(UNREADABLE, unreadable, "going on without the registries that ran before");
+            warn(UNREADABLE, unreadable, "going on without the earlier versions of services.yaml");
             return List.of();
         }
     }

@@ -24,14 +24,15 @@ public final class RegistryMetrics {
                         "outrider.registry.serving.last.good",
                         registry,
                         stage -> stage.error().isPresent() ? 1 : 0)
-                .description("1 while an earlier registry serves, because the files are broken, held or rolled back.")
+                .description(
+                        "1 while an earlier services.yaml serves, because the files are broken, unconfirmed or rolled back.")
                 .register(meters);
         Gauge.builder(
                         "outrider.registry.last.good.timestamp",
                         registry,
                         stage -> stage.running().at().toEpochMilli() / 1e3)
                 .baseUnit("seconds")
-                .description("When the registry that runs took effect, in seconds since 1970.")
+                .description("When the running services.yaml took effect, in seconds since 1970.")
                 .register(meters);
     }
 
@@ -41,7 +42,7 @@ public final class RegistryMetrics {
             String result,
             java.util.function.ToLongFunction<RegistryStage> count) {
         FunctionCounter.builder("outrider.registry.loads", registry, stage -> (double) count.applyAsLong(stage))
-                .description("Readings of the registry's files, by result.")
+                .description("Readings of services.yaml, by result.")
                 .tag("result", result)
                 .register(meters);
     }

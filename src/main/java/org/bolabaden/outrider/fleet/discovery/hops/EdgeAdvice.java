@@ -43,11 +43,10 @@ public record EdgeAdvice(EdgeSettings edge, boolean tlsChallenge, boolean hasRes
     private Stream<String> certificates() {
         List<String> lines = new ArrayList<>();
         edge.ownChallenges()
-                .forEach(
-                        entryPoint -> lines.add("certificates by HTTP-01 fail whenever the authority asks another node:"
-                                + " set allowACMEByPass: true on Traefik's entry point " + entryPoint));
+                .forEach(entryPoint -> lines.add("certificates by HTTP-01 fail whenever the CA asks another node:"
+                        + " set allowACMEByPass: true on Traefik's entry point " + entryPoint));
         if (tlsChallenge) {
-            lines.add("certificates by TLS-ALPN-01 fail whenever the authority asks another node:"
+            lines.add("certificates by TLS-ALPN-01 fail whenever the CA asks another node:"
                     + " give Traefik's resolver a dnsChallenge or an httpChallenge in place of its tlsChallenge");
         }
         if (!hasResolver && !edge.resolvers().isEmpty()) {

@@ -133,7 +133,7 @@ public record HopAdvice(HopChoices fleet) {
     private Stream<String> proxyLine(EdgeScheme scheme) {
         return Stream.of("requests from other nodes arrive at " + fleet.ownEntryPoint(scheme)
                 + " with that node's address in place of the"
-                + " visitor's, so routes that may judge by address stay at home: " + remedy(scheme));
+                + " visitor's, so routes that may judge by address are local only: " + remedy(scheme));
     }
 
     private Stream<String> trustedIps(EdgeScheme scheme) {

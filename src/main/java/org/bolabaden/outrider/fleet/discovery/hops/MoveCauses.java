@@ -39,7 +39,7 @@ public final class MoveCauses {
                 "move",
                 node.value(),
                 node + " is still reached at its former address",
-                "its new edge is not at its address in services.yaml, or does not answer; the former one is used for "
+                "its new Traefik URL is not at its address in services.yaml, or does not answer; the former one is used for "
                         + NodeMoves.LONGEST_HOLD.toMinutes() + " minutes at the most",
                 "Give all nodes the same services.yaml, and look at discovery.edge on " + node + ".",
                 since);

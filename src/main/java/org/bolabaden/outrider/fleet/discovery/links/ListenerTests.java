@@ -201,7 +201,7 @@ public final class ListenerTests {
                 ? Optional.empty()
                 : Optional.of(
                         "HAProxy gets no answer from " + entryPoint.node() + " for " + hosts.getFirst()
-                                + "; it must reach that node, and trust its certificate by discovery.ca_file or the system's authorities");
+                                + "; it must reach that node, and trust its certificate by discovery.ca_file or the system's CAs");
     }
 
     private static String request(Request question, NodeEntryPoint entryPoint, String what) {

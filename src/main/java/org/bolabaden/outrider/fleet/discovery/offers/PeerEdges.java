@@ -63,7 +63,8 @@ public record PeerEdges(NodeSettings settings, Registry registry, Map<String, Li
     }
 
     private String refusal(NodeName node, URI url) {
-        return "no other node serves the containers of " + node + ": its edge " + url + " is not at its address ("
+        return "no other node serves the containers of " + node + ": its Traefik URL " + url
+                + " is not at its address ("
                 + String.join(", ", hosts(node)) + "); correct discovery.edge in the watcher.yaml of " + node
                 + ", or its address under nodes: in services.yaml";
     }

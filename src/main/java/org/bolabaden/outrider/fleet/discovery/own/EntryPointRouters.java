@@ -207,7 +207,7 @@ final class EntryPointRouters {
                 ? needs
                 : needs.and(HopNeeds.of(
                         HopNeeds.Level.ADDRESS,
-                        "the router " + other.shortName() + " has an address list and stays at home",
+                        "the router " + other.shortName() + " has an IP allowlist and is local only",
                         true));
     }
 

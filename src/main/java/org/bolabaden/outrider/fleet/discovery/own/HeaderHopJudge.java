@@ -196,7 +196,7 @@ public record HeaderHopJudge(DiscoveryRules rules, NodeAddresses nodes, EntryPoi
                 .distinct()
                 .toList();
         HopNeeds strategies = lists.stream().map(this::ofStrategy).reduce(HopNeeds.NONE, HopNeeds::and);
-        String name = "the address list " + lists.stream().map(Middleware::name).collect(Collectors.joining(" with "));
+        String name = "the IP allowlist " + lists.stream().map(Middleware::name).collect(Collectors.joining(" with "));
         if (strategies.level() == Level.ADDRESS) {
             return strategies;
         }
@@ -234,7 +234,7 @@ public record HeaderHopJudge(DiscoveryRules rules, NodeAddresses nodes, EntryPoi
         return counts || !excluded.isEmpty()
                 ? HopNeeds.of(
                         Level.ADDRESS,
-                        "the address list " + list.name() + " reads X-Forwarded-For, to which a hop adds an address",
+                        "the IP allowlist " + list.name() + " reads X-Forwarded-For, to which a hop adds an address",
                         counts || !nodes.areAllIn(excluded))
                 : HopNeeds.NONE;
     }

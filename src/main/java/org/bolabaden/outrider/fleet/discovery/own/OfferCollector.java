@@ -119,7 +119,7 @@ final class OfferCollector {
             return byHost;
         }
         if (closed.contains(host)) {
-            return Optional.of("another router for " + host + " has TLS options that keep it at home");
+            return Optional.of("another router for " + host + " has TLS options that keep it local only");
         }
         if (restricted(router, host).isEmpty() || !OfferLimits.isName(router.shortName())) {
             return Optional.of(

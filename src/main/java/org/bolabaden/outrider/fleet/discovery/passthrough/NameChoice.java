@@ -187,7 +187,7 @@ record NameChoice(SniName name, Optional<NameClaim> own, List<Claimant> others, 
                                 + at.name() + " is not"
                         : fleet.outages()
                                 .whyWaiting(first)
-                                .orElse(first.node() + " keeps it at home; 'outrider discovered' on " + first.node()
+                                .orElse(first.node() + " keeps it local only; 'outrider discovered' on " + first.node()
                                         + " says why"));
     }
 

@@ -234,7 +234,7 @@ record NameRouting(NameChoice choice, Leases leases, Set<NodeName> granted, Pass
                 .orElse("its address");
         return isIn(portTests.silent(), owner)
                 ? owner.node() + " does not answer at " + address
-                        + ", and a passed connection needs a direct link: it goes by way of no third node"
+                        + ", and TLS passthrough needs a direct link: it goes by way of no third node"
                 : "it is not proven that " + owner.node() + " takes the visitor's address from this node at " + address
                         + "; that address must lead to its entry point without masquerading, and its Traefik needs --entryPoints."
                         + owner.claim().entryPoint() + ".proxyProtocol.trustedIPs="

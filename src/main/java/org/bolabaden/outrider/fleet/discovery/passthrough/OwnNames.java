@@ -165,7 +165,7 @@ public final class OwnNames {
     private Optional<String> fault(String host, List<Router> routers, String condition) {
         if (!policy.writesRouters()) {
             return Optional.of(
-                    "it can only be passed through, which needs builtin:traefik-http among this node's templates");
+                    "it needs TLS passthrough, which needs builtin:traefik-http among this node's templates");
         }
         if (!SniConditions.canBe(condition)) {
             return Optional.of("other nodes cannot take over its rule, expected HostSNI with ClientIP and ALPN");

@@ -105,8 +105,9 @@ public record NewPools(Map<String, Instant> told) {
                         "",
                         Condition.WELL,
                         pools.size() == 1
-                                ? first.name() + " has become a pool"
-                                : first.name() + " and " + (pools.size() - 1) + " more have become pools",
+                                ? first.name() + " is now load-balanced across nodes"
+                                : first.name() + " and " + (pools.size() - 1)
+                                        + " more are now load-balanced across nodes",
                         "",
                         pools.stream().map(UnaskedPool::description).collect(Collectors.joining("; ")),
                         pools.stream().map(UnaskedPool::remedy).distinct().collect(Collectors.joining(" ")),

@@ -63,7 +63,7 @@ public final class RouteEvents {
         return other.getKey() + " has another application there (" + describe(other.getValue()) + ") than "
                 + nodes(route.nodes()) + " (" + describe(route.route())
                 + "), and serves it to its own visitors alone: "
-                + (copies ? "give both the same login and address list, " : "")
+                + (copies ? "give both the same login and IP allowlist, " : "")
                 + "give one of them another host name, or say in services.yaml whose it is: http: {"
                 + route.route().host() + ": {nodes: ["
                 + nodes(route.nodes()) + "]}}";

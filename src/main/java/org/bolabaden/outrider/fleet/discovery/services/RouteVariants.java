@@ -113,7 +113,7 @@ record RouteVariants(HopChoices hops, SharedRoute shared, EdgeScheme scheme, Hos
                                 .filter(shared.apart()::containsKey)
                                 .map(
                                         via -> "there is no direct link to " + node + ", and " + via
-                                                + " on the way there has another application under this name; remove that one, or mend the link"));
+                                                + " on the way there has another application under this name; remove that one, or fix the link"));
     }
 
     /** Returns the parts of the node's offer that this release does not know, with the remedy. */

@@ -331,7 +331,7 @@ class OrderStageTest {
         node.dns = host -> List.of(InetAddress.ofLiteral("127.0.0.1"), InetAddress.ofLiteral("127.0.0.2"));
 
         assertThat(awaitFailure(node.start()))
-                .contains("the authority refused (connection)", "no answer comes from port 80 of 127.0.0.2:");
+                .contains("the CA refused (connection)", "no answer comes from port 80 of 127.0.0.2:");
 
         CertificateOrderer.Order order = node.orders().orders().getFirst();
         assertThat(order.due().orElseThrow())
@@ -351,7 +351,7 @@ class OrderStageTest {
         eventually(() -> assertThat(List.of(alder, birch))
                 .allSatisfy(node -> assertThat(node.orders().orders())
                         .anyMatch(order -> order.state()
-                                .startsWith("alder is ordering it, but no answer comes from port 80 of 127.0.0.1"))));
+                                .startsWith("alder is requesting it, but no answer comes from port 80 of 127.0.0.1"))));
     }
 
     @Test
@@ -359,8 +359,7 @@ class OrderStageTest {
         pebble.start();
         OrderingNode node = node("alder", httpPort, "late.example.org", "");
         node.dns = named::addresses;
-        assertThat(awaitFailure(node.start()))
-                .contains("the authority refused", "late.example.org has no address in DNS");
+        assertThat(awaitFailure(node.start())).contains("the CA refused", "late.example.org has no address in DNS");
         Instant usual = node.orders().orders().getFirst().due().orElseThrow();
 
         named.add("late.example.org A 127.0.0.1");
@@ -442,7 +441,7 @@ class OrderStageTest {
         pebble.start();
         OrderingNode node = withDns("alder");
         node.margins = List.of(Duration.ZERO, Duration.ofSeconds(10));
-        assertThat(awaitFailure(node.start())).contains("the authority refused");
+        assertThat(awaitFailure(node.start())).contains("the CA refused");
         eventually(() -> assertThat(named.texts(challenge)).isEmpty());
 
         node.orders().renew(Optional.of("*.example.org"));
@@ -496,7 +495,7 @@ class OrderStageTest {
     void aRefusalHoldsBackThePeerAndOutlivesARestart() throws Exception {
         pebble.start();
         OrderingNode alder = node("alder", httpPort, "nowhere.example.org", "").start();
-        assertThat(awaitFailure(alder)).contains("the authority refused", "nowhere.example.org");
+        assertThat(awaitFailure(alder)).contains("the CA refused", "nowhere.example.org");
         eventually(() -> assertThat(directory.resolve("alder/state/certificates/orders/orders.json"))
                 .content()
                 .contains("refusal"));
@@ -510,7 +509,7 @@ class OrderStageTest {
         eventually(() -> assertThat(birch.orders().orders()).singleElement().satisfies(order -> {
             assertThat(order.failure()).isPresent();
             CertificateOrderer.Failure failure = order.failure().orElseThrow();
-            assertThat(failure.reason()).contains("the authority refused");
+            assertThat(failure.reason()).contains("the CA refused");
             assertThat(order.due().orElseThrow()).isAfterOrEqualTo(failure.at().plusSeconds(60));
         }));
     }

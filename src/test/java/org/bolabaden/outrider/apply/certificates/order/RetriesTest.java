@@ -158,6 +158,6 @@ class RetriesTest {
 
         assertThat(shownBy(other).reason()).isEqualTo("the validation failed");
         assertThat(OrderList.of(other.book, fleet.now).getFirst().state())
-                .startsWith("node2 orders it, but the fleet waits");
+                .startsWith("node2 requests it, but the fleet waits");
     }
 }

@@ -98,8 +98,9 @@ class WantedSetsTest {
                 """))
                 .containsExactly(
                         "*.example.net by nothing",
-                        "intranet: nothing is ordered, because the name has no domain: " + IMPORT,
-                        "nas.lan: nothing is ordered, because Let's Encrypt signs no name under .lan: " + IMPORT);
+                        "intranet: no certificate is requested, because the name has no domain: " + IMPORT,
+                        "nas.lan: no certificate is requested, because Let's Encrypt signs no name under .lan: "
+                                + IMPORT);
     }
 
     @Test

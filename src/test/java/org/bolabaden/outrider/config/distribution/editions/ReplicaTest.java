@@ -123,7 +123,8 @@ class ReplicaTest {
             })
     void anEditionWritesNoFileWithAnotherKindOfName(String name) throws IOException {
         assertRefused(
-                offered("include: ['" + name + "']\n", name, "http: {}\n"), "is no name for a file of the registry");
+                offered("include: ['" + name + "']\n", name, "http: {}\n"),
+                "is no name for a file that the nodes share");
     }
 
     @Test
@@ -133,14 +134,14 @@ class ReplicaTest {
 
         assertRefused(
                 offered("include: [traefik/traefik.yml]\n", "traefik/traefik.yml", "http: {}\n"),
-                "is not the registry's");
+                "that services.yaml does not include");
         assertRefused(offered("include: [out/x.yaml]\n", "out/x.yaml", "http: {}\n"), "leads out of");
         assertRefused(offered(START, "smuggled.yaml", "anything"), "does not include");
     }
 
     @Test
     void aTextThatIsNoEditionIsRefusedAndARegistryThatIsTooLargeIsNotOffered() throws IOException {
-        assertRefused("bm8gZ3ppcA==", "no edition");
+        assertRefused("bm8gZ3ppcA==", "not a version of services.yaml");
         assertThatThrownBy(() -> offered(START, "large.yaml", " ".repeat(13_000_000)))
                 .hasMessageContaining("too large");
     }

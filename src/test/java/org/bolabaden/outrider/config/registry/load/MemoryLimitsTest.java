@@ -74,6 +74,6 @@ class MemoryLimitsTest {
                             "x-b: [" + many(400, _ -> "*a") + "]");
         }
 
-        assertRefused("3.part:1:1: the registry is too large", "include: ['*.part']");
+        assertRefused("3.part:1:1: services.yaml is too large", "include: ['*.part']");
     }
 }

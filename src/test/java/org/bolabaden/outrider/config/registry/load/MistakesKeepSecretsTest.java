@@ -64,7 +64,7 @@ class MistakesKeepSecretsTest {
             assertThat(lint()).as(secret.written()).singleElement().satisfies(error -> {
                 assertThat(error.file()).hasFileName("some.env");
                 assertThat(error.message())
-                        .startsWith("is no part of a registry, expected ")
+                        .startsWith("cannot be included in services.yaml, expected ")
                         .contains("keep secrets in another directory");
                 assertThat(secret.shownIn(error.message())).isEmpty();
             });
@@ -79,7 +79,7 @@ class MistakesKeepSecretsTest {
 
         assertThat(lint())
                 .isNotEmpty()
-                .allSatisfy(error -> assertThat(error.message()).doesNotContain("no part of a registry"));
+                .allSatisfy(error -> assertThat(error.message()).doesNotContain("cannot be included in services.yaml"));
     }
 
     @Test

@@ -124,7 +124,8 @@ class RegistryRollbackTest {
         fixture.reload().services("x").reload();
 
         assertThat(fixture.running()).containsExactly("a", "b");
-        assertThat(stage.error()).hasValueSatisfying(text -> assertThat(text).contains("is held", "rolled back to "));
+        assertThat(stage.error())
+                .hasValueSatisfying(text -> assertThat(text).contains("needs confirmation", "rolled back to "));
     }
 
     @Test
@@ -143,7 +144,7 @@ class RegistryRollbackTest {
     void thereIsNoGoingBackBeyondTheFirst() {
         assertThatThrownBy(() -> fixture.rollback(3))
                 .isInstanceOf(RollbackException.class)
-                .hasMessageContaining("no registry 3 steps before the one that runs")
+                .hasMessageContaining("no version 3 steps before the one that runs")
                 .hasMessageContaining("with 2 older ones")
                 .hasMessageNotContaining("\n");
         assertThatThrownBy(() -> fixture.rollback(0)).isInstanceOf(RollbackException.class);

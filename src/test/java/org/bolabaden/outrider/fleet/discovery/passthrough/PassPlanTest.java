@@ -169,7 +169,7 @@ class PassPlanTest {
         assertThat(owner.kept())
                 .singleElement()
                 .matches(router -> router.reason().contains("onlyFrom"));
-        assertClosed(outcome(traefik(DB, ""), json(owner)), "keeps it at home");
+        assertClosed(outcome(traefik(DB, ""), json(owner)), "keeps it local only");
     }
 
     @ParameterizedTest
@@ -203,7 +203,7 @@ class PassPlanTest {
 
         PassPlan.Outcome outcome = outcome(traefik(DB, ""), said);
 
-        assertClosed(outcome, "keeps it at home");
+        assertClosed(outcome, "keeps it local only");
         assertThat(outcome.routers().tcp().getFirst().rule()).isEqualTo("HostSNI(`store.example.org`)");
     }
 

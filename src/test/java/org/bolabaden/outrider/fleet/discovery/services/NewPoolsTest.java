@@ -57,7 +57,8 @@ class NewPoolsTest {
     void statusNamesThePoolForADay() {
         NewPools told = new NewPools(Map.of()).after(POOL, NOW);
 
-        assertThat(told.note(POOL, NOW).orElseThrow().title()).isEqualTo("ledger.example.org has become a pool");
+        assertThat(told.note(POOL, NOW).orElseThrow().title())
+                .isEqualTo("ledger.example.org is now load-balanced across nodes");
         assertThat(told.note(POOL, NOW.plusSeconds(60)).orElseThrow().since()).isEqualTo(NOW);
         assertThat(told.note(POOL, NOW.plus(Duration.ofDays(1)))).isEmpty();
     }
@@ -73,7 +74,7 @@ class NewPoolsTest {
         NewPools told = new NewPools(Map.of("blog.example.org", NOW.minusSeconds(60))).after(both, NOW);
 
         assertThat(told.note(both, NOW).orElseThrow().title())
-                .isEqualTo("ledger.example.org and 1 more have become pools");
+                .isEqualTo("ledger.example.org and 1 more are now load-balanced across nodes");
     }
 
     @Test
