@@ -39,6 +39,9 @@ record CurrentWorker(RuntimeSocket socket) {
             List<Command> cuts = new ArrayList<>();
             found.keySet().forEach(server -> cuts.add(new Command.ShutSessions(server)));
             socket.send(cuts);
+            for (Session session : Session.parseHungUp(socket.say("show sess"))) {
+                found.computeIfPresent(session.server(), (_, count) -> count > 1 ? count - 1 : null);
+            }
         }
         return new Found(WorkerInfo.parse(answers.getFirst()).pid(), found);
     }

@@ -2,6 +2,9 @@ package org.bolabaden.outrider.apply.haproxy;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * A session that is connected or connecting to a server, as {@code show sess} lists it.
@@ -12,11 +15,26 @@ record Session(String id, ServerRef server) {
     // The "closed" state of a session's server side, the same in HAProxy 2.6, 3.0 and 3.2. Version 3.0.11 keeps a
     // session that was cut while connecting in this state for good.
     private static final String CLOSED = "10";
+    // The flags of an established session's request channel and of its server side. Before HAProxy 2.8 the first say
+    // that nothing more is written, since then the second.
+    private static final Pattern FLAGS =
+            Pattern.compile(" rq\\[f=(\\p{XDigit}{1,8})h.{0,400} scb=\\[8,(\\p{XDigit}{1,8})h");
+    private static final long CHANNEL_SHUT = 0x2000;
+    private static final long SERVER_SIDE_SHUT = 0x20000;
 
-    /** Parses one worker's sessions, leaving out those without an open connection to a server. */
+    /** Parses one worker's sessions, leaving out those that can send nothing more to a server. */
     static List<Session> parse(String answer) {
+        return ofLines(answer.lines().filter(line -> !isHungUp(line)));
+    }
+
+    /** Parses the sessions whose client has hung up while the server has not, as a frozen one. HAProxy cannot shut those. */
+    static List<Session> parseHungUp(String answer) {
+        return ofLines(answer.lines().filter(Session::isHungUp));
+    }
+
+    private static List<Session> ofLines(Stream<String> lines) {
         List<Session> sessions = new ArrayList<>();
-        answer.lines().forEach(line -> {
+        lines.forEach(line -> {
             int colon = line.indexOf(": ");
             String backend = word(line, " be=", ' ');
             String server = word(line, " srv=", ' ');
@@ -26,6 +44,13 @@ record Session(String id, ServerRef server) {
             }
         });
         return sessions;
+    }
+
+    private static boolean isHungUp(String line) {
+        Matcher flags = FLAGS.matcher(line);
+        return flags.find()
+                && ((Long.parseLong(flags.group(1), 16) & CHANNEL_SHUT) != 0
+                        || (Long.parseLong(flags.group(2), 16) & SERVER_SIDE_SHUT) != 0);
     }
 
     private static boolean isId(String line, int end) {

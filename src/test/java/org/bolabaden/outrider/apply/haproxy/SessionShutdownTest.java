@@ -122,6 +122,21 @@ class SessionShutdownTest {
 
     @ParameterizedTest
     @EnumSource
+    void clientsThatHungUpOnAFrozenPrimaryDoNotHoldUpTheReport(HaproxyVersion version) throws Exception {
+        TcpServer a = opened(TcpServer.frozen());
+        drive(start(version, a, opened(TcpServer.echo())));
+        switched.apply(offered("a", 1));
+        a.isHungUpOnBy(client("in"));
+        switched.reload();
+        a.isHungUpOnBy(client("in"));
+
+        switched.apply(offered("b", 2));
+
+        eventually(() -> assertThat(switched.told).containsExactly(REDIS + ": a:1 to b:2", REDIS + ": cut a:1 1+0"));
+    }
+
+    @ParameterizedTest
+    @EnumSource
     void manySessionsInAnOldWorkerAreCut(HaproxyVersion version) throws Exception {
         TcpServer a = opened(TcpServer.echo());
         drive(start(version, a, opened(TcpServer.echo())));

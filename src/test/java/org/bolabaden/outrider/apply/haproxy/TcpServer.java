@@ -30,6 +30,23 @@ final class TcpServer implements AutoCloseable {
         return server;
     }
 
+    /** Returns a server whose connections the kernel completes, and which neither reads nor closes them. */
+    static TcpServer frozen() throws IOException {
+        return new TcpServer(100);
+    }
+
+    /** Closes the client once its connection has arrived, waits until that shows here, and keeps this end open. */
+    void isHungUpOnBy(TcpClient client) throws IOException {
+        client.send("x");
+        listening.setSoTimeout(30_000);
+        Socket session = listening.accept();
+        accepted.add(session);
+        session.setSoTimeout(30_000);
+        session.getInputStream().readNBytes(1);
+        client.close();
+        session.getInputStream().readAllBytes();
+    }
+
     /** Returns a server with a full backlog: the kernel drops connection attempts until {@link #open}. */
     static TcpServer stuck() throws IOException {
         TcpServer server = new TcpServer(1);
