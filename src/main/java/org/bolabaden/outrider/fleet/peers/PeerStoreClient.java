@@ -73,6 +73,11 @@ public abstract class PeerStoreClient implements AutoCloseable {
     /** Closes the connections to the store. It is called after a failed round and at the end. */
     abstract void hangUp();
 
+    /** Returns what the user should check when a round gets no answer. */
+    String remedyForSilence() {
+        return "see that it runs and can be reached";
+    }
+
     /** Runs the action on the client's event loop, unless the client is closed. Any thread may call this. */
     final void post(Runnable action) {
         loop.runOnContext(begin -> {
@@ -142,7 +147,7 @@ public abstract class PeerStoreClient implements AutoCloseable {
         }
         Optional<String> fault = Optional.ofNullable(failure)
                 .map(why -> why instanceof TimeoutException
-                        ? "the store does not answer in time; see that it runs and can be reached"
+                        ? "the store does not answer in time; " + remedyForSilence()
                         : PrintableText.line(String.valueOf(why.getMessage()), LONGEST_REASON));
         inOrder(() -> listener.reached(fault));
         boolean soon = again && failure == null;

@@ -112,6 +112,12 @@ public final class RedisPeerStore extends PeerStoreClient {
         looked = null;
     }
 
+    /** With TLS 1.3, Redis refuses a certificate after the handshake, which can look like silence. */
+    @Override
+    String remedyForSilence() {
+        return settings.tls() ? RedisStoreFailures.TLS_REMEDY : super.remedyForSilence();
+    }
+
     private void hungUp(int attempt) {
         if (attempt == attempts) {
             // Reconnect to Redis at once only if the connection lasted an interval. A server that hangs up immediately

@@ -9,6 +9,8 @@ import org.bolabaden.outrider.support.redis.RedisRefusedException;
 
 /** Interprets the errors of a Redis that serves as the peers' store. Pure. */
 final class RedisStoreFailures {
+    static final String TLS_REMEDY = "see that it runs, and that ca_file, certificate and key in peers.redis are valid";
+
     private static final Pattern MOVED = Pattern.compile("MOVED [0-9]+ \\[?([^\\s\\]]*)]?:([0-9]{1,5})");
     private static final Pattern TAGGED = Pattern.compile("[^{]*\\{[^}]+}.*");
 
@@ -39,10 +41,7 @@ final class RedisStoreFailures {
                     case "READONLY" -> "name the primary in peers.redis";
                     // With TLS 1.3 a certificate is refused after the handshake, and all that is seen is that Redis
                     // hangs up.
-                    default ->
-                        settings.tls()
-                                ? "see that it runs, and that ca_file, certificate and key in peers.redis are valid"
-                                : "see that it runs, and whether it wants tls: true";
+                    default -> settings.tls() ? TLS_REMEDY : "see that it runs, and whether it wants tls: true";
                 };
         return failure.getMessage() + "; " + remedy;
     }
