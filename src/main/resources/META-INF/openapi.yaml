@@ -39,7 +39,7 @@ paths:
           content:
             text/plain: {schema: {type: string}}
             application/openmetrics-text: {schema: {type: string}}
-        "406": {description: The request accepts neither of the two formats}
+        "406": {description: The request accepts neither of the two formats. The answer has no body.}
 components:
   responses:
     Healthy:

@@ -18,8 +18,8 @@ import java.util.regex.Pattern;
 
 /** Compares an answer with an OpenAPI document. Unlike a client, it also objects to a field that the document does not name. */
 final class OpenApiDocument {
-    /** The server refuses a malformed or oversized request before any code of ours can give the answer a body. */
-    private static final Set<Integer> MAY_BE_EMPTY = Set.of(400, 413, 414, 431);
+    /** The server refuses a malformed, oversized or unacceptable request before any code of ours can give the answer a body. */
+    private static final Set<Integer> MAY_BE_EMPTY = Set.of(400, 406, 413, 414, 431);
 
     private static final int MOST_NAMED = 10;
 
