@@ -12,10 +12,10 @@
 #   --address ADDRESS          the private address at which other nodes reach it; default: the only one that it has
 #   --public-address ADDRESS   for its DNS record, where CF_DNS_API_TOKEN is set; default: asked of two echo services
 #   --profiles "edge redis"    what runs here: edge, redis, observability or logs; default: edge
-#   --beside                   keep the Traefik that runs on this host: docs/own-traefik.md; the default on a new host that has one
+#   --beside                   keep the Traefik that runs on this host: docs/own-proxies.md#keep-your-own-traefik; the default on a new host that has one
 #   --container NAME           that Traefik's container, where several run
 #   --image NAME               a published image of outrider-edge, in place of a build
-#   --build auto|native|jvm    how Outrider is built; default: auto, the best build that the host has room for: docs/image.md
+#   --build auto|native|jvm    how Outrider is built; default: auto, the best build that the host has room for: docs/reference/installer.md#builds
 #   --authority URL            the directory of another ACME authority than Let's Encrypt
 #   --nodes "NAME=ADDRESS ..." all nodes; `outrider node add` keeps this for you
 #   --set KEY=VALUE            any other key of node.env.example

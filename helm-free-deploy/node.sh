@@ -85,7 +85,7 @@ if [ "$ACTION" = restore ]; then PROGRAM=restore TYPED="outrider restore"; fi
 settle "$ENV_FILE" no
 COMPOSE_ENV=${SETTINGS[BOLABADEN_ETC]}/.env
 # Without this check, the sync would run bootstrap.sh, which would upgrade this node without a drain.
-is_built || die "${SETTINGS[NODE]} does not have the image of the scripts in $HERE: first finish its upgrade, see docs/upgrading.md"
+is_built || die "${SETTINGS[NODE]} does not have the image of the scripts in $HERE: first finish its upgrade, see docs/hosts.md#upgrade-the-fleet"
 begin_work
 
 if [ "$ACTION" = sync ]; then

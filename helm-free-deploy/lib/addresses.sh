@@ -67,7 +67,7 @@ advise_on_public_addresses() {
     if is_public_address "$address"; then
         warn "$address is a public address. Unless a firewall keeps strangers out, the internet reaches these ports there:"
         listeners_at_address | sed "s/^/    $address, public: /" >&2
-        echo "    to fix it: give --address an address of a VPN (docs/private-network.md), or Docker's 172.17.0.1 on a host that stays alone" >&2
+        echo "    to fix it: give --address an address of a VPN (docs/hosts.md#a-private-network), or Docker's 172.17.0.1 on a host that stays alone" >&2
     fi
     for node in $(public_nodes); do
         if [ "${node#*=}" != "$address" ]; then

@@ -28,7 +28,7 @@ compile() { # KIND DIRECTORY
     tar -C "$HERE/.." -c mvnw pom.xml .mvn src/main | docker cp - $BUILD_CONTAINER:/code || return
     if ! docker start --attach $BUILD_CONTAINER; then
         if [ "$(property $BUILD_CONTAINER '{{.State.OOMKilled}}')" = true ]; then
-            warn "${TITLE_OF_BUILD[$1]} ran out of memory, and was ended: docs/image.md has other means to get the image"
+            warn "${TITLE_OF_BUILD[$1]} ran out of memory, and was ended: docs/reference/installer.md#builds has other means to get the image"
         fi
         return 1
     fi

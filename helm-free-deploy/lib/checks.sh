@@ -39,7 +39,7 @@ check_docker() {
     local url=https://docs.docker.com/engine/install/ engine compose traits
     traits=$(docker info -f '{{.DockerRootDir}} {{.SecurityOptions}}' 2>/dev/null) || true
     if ! command -v docker >/dev/null; then
-        fail "Docker is not installed" "$url, or do without: docs/install.md#without-docker"
+        fail "Docker is not installed" "$url, or do without: docs/own-proxies.md#without-docker"
     elif ! engine=$(docker version -f '{{.Server.Version}}' 2>/dev/null); then
         fail "Docker's daemon does not answer" "sudo systemctl enable --now docker, and run this as root; a rootless Docker cannot run a node"
     elif [[ $traits == /var/snap/* || $(command -v docker) == */snap/bin/docker ]]; then
@@ -160,7 +160,7 @@ check_clock() {
 check_dns() {
     local authority
     if ! has_profile edge; then return; fi
-    if ! getent ahosts "${SETTINGS[NODE]}" >/dev/null; then warn "${SETTINGS[NODE]} does not resolve: give it an A record in the public DNS, see docs/dns.md"; fi
+    if ! getent ahosts "${SETTINGS[NODE]}" >/dev/null; then warn "${SETTINGS[NODE]} does not resolve: give it an A record in the public DNS, see docs/certificates.md"; fi
     authority=$(sed -E 's|^https?://([^/:]+).*|\1|' <<<"${SETTINGS[ACME_CA]}")
     if getent ahosts "$authority" >/dev/null; then
         ok "the certificate authority resolves"

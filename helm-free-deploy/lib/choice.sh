@@ -1,7 +1,7 @@
 # shellcheck shell=bash
 # Chooses the best build of Outrider's image that this host has room for, and says why. Sourced by images.sh.
 
-# The MB that each build needs: docs/image.md has the measurements. A build is compiled here, or ready: then it is only put into an image.
+# The MB that each build needs: docs/reference/installer.md#builds has the measurements. A build is compiled here, or ready: then it is only put into an image.
 declare -A BUILD_MEMORY=([ready_native]=100 [compile_native]=6000 [ready_jvm]=400 [compile_jvm]=512)
 declare -A BUILD_DISK=([ready_native]=800 [compile_native]=4000 [ready_jvm]=1600 [compile_jvm]=2000)
 # The MB that the containers of the profile edge take while they serve.
@@ -65,12 +65,12 @@ say_choice() { # MEMORY WHY_NOT_A_BETTER_ONE
     if [ -n "$2" ]; then
         say "    $2"
         say "    A node takes about $((NODE_MEMORY[jvm] - NODE_MEMORY[native])) MB more with the JVM build. For a native one from another" \
-            "machine: --executable FILE, see docs/image.md"
+            "machine: --executable FILE, see docs/reference/installer.md#builds"
     fi
 }
 
 remedy_for() { # BUILD LACK
-    local elsewhere='build on another machine and give --executable FILE or --image NAME: docs/image.md'
+    local elsewhere='build on another machine and give --executable FILE or --image NAME: docs/reference/installer.md#builds'
     if [[ $2 == *'of disk'* ]]; then
         echo "free some disk, for example by 'sudo docker builder prune' and 'sudo docker image prune'$(if [[ $1 == compile_* ]]; then echo "; or $elsewhere"; fi)"
     elif [ "$1" = compile_native ]; then
@@ -99,7 +99,7 @@ check_node_memory() {
     if node_serves; then need=$((need - $(memory_to_run "$(kind_in bolabaden-outrider-1)"))) more=' more with the JVM build'; fi
     if [ "$memory" -lt "$need" ]; then
         fail "the node's containers take about $need MB of memory$more, and $memory MB are available" \
-            "stop other programs, or give the host more memory$(if [ "$kind" = jvm ]; then echo "; or take a native build: docs/image.md"; fi)"
+            "stop other programs, or give the host more memory$(if [ "$kind" = jvm ]; then echo "; or take a native build: docs/reference/installer.md#builds"; fi)"
     elif [ -z "$more" ] && [ "$kind" = auto ] && [ "$memory" -lt "${NODE_MEMORY[jvm]}" ]; then
         warn "$memory MB of memory are available, which is enough for the native build only: the JVM build takes ${NODE_MEMORY[jvm]} MB"
     fi

@@ -84,7 +84,7 @@ record_address() {
 # The lines that node.env asks for and watcher.yaml lacks.
 missing_watcher_lines() {
     if discovers && ! watcher_has '^discovery:'; then
-        echo "# Every node serves what the labels of this node's containers say: docs/discovery.md."
+        echo "# Every node serves what the labels of this node's containers say: docs/reference/labels.md."
         echo "discovery: {docker: \"$FILTERED_DOCKER\"$(with_ca_file)$(discovery_keys_beside)}"
     fi
     if registry_travels && ! watcher_has '^source:'; then
@@ -93,7 +93,7 @@ missing_watcher_lines() {
     fi
     if keeps_record && ! watcher_has '^dns:'; then
         cat <<END
-# This node's public records: docs/dns.md.
+# This node's public records: docs/certificates.md.
 dns:
   provider: cloudflare
   token_file: /etc/bolabaden/secrets/cf_api_token

@@ -78,7 +78,7 @@ check_nodes_ports() {
     if [ -n "$(closed_by "$(firewall_rules $version)" $version 9180 "$address")" ]; then
         ok "the firewall keeps strangers from $address; it has to let the other nodes reach TCP $ports there"
     else
-        warn "if others than your nodes can reach $address, close TCP $ports to them: this host does not (docs/install.md)"
+        warn "if others than your nodes can reach $address, close TCP $ports to them: this host does not (docs/reference/installer.md#ports)"
     fi
 }
 

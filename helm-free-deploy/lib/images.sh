@@ -70,7 +70,7 @@ processor_of() { od -An -j 18 -N 2 "$1" 2>/dev/null; }
 # Notes the option --executable. The variable is exported, so that it holds for the scripts that this one runs.
 take_executable() { # FILE
     [[ -f $1 && -r $1 ]] || die "--executable wants the file of Outrider's native executable, and '$1' is no file that can be read"
-    [ "$(od -An -N 4 "$1")" = "$(od -An -N 4 "$BASH")" ] || die "--executable: $1 is no executable for Linux; docs/image.md says how to make one"
+    [ "$(od -An -N 4 "$1")" = "$(od -An -N 4 "$BASH")" ] || die "--executable: $1 is no executable for Linux; docs/reference/installer.md#builds says how to make one"
     [ "$(processor_of "$1")" = "$(processor_of "$BASH")" ] || die "--executable: $1 is for another processor; build it on a machine with $(uname -m)"
     OUTRIDER_EXECUTABLE=$(readlink -f "$1")
     export OUTRIDER_EXECUTABLE
@@ -127,7 +127,7 @@ build_best() { # KINDS
     if [[ $exit == @(0|130) || $CHOSEN == *_jvm ]]; then return $exit; fi
     [[ $1 == *jvm ]] || step_failed "the native build failed" "mend that, or give --build jvm${OUTRIDER_EXECUTABLE:+ in place of --executable}"
     warn "the native build failed, see above, so this node gets the JVM build, which takes more memory." \
-        "To change later: sudo outrider upgrade --build native, or --executable FILE (docs/image.md)"
+        "To change later: sudo outrider upgrade --build native, or --executable FILE (docs/reference/installer.md#builds)"
     CHOSEN=''
     build_best jvm
 }

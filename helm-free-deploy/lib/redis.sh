@@ -131,7 +131,7 @@ forget_removed_sentinels() {
         return
     fi
     if [ "$(sentinel_says flags)" != master ]; then
-        fail "the Sentinel still counts a removed node, and does not reach a primary" "see docs/redis-runbooks.md, then: sudo outrider node sync"
+        fail "the Sentinel still counts a removed node, and does not reach a primary" "see docs/troubleshooting.md#redis-takes-no-writes, then: sudo outrider node sync"
         return 1
     fi
     say "the Sentinel forgets the removed node"

@@ -24,7 +24,7 @@ END
 }
 
 registry() {
-    echo "# What runs where; the same file on every node. bootstrap.sh wrote this beginning once, the rest is yours: docs/install.md."
+    echo "# What runs where; the same file on every node. bootstrap.sh wrote this beginning once, the rest is yours: docs/reference/services.md."
     echo "version: 1"
     # shellcheck disable=SC2086 # one word a node
     registry_nodes ${SETTINGS[NODES]}

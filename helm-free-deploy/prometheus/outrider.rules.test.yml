@@ -471,7 +471,7 @@ tests:
             exp_annotations:
               summary: 'web has no healthy backend on 2 node(s).'
               description: 'No backend of web passes its checks, as seen by n1 n2 .'
-              runbook: docs/monitoring.md#outriderservicewithouthealthybackend
+              runbook: docs/reference/metrics.md#outriderservicewithouthealthybackend
   - name: 'a fleet that is well, without sentinels, certificates, DNS and notifications, is silent'
     interval: 30s
     input_series:

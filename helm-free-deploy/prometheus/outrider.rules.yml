@@ -1,4 +1,4 @@
-# Alerts on a fleet of Outriders. What each means, what serves meanwhile and what to do: docs/monitoring.md.
+# Alerts on a fleet of Outriders. What each means, what serves meanwhile and what to do: docs/reference/metrics.md.
 #
 # The rules expect the job's name to be "outrider" (scrape.yml) and every node to be scraped. In Outrider's metrics `node` is the
 # backend's node, and `instance` is the node that observed it. A rule stays silent if its metrics are absent (no sentinels, no
@@ -41,7 +41,7 @@ groups:
           description: >-
             No backend of {{ $labels.service }} passes its checks, as seen by
             {{ range query (printf "outrider_service_healthy_backends{job=%q, service=%q} == 0" $labels.job $labels.service) | sortByLabel "instance" }}{{ .Labels.instance }} {{ end }}.
-          runbook: docs/monitoring.md#outriderservicewithouthealthybackend
+          runbook: docs/reference/metrics.md#outriderservicewithouthealthybackend
 
       # The next three follow the verdict of `outrider status`, so they cover every cause. The first stays silent where the alert
       # above fires, so that one outage is one alert.
@@ -56,7 +56,7 @@ groups:
         annotations:
           summary: '{{ $labels.service }} is down on {{ $value }} node(s).'
           description: '"outrider explain {{ $labels.service }}" has the cause and the remedy.'
-          runbook: docs/monitoring.md#outriderservicedown
+          runbook: docs/reference/metrics.md#outriderservicedown
 
       - alert: OutriderSeriousFault
         expr: |
@@ -67,7 +67,7 @@ groups:
         annotations:
           summary: '{{ $labels.instance }} reports a serious fault: {{ $labels.kind }} {{ $labels.service }} {{ $labels.node }}'
           description: 'A node is down, or clients fail. "outrider status" on {{ $labels.instance }} has the cause and the remedy.'
-          runbook: docs/monitoring.md#outriderseriousfault
+          runbook: docs/reference/metrics.md#outriderseriousfault
 
       - alert: OutriderFault
         expr: |
@@ -78,7 +78,7 @@ groups:
         annotations:
           summary: '{{ $labels.instance }} reports a fault: {{ $labels.kind }} {{ $labels.service }} {{ $labels.node }}'
           description: '"outrider status" on {{ $labels.instance }} has the cause and the remedy.'
-          runbook: docs/monitoring.md#outriderfault
+          runbook: docs/reference/metrics.md#outriderfault
 
       - alert: OutriderBackendDownEverywhere
         expr: |
@@ -93,7 +93,7 @@ groups:
           description: >-
             All nodes that can be scraped, and are not cut off, find {{ $labels.backend }} (node {{ $labels.node }}) of
             {{ $labels.service }} dead.
-          runbook: docs/monitoring.md#outriderbackenddowneverywhere
+          runbook: docs/reference/metrics.md#outriderbackenddowneverywhere
 
       # Fires if flap damping holds the backend down or, without damping, after six changes of its verdict in 15 minutes.
       - alert: OutriderBackendFlapping
@@ -113,7 +113,7 @@ groups:
           description: >-
             {{ $labels.backend }} (node {{ $labels.node }}) of {{ $labels.service }} changes between up and down; while it is
             held it serves only when nobody else can.
-          runbook: docs/monitoring.md#outriderbackendflapping
+          runbook: docs/reference/metrics.md#outriderbackendflapping
 
       - alert: OutriderBackendEjected
         expr: |
@@ -126,7 +126,7 @@ groups:
           description: >-
             {{ $labels.backend }} of {{ $labels.service }} passes its check, but fails requests that a twin serves.
             {{ $value }} node(s) have taken it out.
-          runbook: docs/monitoring.md#outriderbackendejected
+          runbook: docs/reference/metrics.md#outriderbackendejected
 
       - alert: OutriderSiteFailing
         expr: |
@@ -138,7 +138,7 @@ groups:
           summary: 'Visitors of {{ $labels.service }} get errors on {{ $value }} node(s).'
           description: >-
             The checks of {{ $labels.service }} pass, but the requests of visitors fail, and no backend does better.
-          runbook: docs/monitoring.md#outridersitefailing
+          runbook: docs/reference/metrics.md#outridersitefailing
 
       - alert: OutriderServicePanic
         expr: count by (job, service) (outrider_service_panic == 1)
@@ -148,7 +148,7 @@ groups:
           summary: '{{ $labels.service }}: so few backends are up that all serve, on {{ $value }} node(s).'
           description: >-
             Fewer backends of {{ $labels.service }} pass their checks than health_checks.panic asks for, so all of them get traffic.
-          runbook: docs/monitoring.md#outriderservicepanic
+          runbook: docs/reference/metrics.md#outriderservicepanic
 
       - alert: OutriderCertificateExpiresSoon
         expr: |
@@ -162,7 +162,7 @@ groups:
           description: >-
             {{ $labels.backend }} (node {{ $labels.node }}) of {{ $labels.service }} shows a certificate that should have been
             renewed by now.
-          runbook: docs/monitoring.md#outridercertificateexpiressoon
+          runbook: docs/reference/metrics.md#outridercertificateexpiressoon
 
       - alert: OutriderCertificateAboutToExpire
         expr: min by (job, service, backend, node) (outrider_tls_certificate_expiry_seconds) < 3 * 86400
@@ -173,7 +173,7 @@ groups:
           description: >-
             {{ $labels.backend }} (node {{ $labels.node }}) of {{ $labels.service }} shows a certificate that visitors are about to
             refuse, or refuse already.
-          runbook: docs/monitoring.md#outridercertificateabouttoexpire
+          runbook: docs/reference/metrics.md#outridercertificateabouttoexpire
 
       - alert: OutriderEdgeCertificateExpiresSoon
         expr: |
@@ -185,7 +185,7 @@ groups:
         annotations:
           summary: 'The certificate for {{ $labels.name }} at {{ $labels.instance }} ends in {{ $value | humanizeDuration }}.'
           description: The proxy of {{ $labels.instance }} shows a certificate that should have been renewed by now.
-          runbook: docs/monitoring.md#outrideredgecertificateexpiressoon
+          runbook: docs/reference/metrics.md#outrideredgecertificateexpiressoon
 
       - alert: OutriderEdgeCertificateAboutToExpire
         expr: outrider_edge_certificate_expiry_seconds < clamp_max(outrider_edge_certificate_lifetime_seconds / 15, 3 * 86400)
@@ -194,7 +194,7 @@ groups:
         annotations:
           summary: 'The certificate for {{ $labels.name }} at {{ $labels.instance }} ends in {{ $value | humanizeDuration }}.'
           description: The proxy of {{ $labels.instance }} shows a certificate that visitors are about to refuse, or refuse already.
-          runbook: docs/monitoring.md#outrideredgecertificateabouttoexpire
+          runbook: docs/reference/metrics.md#outrideredgecertificateabouttoexpire
 
   - name: outrider.node
     rules:
@@ -206,7 +206,7 @@ groups:
           summary: 'Outrider on {{ $labels.instance }} does not answer.'
           description: >-
             {{ $labels.instance }} cannot be scraped: the sidecar is stopped, or its host or the way there is down.
-          runbook: docs/monitoring.md#outridersidecardown
+          runbook: docs/reference/metrics.md#outridersidecardown
 
       - alert: OutriderNodeIsolated
         expr: outrider_isolated == 1
@@ -215,7 +215,7 @@ groups:
         annotations:
           summary: '{{ $labels.instance }} seems to be cut off from all others.'
           description: Nobody on another host answers {{ $labels.instance }}; its verdicts on backends elsewhere stay as they were.
-          runbook: docs/monitoring.md#outridernodeisolated
+          runbook: docs/reference/metrics.md#outridernodeisolated
 
       # Silent while no peers are watched.
       - alert: OutriderPeerDown
@@ -225,7 +225,7 @@ groups:
         annotations:
           summary: '{{ $labels.instance }} does not reach its peer {{ $labels.peer }}.'
           description: The sidecar of {{ $labels.peer }} does not answer {{ $labels.instance }}.
-          runbook: docs/monitoring.md#outriderpeerdown
+          runbook: docs/reference/metrics.md#outriderpeerdown
 
       - alert: OutriderRegistrySkew
         expr: outrider_peer_registry_in_step == 0
@@ -234,7 +234,7 @@ groups:
         annotations:
           summary: '{{ $labels.instance }} and {{ $labels.peer }} serve different versions of services.yaml.'
           description: For five minutes {{ $labels.peer }} has been serving another version of services.yaml than {{ $labels.instance }}.
-          runbook: docs/monitoring.md#outriderregistryskew
+          runbook: docs/reference/metrics.md#outriderregistryskew
 
       # Only where peers.via names a store.
       - alert: OutriderPeerStoreDown
@@ -244,7 +244,7 @@ groups:
         annotations:
           summary: '{{ $labels.instance }} does not reach the store of the peers.'
           description: For two minutes {{ $labels.instance }} could not read or write the store that the peers are heard through; it checks every backend itself.
-          runbook: docs/monitoring.md#outriderpeerstoredown
+          runbook: docs/reference/metrics.md#outriderpeerstoredown
 
       - alert: OutriderPeersDisagree
         expr: outrider_peer_disagreements > 0
@@ -253,7 +253,7 @@ groups:
         annotations:
           summary: '{{ $labels.instance }} and {{ $labels.peer }} see backends differently.'
           description: One of {{ $labels.instance }} and {{ $labels.peer }} sees backends of {{ $value }} nodes down that the other sees up.
-          runbook: docs/monitoring.md#outriderpeersdisagree
+          runbook: docs/reference/metrics.md#outriderpeersdisagree
 
       - alert: OutriderProbesLate
         expr: job_instance:outrider_probe_lateness_seconds:p99_5m > 0.5
@@ -262,7 +262,7 @@ groups:
         annotations:
           summary: 'Checks on {{ $labels.instance }} start late: one in a hundred by {{ $value | humanizeDuration }} or more.'
           description: Its own limits (processor, descriptors, health_checks.max_concurrent) hold up the checks of {{ $labels.instance }}.
-          runbook: docs/monitoring.md#outriderprobeslate
+          runbook: docs/reference/metrics.md#outriderprobeslate
 
       - alert: OutriderRegistryRejected
         expr: |
@@ -275,7 +275,7 @@ groups:
           description: >-
             services.yaml or watcher.yaml of {{ $labels.instance }} has mistakes, or lacks more than half of what runs; the
             last good version goes on serving.
-          runbook: docs/monitoring.md#outriderregistryrejected
+          runbook: docs/reference/metrics.md#outriderregistryrejected
 
       - alert: OutriderRegistryServingLastGood
         expr: outrider_registry_serving_last_good == 1
@@ -284,7 +284,7 @@ groups:
         annotations:
           summary: '{{ $labels.instance }} has served an earlier services.yaml for a quarter of an hour.'
           description: The files of {{ $labels.instance }} are broken, unconfirmed or rolled back, and nobody has corrected them.
-          runbook: docs/monitoring.md#outriderregistryservinglastgood
+          runbook: docs/reference/metrics.md#outriderregistryservinglastgood
 
       - alert: OutriderRegistryNotFetched
         expr: time() - outrider_distribution_last_success_timestamp_seconds > 600
@@ -293,7 +293,7 @@ groups:
         annotations:
           summary: '{{ $labels.instance }} has not been able to fetch the repository of services.yaml for {{ $value | humanizeDuration }}.'
           description: What runs goes on, but no commit reaches {{ $labels.instance }}. The reason is in the event registry_fetch_failed.
-          runbook: docs/monitoring.md#outriderregistrynotfetched
+          runbook: docs/reference/metrics.md#outriderregistrynotfetched
 
       - alert: OutriderRegistryOld
         expr: |
@@ -304,7 +304,7 @@ groups:
         annotations:
           summary: '{{ $labels.instance }} serves a registry that is {{ $value | humanizeDuration }} old.'
           description: No change of the files has reached what {{ $labels.instance }} serves for more than a day.
-          runbook: docs/monitoring.md#outriderregistryold
+          runbook: docs/reference/metrics.md#outriderregistryold
 
       # Outputs are compared every ten seconds, so the counter keeps rising while an output stays broken.
       - alert: OutriderOutputNotRendered
@@ -316,7 +316,7 @@ groups:
           description: >-
             A mistake in {{ $labels.template }}, a check that refuses the result, a file that somebody else edited, or a disk that
             cannot be written prevents it; the old file stays.
-          runbook: docs/monitoring.md#outrideroutputnotrendered
+          runbook: docs/reference/metrics.md#outrideroutputnotrendered
 
       - alert: OutriderNotificationsFailing
         expr: |
@@ -334,7 +334,7 @@ groups:
         annotations:
           summary: '{{ $labels.instance }} cannot notify {{ $labels.receiver }}.'
           description: Messages from {{ $labels.instance }} to {{ $labels.receiver }} do not arrive.
-          runbook: docs/monitoring.md#outridernotificationsfailing
+          runbook: docs/reference/metrics.md#outridernotificationsfailing
 
       - alert: OutriderDnsOutOfStep
         expr: outrider_dns_out_of_step == 1
@@ -343,7 +343,7 @@ groups:
         annotations:
           summary: 'The DNS records of {{ $labels.instance }} are not what they should be.'
           description: The zone cannot be read or changed, or the records of {{ $labels.instance }} cannot be right without help.
-          runbook: docs/monitoring.md#outriderdnsoutofstep
+          runbook: docs/reference/metrics.md#outriderdnsoutofstep
 
   - name: outrider.haproxy
     rules:
@@ -354,7 +354,7 @@ groups:
         annotations:
           summary: 'HAProxy on {{ $labels.instance }} does not answer.'
           description: The runtime socket of the HAProxy beside {{ $labels.instance }} does not answer.
-          runbook: docs/monitoring.md#outriderhaproxydown
+          runbook: docs/reference/metrics.md#outriderhaproxydown
 
       # One correction is probably a manual change on HAProxy's socket. Three suggest another program that works against Outrider.
       - alert: OutriderHaproxyDrift
@@ -364,7 +364,7 @@ groups:
         annotations:
           summary: 'Somebody else changes servers of HAProxy on {{ $labels.instance }}.'
           description: '{{ $value | humanize }} manual changes were reverted in a quarter of an hour.'
-          runbook: docs/monitoring.md#outriderhaproxydrift
+          runbook: docs/reference/metrics.md#outriderhaproxydrift
 
       - alert: OutriderReloadFailed
         expr: increase(outrider_haproxy_reloads_total{result="failure"}[15m]) > 0
@@ -375,7 +375,7 @@ groups:
           description: >-
             What was written for the HAProxy of {{ $labels.instance }} was not made live, or was not proven to be; where it failed
             the file before is back.
-          runbook: docs/monitoring.md#outriderreloadfailed
+          runbook: docs/reference/metrics.md#outriderreloadfailed
 
   - name: outrider.primaries
     rules:
@@ -390,7 +390,7 @@ groups:
         annotations:
           summary: '{{ $labels.instance }} hears no majority of the Sentinels.'
           description: '{{ $labels.instance }} hears {{ $value }} of them: no failover will be followed.'
-          runbook: docs/monitoring.md#outridersentinelnoquorum
+          runbook: docs/reference/metrics.md#outridersentinelnoquorum
 
       # The switch counter selects the services with a primary: each has that series from its start.
       - alert: OutriderNoPrimaryOffered
@@ -402,4 +402,4 @@ groups:
         annotations:
           summary: '{{ $labels.master }} has no primary on {{ $labels.instance }}.'
           description: No server of {{ $labels.master }} is proven to be the primary, so {{ $labels.instance }} sends sessions to none.
-          runbook: docs/monitoring.md#outridernoprimaryoffered
+          runbook: docs/reference/metrics.md#outridernoprimaryoffered

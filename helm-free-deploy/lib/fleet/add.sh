@@ -12,7 +12,7 @@ settle_new_node() { # TARGET
     for key in NODE NODE_ADDRESS PROFILES; do NEW[$key]=${HOST[$key]:-${NEW[$key]}}; done
     for key in "${!WISHED[@]}"; do NEW[$key]=${WISHED[$key]}; done
     NEW[NODE]=${NEW[NODE],,}
-    [ -n "${NEW[NODE_ADDRESS]}" ] || die "$1 has no route to ${SETTINGS[NODE_ADDRESS]}: join it to the private network first, see docs/private-network.md"
+    [ -n "${NEW[NODE_ADDRESS]}" ] || die "$1 has no route to ${SETTINGS[NODE_ADDRESS]}: join it to the private network first, see docs/hosts.md#a-private-network"
     for key in "${!NEW[@]}"; do
         [[ ${NEW[$key]} =~ $(pattern_of "$key") ]] || die "$(option_of "$key") is '${NEW[$key]}', which is not $(explain "$key")"
     done
@@ -53,7 +53,7 @@ settle_logs() {
         SETTINGS[LOKI_URL]=${SETTINGS[LOKI_URL]/127.0.0.1/$(before_port "${SETTINGS[NODE_ADDRESS]}")}
         GIVEN[LOKI_URL]=${SETTINGS[LOKI_URL]}
     elif logs_go_to 127.0.0.1; then
-        warn "${NEW[NODE]} sends no logs, because this node knows no Loki at a private address: see LOKI_URL in docs/monitoring.md"
+        warn "${NEW[NODE]} sends no logs, because this node knows no Loki at a private address: see LOKI_URL in docs/status.md"
         NEW[PROFILES]=$(words "${NEW[PROFILES]//logs/}")
         return
     fi

@@ -19,7 +19,7 @@ check_new_address() { # FORMER NEW
         [ "${member#*=}" != "$2" ] || die "nothing was changed: $2 is the address of ${member%%=*}"
     done
     has_address "$2" || die "nothing was changed: this host does not have $2. Give it that address first, beside $1 if you can"
-    if is_public_address "$2"; then warn "$2 is a public address: see \"A public address\" in docs/install.md"; fi
+    if is_public_address "$2"; then warn "$2 is a public address: see docs/reference/installer.md#a-public-address"; fi
 }
 
 # The nodes look for a backend of this node at the node's address.
@@ -83,8 +83,8 @@ move_redis() { # FORMER NEW [NAME=ADDRESS OF ANOTHER NODE]
             outrider drain "$DRAINED" --for 10m --reason "outrider node address" --move-primary
         fi
         if [ $# -gt 2 ] && ! primary=$(primary_elsewhere "$1" "$3"); then
-            die "the Sentinel of ${3%%=*} names no primary but $1. Choose another one, as \"Only one node is left\" in" \
-                "docs/redis-runbooks.md says, and run this again"
+            die "the Sentinel of ${3%%=*} names no primary but $1. Choose another one, as" \
+                "docs/troubleshooting.md#only-one-node-is-left says, and run this again"
         fi
         docker stop bolabaden-sentinel-1 bolabaden-redis-1 >/dev/null
         readdress_redis "$state" "$1" "$2" "$primary"

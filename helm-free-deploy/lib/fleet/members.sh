@@ -16,7 +16,7 @@ lock_fleet() {
 MEMBERS=''
 check_fleet() {
     if ! registry_travels || has_other_distribution; then
-        die "this needs a services.yaml that the nodes share: see \"A host by hand\" in docs/install.md, and docs/upgrading.md"
+        die "this needs a services.yaml that the nodes share: see docs/reference/installer.md#a-host-by-hand"
     fi
     command -v ssh >/dev/null || die "no program ssh: sudo apt install openssh-client"
     outrider status --live &>/dev/null || die "Outrider does not run on this host: sudo $BUNDLE/bootstrap.sh starts it"

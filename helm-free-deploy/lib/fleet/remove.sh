@@ -85,7 +85,7 @@ uninstall_there() { # NAME
 check_primary() { # NAME=ADDRESS
     if has_profile redis && [ "$(sentinel_says ip)" = "${1#*=}" ]; then
         die "nothing was changed: ${1%%=*} is not heard, and still has Redis' primary. Start its Outrider, or choose another primary:" \
-            "see \"Only one node is left\" in docs/redis-runbooks.md"
+            "see docs/troubleshooting.md#only-one-node-is-left"
     fi
 }
 
@@ -128,7 +128,7 @@ remove_node() { # WORD
     end_removal_drain "$name"
     share_target "$name"
     say "$name is removed; nodes left: $(wc -w <<<"${others[*]}")"
-    if logs_go_to "${removed#*=}"; then warn "the nodes still send their logs to $name: give them another LOKI_URL, see docs/monitoring.md"; fi
+    if logs_go_to "${removed#*=}"; then warn "the nodes still send their logs to $name: give them another LOKI_URL, see docs/status.md"; fi
     if is_beside; then say "take its address out of proxyProtocol.trustedIPs of your Traefik on each node"; fi
     if ! watcher_has '^dns:'; then say "take its address out of the DNS records of ${SETTINGS[DOMAIN]}, if you have not done so"; fi
     if [ $reached = no ]; then

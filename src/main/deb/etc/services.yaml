@@ -1,4 +1,4 @@
-# What runs where; the same file on every node. All keys: docs/configuration.md of the source, and
+# What runs where; the same file on every node. All keys: docs/reference/configuration.md of the source, and
 # "outrider schema services" for an editor. Begin with one service, and look at it by "outrider lint".
 version: 1
 #http:

@@ -4,8 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.IntPredicate;
@@ -13,6 +11,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.bolabaden.outrider.deployment.ManualSection;
 
 /**
  * Measures what a move of the floating address costs its visitors, each of whom opens a new connection.
@@ -20,8 +19,6 @@ import java.util.stream.IntStream;
  * @param holds tells whether the node of that number, from 1 to 3, has the address
  */
 public record FloatingAddress(Traffic traffic, IntPredicate holds) {
-    public static final Path PAGE = Path.of("docs", "how-to", "floating-address.md");
-
     /** The pause between two visitors, for 100 requests a second. */
     public static final Duration EVERY = Duration.ofMillis(10);
 
@@ -32,14 +29,12 @@ public record FloatingAddress(Traffic traffic, IntPredicate holds) {
 
     /** Returns the page's keepalived.conf for that node, with the three edits that the page asks for. */
     public static String configuration(int node, String device, String address) throws IOException {
-        String page = Files.readString(PAGE);
-        Matcher file = Pattern.compile("(?s)```text\\n(# /etc/keepalived/keepalived.conf\\n.*?)```")
-                .matcher(page);
-        Matcher priority = Pattern.compile("(\\d+) on node" + node).matcher(page);
-        assertThat(file.find() && priority.find())
-                .as("%s has the file and a priority", PAGE)
+        Matcher priority = Pattern.compile("(\\d+) on node" + node).matcher(ManualSection.FLOATING_ADDRESS.text());
+        assertThat(priority.find())
+                .as("the manual gives node%d a priority", node)
                 .isTrue();
-        return file.group(1)
+        return ManualSection.FLOATING_ADDRESS
+                .file()
                 .replaceFirst("priority \\d+", "priority " + priority.group(1))
                 .replace("interface eth0", "interface " + device)
                 .replace("192.168.1.10", address);

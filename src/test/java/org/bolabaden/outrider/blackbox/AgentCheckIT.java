@@ -14,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/** An HAProxy that Outrider does not drive follows drains through its agent-check; see docs/operations.md. */
+/** An HAProxy that Outrider does not drive follows drains through its agent-check; see docs/reference/http-api.md. */
 @Execution(ExecutionMode.CONCURRENT)
 class AgentCheckIT {
     private static final String HOST = "127.0.0.11";

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Taking something out by hand and giving it back, with users on it: docs/operations.md. */
+/** Taking something out by hand and giving it back, with users on it: docs/deploy.md. */
 @Tag(Artefact.BOTH)
 class DrainIT {
     private static final String NODE = "127.0.0.11";

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/** Three nodes that know of each other: docs/fleet.md. */
+/** Three nodes that know of each other: docs/how-it-works.md. */
 @Execution(ExecutionMode.CONCURRENT)
 class FleetIT {
     private static final Duration SOON = Duration.ofSeconds(30);

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Ten nodes that tell each other through a Redis or an etcd, and share out who checks what: docs/fleet.md. */
+/** Ten nodes that tell each other through a Redis or an etcd, and share out who checks what: docs/reference/configuration.md#larger-fleets. */
 @Execution(ExecutionMode.CONCURRENT)
 class PeerStoreIT {
     private static final Duration SOON = Duration.ofSeconds(60);

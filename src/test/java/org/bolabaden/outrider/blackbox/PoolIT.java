@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/** What a pool does beyond up and down, with real programs on every side: docs/load-balancing.md. */
+/** What a pool does beyond up and down, with real programs on every side: docs/reference/services.md#load-balancing. */
 @Execution(ExecutionMode.CONCURRENT)
 class PoolIT {
     @TempDir

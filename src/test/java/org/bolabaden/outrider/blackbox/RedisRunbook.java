@@ -2,10 +2,9 @@ package org.bolabaden.outrider.blackbox;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
+import org.bolabaden.outrider.deployment.ManualSection;
 
-/** The commands of docs/redis-runbooks.md, run by bash as they stand. Only the nodes' addresses lead to the servers of a test. */
+/** The commands of docs/troubleshooting.md#redis-takes-no-writes, run by bash as they stand. Only the nodes' addresses lead to the servers of a test. */
 final class RedisRunbook {
     private static final String TRANSLATION = """
             sudo() { echo %s; }
@@ -18,23 +17,19 @@ final class RedisRunbook {
 
     private RedisRunbook() {}
 
-    /** The first block of commands below that heading. */
-    static String commands(String heading) throws IOException {
-        return Files.readString(Path.of("docs/redis-runbooks.md"))
-                .split("# " + heading + "\n", 2)[1]
-                .split("```sh\n", 2)[1]
-                .split("```", 2)[0];
-    }
-
-    /** Runs them, and returns what they print. */
-    static String run(String heading, RedisSite site) throws IOException {
+    /** Runs the section's first block of commands, and returns what it prints. */
+    static String run(ManualSection section, RedisSite site) throws IOException {
         StringBuilder script = new StringBuilder(TRANSLATION);
         for (int node = 1; node <= 3; node++) {
             script.append("PORTS[10.8.0.%1$d:6380]=%2$d\nPORTS[10.8.0.%1$d:26379]=%3$d\n"
                     .formatted(
                             node, site.redis(node).port(), site.sentinel(node).port()));
         }
-        Process bash = new ProcessBuilder("bash", "-c", script + commands("Before you begin") + commands(heading))
+        Process bash = new ProcessBuilder(
+                        "bash",
+                        "-c",
+                        script + ManualSection.REDIS_FUNCTIONS.steps().getFirst() + "\n"
+                                + section.steps().getFirst())
                 .redirectErrorStream(true)
                 .start();
         return new String(bash.getInputStream().readAllBytes(), StandardCharsets.UTF_8);

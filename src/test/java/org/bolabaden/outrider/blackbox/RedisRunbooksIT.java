@@ -9,13 +9,14 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
+import org.bolabaden.outrider.deployment.ManualSection;
 import org.bolabaden.outrider.health.sentinel.RedisProcess;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/** Each runbook of docs/redis-runbooks.md brings writes through HAProxy back. */
+/** Each runbook of docs/troubleshooting.md#redis-takes-no-writes brings writes through HAProxy back. */
 @Execution(ExecutionMode.CONCURRENT)
 class RedisRunbooksIT {
     @TempDir
@@ -56,7 +57,7 @@ class RedisRunbooksIT {
                             Integer.parseInt(chosen.info("replication").get("master_link_down_since_seconds")) > 11);
             loseFirstNode(site);
 
-            String said = RedisRunbook.run("No good replica", site);
+            String said = RedisRunbook.run(ManualSection.NO_GOOD_REPLICA, site);
 
             assertThat(said.lines().filter(line -> !line.isEmpty())).allMatch(line -> line.matches("OK|INPROG.*"));
             site.awaitWriteTo(chosen);
@@ -70,7 +71,7 @@ class RedisRunbooksIT {
             site.sentinel(2).ask("SENTINEL", "RESET", "redis-main");
             site.sentinel(3).ask("SENTINEL", "RESET", "redis-main");
 
-            assertThat(RedisRunbook.run("The Sentinels know no replica", site).lines())
+            assertThat(RedisRunbook.run(ManualSection.NO_KNOWN_REPLICA, site).lines())
                     .containsOnly("OK");
 
             site.awaitWriteTo(site.redis(2));
@@ -85,8 +86,8 @@ class RedisRunbooksIT {
             site.sentinel(3).kill();
             first.kill();
             await().atMost(Sidecar.PATIENCE)
-                    .until(() -> RedisRunbook.run("No majority of the Sentinels", site)
-                            .contains("NOQUORUM"));
+                    .until(() ->
+                            RedisRunbook.run(ManualSection.NO_MAJORITY, site).contains("NOQUORUM"));
             site.sentinel(1).start();
             site.sentinel(3).start();
             site.awaitWriteTo(site.fleet.awaitOtherThan(first));
@@ -104,7 +105,7 @@ class RedisRunbooksIT {
             assertThat(forgetThroughAProxy(site)).isEqualTo(403);
             assertThat(site.write()).isEqualTo("cut");
 
-            String command = RedisRunbook.commands("Outrider does not follow the Sentinels");
+            String command = ManualSection.SENTINELS_NOT_FOLLOWED.blocks("sh").getFirst();
             Artefact.Ended forgot = Artefact.runIn(
                     directory, command.strip().substring("outrider ".length()).split(" "));
 
@@ -121,14 +122,14 @@ class RedisRunbooksIT {
             site.redis(2).kill();
             site.redis(3).kill();
             site.awaitWrite("NOREPLICAS");
-            RedisRunbook.run("Writes fail with NOREPLICAS", site);
+            RedisRunbook.run(ManualSection.NOREPLICAS, site);
             site.awaitWriteTo(site.redis(1));
 
             site.redis(1).ask("CONFIG", "SET", "min-replicas-to-write", "1");
             site.sentinel(2).kill();
             site.sentinel(3).kill();
             site.awaitWrite("cut");
-            RedisRunbook.run("Only one node is left", site);
+            RedisRunbook.run(ManualSection.ONE_NODE_LEFT, site);
             site.choosePrimaryBy("primary: \"" + site.redis(1).endpoint() + "\"");
 
             site.awaitWriteTo(site.redis(1));

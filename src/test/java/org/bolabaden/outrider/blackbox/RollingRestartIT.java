@@ -20,7 +20,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** All three nodes are restarted one after the other, while users ask 500 times a second: docs/operations.md. */
+/** All three nodes are restarted one after the other, while users ask 500 times a second: docs/deploy.md. */
 class RollingRestartIT {
     private static final int NODES = 3;
     // Of which curl makes a little less.

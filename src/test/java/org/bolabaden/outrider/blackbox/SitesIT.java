@@ -43,7 +43,7 @@ import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Each word of docs/sites.md, with real requests: the same file and the same answers on each edge. */
+/** Each word of docs/reference/services.md, with real requests: the same file and the same answers on each edge. */
 @ParameterizedClass
 @MethodSource("edges")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)

@@ -11,7 +11,7 @@ import org.bolabaden.outrider.fleet.traefik.TraefikProcess;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A drain of a backend of services.yaml on a node that has a Traefik and no HAProxy: docs/operations.md. */
+/** A drain of a backend of services.yaml on a node that has a Traefik and no HAProxy: docs/deploy.md. */
 class TraefikDrainIT {
     @TempDir
     Path directory;

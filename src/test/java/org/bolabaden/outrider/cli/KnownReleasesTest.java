@@ -57,7 +57,7 @@ class KnownReleasesTest {
 
     @Test
     void theManualShowsEachFixWithTheDateAndCallsNoReleaseSafe() {
-        String manual = Deployment.text(Path.of("docs/install.md"));
+        String manual = Deployment.text(Path.of("docs/limits.md"));
 
         assertThat(releases.lines().stream().flatMap(line -> line.fixed().stream()))
                 .allSatisfy(fixed -> assertThat(manual).contains(fixed));

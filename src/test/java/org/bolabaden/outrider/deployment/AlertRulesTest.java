@@ -66,7 +66,7 @@ class AlertRulesTest {
             assertThat((String) annotations.get("summary")).isNotBlank().contains("{{ $labels.");
             assertThat((String) annotations.get("description")).isNotBlank();
             assertThat(annotations.get("runbook"))
-                    .isEqualTo("docs/monitoring.md#" + name.toLowerCase(java.util.Locale.ROOT));
+                    .isEqualTo("docs/reference/metrics.md#" + name.toLowerCase(java.util.Locale.ROOT));
             assertThat((String) alert.get("for")).as(name).matches("[1-9][0-9]*m");
         });
     }
@@ -96,7 +96,7 @@ class AlertRulesTest {
     }
 
     private static String alertsOfThePage() {
-        String page = Deployment.text(Path.of("docs/monitoring.md"));
+        String page = Deployment.text(Path.of("docs/reference/metrics.md"));
         return page.substring(page.indexOf("\n## Alerts"));
     }
 

@@ -11,7 +11,6 @@ import java.util.ArrayList;
 import java.util.List;
 import org.bolabaden.outrider.blackbox.Artefact;
 import org.bolabaden.outrider.blackbox.Debian;
-import org.bolabaden.outrider.deployment.ManualPage.Example;
 import org.bolabaden.outrider.fleet.traefik.TraefikProcess;
 import org.bolabaden.outrider.support.process.Programs;
 import org.junit.jupiter.api.AfterEach;
@@ -19,10 +18,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The demo prints what docs/demo.md shows, also after the commands that it suggests. Its addresses are fixed, so one runs at a time. */
+/** The demo prints what manual/demo.md shows, also after the commands that it suggests. Its addresses are fixed, so one runs at a time. */
 @Timeout(600)
 class DemoIT {
-    private static final ManualPage PAGE = ManualPage.read(Path.of("docs/demo.md"));
     private static final Duration PATIENCE = Duration.ofMinutes(3);
 
     @TempDir
@@ -31,10 +29,7 @@ class DemoIT {
     private Process demo;
 
     private static List<String> shown(String language) {
-        return PAGE.examples().stream()
-                .filter(example -> example.language().equals("text " + language))
-                .map(Example::text)
-                .toList();
+        return ManualSection.DEMO.blocks("text " + language);
     }
 
     /** Starts the demo with only these programs on its PATH. */

@@ -52,13 +52,37 @@ public record ManualPage(
         }
     }
 
-    public static ManualPage read(Path file) {
+    /** The text between that heading and the next one. */
+    static String section(Path file, String heading) {
+        StringBuilder text = new StringBuilder();
+        boolean fenced = false;
+        boolean inside = false;
+        for (String line : Deployment.text(file).lines().toList()) {
+            fenced ^= FENCE.matcher(line).matches();
+            Matcher found = HEADING.matcher(line);
+            if (!fenced && found.matches()) {
+                inside = found.group(1).equals(heading);
+            } else if (inside) {
+                text.append(line).append('\n');
+            }
+        }
+        if (text.isEmpty()) {
+            throw new AssertionError(file + " has no section " + heading);
+        }
+        return text.toString();
+    }
+
+    static ManualPage read(Path file) {
+        return of(file, Deployment.text(file));
+    }
+
+    static ManualPage of(Path file, String text) {
         Set<String> anchors = new HashSet<>();
         List<Example> examples = new ArrayList<>();
         StringBuilder prose = new StringBuilder();
         StringBuilder fenced = new StringBuilder();
         String language = null;
-        for (String line : Deployment.text(file).split("\n", -1)) {
+        for (String line : text.split("\n", -1)) {
             Matcher fence = FENCE.matcher(line);
             if (fence.matches() && language == null) {
                 language = fence.group(1).strip();

@@ -6,7 +6,7 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** The metrics that an expression may ask for: those of the table in docs/monitoring.md. */
+/** The metrics that an expression may ask for: those of the table in docs/reference/metrics.md. */
 final class MetricNames {
     private static final Pattern NAME = Pattern.compile("(?<![A-Za-z0-9_:])outrider_[a-z0-9_]+");
 
@@ -15,7 +15,7 @@ final class MetricNames {
     /** The documented ones, with the series of histograms. */
     static Set<String> known() {
         Set<String> known = new TreeSet<>();
-        Deployment.text(Path.of("docs/monitoring.md"))
+        Deployment.text(Path.of("docs/reference/metrics.md"))
                 .lines()
                 .filter(line -> line.startsWith("| `outrider_"))
                 .forEach(line -> {

@@ -11,12 +11,11 @@ import java.io.InputStreamReader;
 import java.net.ConnectException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.regex.Pattern;
 import org.bolabaden.outrider.blackbox.Namespaces;
 import org.bolabaden.outrider.blackbox.Pki;
+import org.bolabaden.outrider.deployment.ManualSection;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -96,12 +95,11 @@ class ContainerFirewallIT {
 
     /** The page's command for that program, with the addresses of the test's nodes. */
     private static String ruleOfTheManual(String program) throws IOException {
-        return Pattern.compile("(?s)```sh\nsudo (" + program + " .*?)```")
-                .matcher(Files.readString(Path.of("docs/security.md")))
-                .results()
+        return ManualSection.CONTAINER_FIREWALL.blocks("sh").stream()
+                .filter(rule -> rule.startsWith("sudo " + program))
                 .findFirst()
                 .orElseThrow()
-                .group(1)
+                .substring("sudo ".length())
                 .replace("10.8.0.", "10.99.0.1");
     }
 

@@ -8,22 +8,24 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.awaitility.core.ConditionTimeoutException;
 import org.bolabaden.outrider.deployment.ManualPage;
+import org.bolabaden.outrider.deployment.ManualSection;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Three installed nodes do what a how-to page says, and each command prints what the page shows. Traefik, HAProxy, Redis and Outrider are
+ * Three installed nodes do what the manual says, and each command prints what the page shows. Traefik, HAProxy, Redis and Outrider are
  * real; Docker and the applications are stand-ins.
  *
  * <p>By default the README alone is followed. {@code -Doutrider.pages=all} follows all pages, in some minutes, and
- * {@code -Doutrider.pages=login,redis} those named. {@code -Doutrider.update-docs=true} writes differing outputs into the pages.
+ * {@code -Doutrider.pages=login,redis} the tasks named. {@code -Doutrider.update-docs=true} writes differing outputs into the pages.
  * Give a new command the output {@code ?} for that, and it is typed only once.
  */
 class HowToPagesIT {
@@ -31,39 +33,69 @@ class HowToPagesIT {
     private static final Duration PATIENCE = UPDATE ? Duration.ofSeconds(12) : Daemon.PATIENCE;
     private static final Duration SETTLING = Duration.ofSeconds(5);
 
-    /** These pages need a real Docker, so {@code ADatabaseOnAnotherNode} follows them. */
-    private static final List<Path> ON_DOCKER =
-            List.of(Path.of("docs/how-to/database.md"), Path.of("docs/how-to/move-an-application.md"));
+    /** Sections that are followed in order, on nodes of their own. {@code ADatabaseOnAnotherNode} follows those that need a real Docker. */
+    enum Task {
+        README(ManualSection.FLEET),
+        DEPLOY(
+                ManualSection.COPIES,
+                ManualSection.UPDATE,
+                ManualSection.REBOOT,
+                ManualSection.LOCAL_SITE,
+                ManualSection.MAINTENANCE_WINDOW),
+        SECOND_COPY(ManualSection.SECOND_COPY),
+        HEADER(ManualSection.COPIES_BY_HEADER),
+        REDIS(ManualSection.REDIS, ManualSection.PRIMARY_EXPLAINED, ManualSection.MOVE_THE_PRIMARY),
+        CERTIFICATES(ManualSection.OWN_CA, ManualSection.API_TLS),
+        TROUBLESHOOTING(ManualSection.WRONG_LABEL),
+        STOPPED(ManualSection.STOPPED_SITE),
+        LOGIN(
+                ManualSection.PASSWORD,
+                ManualSection.LOGIN_SERVER,
+                ManualSection.WRITTEN_LOGINS,
+                ManualSection.MORE_LOGINS),
+        CLOUDFLARE(ManualSection.CLOUDFLARE, ManualSection.TUNNEL_ADDRESS),
+        ERROR_PAGES(ManualSection.REMOTE_DRAIN, ManualSection.ERROR_PAGES, ManualSection.ERROR_PAGE_SHOWN),
+        SLEEP(ManualSection.SABLIER, ManualSection.SLEEP_AND_WAKING);
 
-    static List<Path> pages() throws IOException {
-        List<String> wanted =
-                List.of(System.getProperty("outrider.pages", "README").split(","));
-        try (Stream<Path> howTo = Files.list(Path.of("docs/how-to"))) {
-            return Stream.concat(Stream.of(Path.of("README.md"), Path.of("docs/troubleshooting.md")), howTo.sorted())
-                    .filter(page -> !ON_DOCKER.contains(page))
-                    .filter(page -> wanted.contains("all")
-                            || wanted.contains(page.getFileName().toString().replace(".md", "")))
-                    .toList();
+        private final List<ManualSection> sections;
+
+        Task(ManualSection... sections) {
+            this.sections = List.of(sections);
         }
     }
 
+    static Stream<Task> tasks() {
+        String wanted = System.getProperty("outrider.pages", "readme").toUpperCase(Locale.ROOT);
+        return wanted.equals("ALL")
+                ? Stream.of(Task.values())
+                : Stream.of(wanted.split(",")).map(Task::valueOf);
+    }
+
     @ParameterizedTest
-    @MethodSource("pages")
-    void eachCommandPrintsWhatThePageShows(Path page, @TempDir Path directory) throws IOException {
-        List<ManualPage.Example> examples = ManualPage.read(page).examples();
-        assertThat(examples).flatMap(example -> TypedCommand.of(example.text())).isNotEmpty();
-        String profiles = page.endsWith("redis.md") ? "edge redis" : "edge";
+    @MethodSource("tasks")
+    void eachCommandPrintsWhatThePageShows(Task task, @TempDir Path directory) throws IOException {
+        assertThat(task.sections)
+                .flatMap(ManualSection::examples)
+                .flatMap(example -> TypedCommand.of(example.text()))
+                .isNotEmpty();
+        String profiles = task == Task.REDIS ? "edge redis" : "edge";
         try (ManualReader reader = new ManualReader(directory, "--profiles=" + profiles)) {
             reader.fleet().start();
             reader.hosts()
                     .forEach(host -> await().atMost(Daemon.PATIENCE)
                             .pollInterval(Duration.ofMillis(500))
                             .until(() -> host.node().outrider().run("peers").exit() == 0));
-            for (ManualPage.Example example : examples) {
-                reader.save(example.text());
-                for (TypedCommand typed : TypedCommand.of(example.text())) {
-                    compare(page, typed, outputOf(reader, typed));
-                }
+            for (ManualSection section : task.sections) {
+                follow(reader, section);
+            }
+        }
+    }
+
+    private static void follow(ManualReader reader, ManualSection section) throws IOException {
+        for (ManualPage.Example example : section.examples()) {
+            reader.save(example.text());
+            for (TypedCommand typed : TypedCommand.of(example.text())) {
+                compare(section.page(), typed, outputOf(reader, typed));
             }
         }
     }

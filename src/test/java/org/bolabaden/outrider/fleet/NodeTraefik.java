@@ -4,7 +4,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/** A node's Traefik. Settings take effect at the next start. By default it is 3.6, set up as docs/discovery.md says. */
+/** A node's Traefik. Settings take effect at the next start. By default it is 3.6, set up as docs/reference/templates.md says. */
 public final class NodeTraefik extends Daemon {
     /** Keys of an entry point: it believes the nodes' forwarded headers. */
     public static final String TRUSTS_HEADERS = "forwardedHeaders: {trustedIPs: [" + Fleet.NODE_ADDRESSES + "]}";

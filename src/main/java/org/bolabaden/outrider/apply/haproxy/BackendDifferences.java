@@ -202,7 +202,7 @@ final class BackendDifferences {
                     now.ref() + " has no check in HAProxy, so " + effect + ". It needs " + line(now, "check") + ".",
                     "Add 'check' to each server's line."
                             + (pool.exclusive()
-                                    ? " Have it ask for the role (docs/beside.md), or a replica can get writes while Outrider is stopped."
+                                    ? " Have it ask for the role (docs/own-proxies.md), or a replica can get writes while Outrider is stopped."
                                     : "")));
         }
         return when(
@@ -211,7 +211,7 @@ final class BackendDifferences {
                         && ProxyChecks.result(row).equals("L4OK"),
                 () -> "HAProxy only connects to " + now.ref()
                         + ", so a replica can get writes while Outrider is stopped.",
-                "Have HAProxy's check ask for the role (docs/beside.md).");
+                "Have HAProxy's check ask for the role (docs/own-proxies.md).");
     }
 
     private Optional<Difference> twin(ServerState now) {

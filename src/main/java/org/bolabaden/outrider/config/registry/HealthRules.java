@@ -7,7 +7,7 @@ import org.bolabaden.outrider.support.names.Endpoint;
 
 /**
  * How one backend is judged beyond rise and fall; each rule is on unless the settings turn it off.
- * docs/health-checks.md explains them.
+ * docs/reference/configuration.md#health_checks explains them.
  *
  * @param slowPace how rarely a backend is checked that has been down for long; if empty, as often as any backend that
  *     is down

@@ -5,7 +5,7 @@ import java.util.Optional;
 
 /**
  * The rules that adjust a pool beyond taking backends in and out; each rule is off unless the settings turn it on.
- * docs/load-balancing.md explains them.
+ * docs/reference/services.md#load-balancing explains them.
  *
  * @param slowStart how long a backend that recovered takes to reach its full weight; 1 s to 1 h; empty: none
  * @param latencyWeights how slow answers cost weight; empty: not at all

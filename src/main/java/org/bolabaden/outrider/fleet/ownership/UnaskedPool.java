@@ -17,8 +17,8 @@ public record UnaskedPool(ServiceName service, String name, List<NodeName> nodes
         OF_TRAEFIK(
                 "visitors",
                 "If the copies have data of their own, let their router's middleware set " + Copies.HEADER
-                        + " to single, one-at-a-time or this-node-only; if not, to pool (docs/discovery.md, \"The same container"
-                        + " on several nodes\"). The labels outrider.copies and outrider.enable=false work too, on a node that has discovery.docker."),
+                        + " to single, one-at-a-time or this-node-only; if not, to pool (docs/deploy.md#run-several-copies)."
+                        + " The labels outrider.copies and outrider.enable=false work too, on a node that has discovery.docker."),
         OF_OUTRIDER(
                 "clients",
                 "If the copies have data of their own, as databases do, give them the label outrider.copies=single; if not,"

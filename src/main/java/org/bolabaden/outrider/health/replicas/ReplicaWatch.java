@@ -145,7 +145,7 @@ public final class ReplicaWatch implements Stage, CauseSource {
                                         + " is a replica, which refuses writes, but both get sessions",
                                 "Add the line 'primary: " + RedisPools.nameOf(primary, service) + "' to tcp."
                                         + service.name()
-                                        + " in services.yaml. For failover, set sentinel instead (docs/redis.md).",
+                                        + " in services.yaml. For failover, set sentinel instead (docs/reference/services.md#redis).",
                                 now)));
     }
 

@@ -50,6 +50,6 @@ final class EdgeProblems {
                 "edge",
                 "The proxy does not show the certificate for " + name,
                 "Outrider has given it a valid one, and it shows another",
-                "See that the proxy's user can read the keys (docs/certificates.md), and that no certificate of your own has that name.");
+                "See that the proxy's user can read the keys (docs/reference/templates.md), and that no certificate of your own has that name.");
     }
 }

@@ -8,7 +8,7 @@ import org.bolabaden.outrider.support.observe.Event;
 
 /**
  * A kind of problem, which begins with one event and ends with its counterpart. {@link #ALL} is the only table of them;
- * docs/events.md shows it. An event that is in no row has no end, and is sent as a one-off event.
+ * docs/reference/events.md shows it. An event that is in no row has no end, and is sent as a one-off event.
  *
  * <p>Receivers select these events by name, and webhooks and Alertmanager get them as details. What is down is decided by the verdict
  * alone ({@link Alarms}), so a new cause needs no row here.

@@ -10,7 +10,7 @@ import java.util.List;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
-/** The JSON that a user's own webhook receives. docs/notifications.md defines its format. */
+/** The JSON that a user's own webhook receives. docs/reference/events.md#the-webhook defines its format. */
 public final class WebhookBody {
     private static final int MOST_ITEMS = 500;
     private static final String ALGORITHM = "HmacSHA256";

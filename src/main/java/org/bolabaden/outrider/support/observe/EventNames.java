@@ -2,7 +2,7 @@ package org.bolabaden.outrider.support.observe;
 
 import java.util.List;
 
-/** The names of all events that Outrider emits. docs/events.md says when each occurs. */
+/** The names of all events that Outrider emits. docs/reference/events.md says when each occurs. */
 public final class EventNames {
     /** All event names, in alphabetical order. */
     public static final List<String> ALL = List.of(

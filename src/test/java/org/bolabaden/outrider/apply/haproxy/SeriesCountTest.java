@@ -29,7 +29,7 @@ import org.bolabaden.outrider.support.observe.PrometheusTextWriter;
 import org.bolabaden.outrider.support.observe.RequestCounts;
 import org.junit.jupiter.api.Test;
 
-/** How many series the backends and services have at the most; docs/monitoring.md says so. */
+/** How many series the backends and services have at the most; docs/reference/metrics.md says so. */
 class SeriesCountTest {
     private static final int SERVICES = 200;
     private static final int BACKENDS_EACH = 5;
@@ -46,7 +46,7 @@ class SeriesCountTest {
 
         int expected = SERVICES * BACKENDS_EACH * OF_A_BACKEND + SERVICES * OF_A_SERVICE;
         assertThat(series).hasSize(expected).doesNotHaveDuplicates();
-        assertThat(Files.readString(Path.of("docs/monitoring.md")).replace('\n', ' '))
+        assertThat(Files.readString(Path.of("docs/reference/metrics.md")).replace('\n', ' '))
                 .contains(OF_A_BACKEND + " series a backend and " + OF_A_SERVICE + " a service")
                 .contains(String.format(Locale.ROOT, "%,d", expected));
     }

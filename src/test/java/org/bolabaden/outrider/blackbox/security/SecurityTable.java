@@ -10,10 +10,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.support.files.TableInPage;
 
-/** The table of docs/security.md. */
+/** The table of docs/reference/http-api.md. */
 final class SecurityTable {
     private static final TableInPage PAGE = new TableInPage(
-            Path.of("docs", "security.md"),
+            Path.of("docs/reference/http-api.md"),
             "<!-- who may do what: by SecurityTableIT -->\n",
             "<!-- end of table -->\n");
 

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Each cell of the table in docs/security.md is what came of trying it. */
+/** Each cell of the table in docs/reference/http-api.md is what came of trying it. */
 class SecurityTableIT {
     private static final int SOME_USER = 1_234;
     private static final String VISITOR = "visitor";

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
@@ -12,6 +11,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.awaitility.core.ConditionTimeoutException;
 import org.bolabaden.outrider.deployment.ManualPage;
+import org.bolabaden.outrider.deployment.ManualSection;
 import org.bolabaden.outrider.fleet.TypedCommand;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 
-/** A PostgreSQL client keeps {@code db:5432} while its database is on another node and moves, by the words of two how-to pages. */
+/** A PostgreSQL client keeps {@code db:5432} while its database is on another node and moves, by the words of the manual. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Order(0)
 class ADatabaseOnAnotherNode {
@@ -99,9 +99,8 @@ class ADatabaseOnAnotherNode {
         awaitOutput(client, READ, said -> assertThat(said).isEqualTo("hello\n"));
     }
 
-    private static void follow(String page) {
-        for (ManualPage.Example example :
-                ManualPage.read(Path.of("docs", "how-to", page)).examples()) {
+    private static void follow(ManualSection section) {
+        for (ManualPage.Example example : section.examples()) {
             Matcher place = PLACE.matcher(example.text());
             if (place.lookingAt()) {
                 named(place.group(2))
@@ -122,7 +121,7 @@ class ADatabaseOnAnotherNode {
     @Test
     @Order(1)
     void theApplicationOnNode2WritesToTheDatabaseOnNode1() {
-        follow("database.md");
+        follow(ManualSection.DATABASE);
 
         theApplicationReadsItsData();
         for (DockerHost node : all) {
@@ -193,7 +192,8 @@ class ADatabaseOnAnotherNode {
                 "cat /usr/local/srv/app/compose.yaml; docker inspect -f '{{.Id}} {{.State.StartedAt}}' app-app-1";
         String before = client.sh(application);
 
-        follow("move-an-application.md");
+        follow(ManualSection.MOVE_AN_APPLICATION);
+        follow(ManualSection.MOVE_A_DATABASE);
 
         assertThat(client.sh(application)).isEqualTo(before);
         all.forEach(node -> awaitWords(node, "outrider status", "All is well"));

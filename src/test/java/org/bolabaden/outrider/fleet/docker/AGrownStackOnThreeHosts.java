@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
+import org.bolabaden.outrider.deployment.ManualSection;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
@@ -137,7 +138,11 @@ class AGrownStackOnThreeHosts {
 
     @Test
     void noTraefikLacksAnythingAndOnlyTraefikMayReadTheKeyOfTheHop() throws IOException {
-        String[] shown = GrownHosts.shown("console").substring("$ ".length()).split("\n", 2);
+        String[] shown = ManualSection.OWN_TRAEFIK_LINES
+                .blocks("console")
+                .getFirst()
+                .substring("$ ".length())
+                .split("\n", 2);
         for (DockerHost node : hosts.all()) {
             assertThat(hosts.type(node, shown[0])).startsWith(shown[1].strip());
             assertThat(node.sh("stat -c %a /srv/stack/dynamic/outrider.yaml")).startsWith("640");

@@ -5,7 +5,6 @@ import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -19,6 +18,7 @@ import org.bolabaden.outrider.acceptance.PublicDns;
 import org.bolabaden.outrider.acceptance.Traffic;
 import org.bolabaden.outrider.acceptance.Visits;
 import org.bolabaden.outrider.blackbox.Debian;
+import org.bolabaden.outrider.deployment.ManualSection;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
@@ -32,8 +32,6 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Order(0)
 class AroundADeadHost {
-    private static final Path TUTORIAL = Path.of("docs", "tutorial.md");
-    private static final Path DNS = Path.of("docs", "dns.md");
     private static final String WIKI = "wiki.example.org";
     private static final String ROUTER = "router.example.org";
     private static final String FLOATING = "10.8.0.10";
@@ -64,13 +62,12 @@ class AroundADeadHost {
         }
         hosts.internet().publish(NODES);
         hosts.internet().records().addresses(List.of(ROUTER), List.of(FLOATING));
-        reader.follow(node(1), Guide.section(TUTORIAL, "Make the fleet"));
+        reader.follow(node(1), ManualSection.MAKE_THE_FLEET);
         Files.writeString(
                 Files.createDirectory(checkout.directory().resolve("wiki")).resolve("compose.yaml"),
-                Guide.file(TUTORIAL, "wiki/compose.yaml"));
+                ManualSection.START_A_CONTAINER.file());
         for (DockerHost node : NODES) {
-            reader.type(
-                    node, Guide.section(TUTORIAL, "Start a container").steps().getFirst());
+            reader.type(node, ManualSection.START_A_CONTAINER.steps().getFirst());
         }
         awaitAllServe();
     }
@@ -225,10 +222,8 @@ class AroundADeadHost {
     @Order(4)
     void aNodeWithoutPowerIsOutOfTheZoneWithinTwoMinutesAndBackAfterItsBoot() throws IOException {
         hosts.internet().publishAddresses(List.of());
-        String install = Guide.section(DNS, "Any name server with dynamic updates (RFC 2136)")
-                .steps()
-                .getFirst();
-        String lines = Guide.file(DNS, "Add to /etc/bolabaden/watcher.yaml").replace("10.8.0.53", PublicDns.ADDRESS);
+        String install = ManualSection.DYNAMIC_UPDATES.steps().getFirst();
+        String lines = ManualSection.DYNAMIC_UPDATES.file().replace("10.8.0.53", PublicDns.ADDRESS);
         for (DockerHost node : NODES) {
             reader.type(
                     node,

@@ -9,6 +9,7 @@ import java.util.List;
 import org.bolabaden.outrider.acceptance.Outcome;
 import org.bolabaden.outrider.acceptance.Request;
 import org.bolabaden.outrider.acceptance.Scenario;
+import org.bolabaden.outrider.deployment.ManualSection;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
@@ -237,7 +238,7 @@ class FailuresOfThreeHosts {
         nodes.awaitWell();
         assertThat(nodes.node(1).sh(primary)).contains(" ip " + removed.address() + " ");
 
-        nodes.reader().follow(nodes.node(1), Guide.section("Remove a node"));
+        nodes.reader().follow(nodes.node(1), ManualSection.REMOVE_A_NODE);
 
         assertThat(nodes.node(1).sh(primary))
                 .contains(" flags master ", " num-slaves 1 ", " num-other-sentinels 1 ")

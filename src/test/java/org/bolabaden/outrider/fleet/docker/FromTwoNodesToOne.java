@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
+import org.bolabaden.outrider.deployment.ManualSection;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
@@ -17,7 +17,6 @@ import org.junit.jupiter.api.TestMethodOrder;
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Order(0)
 class FromTwoNodesToOne {
-    private static final Path RUNBOOKS = Path.of("docs", "redis-runbooks.md");
     private static final Duration PATIENCE = Duration.ofMinutes(2);
 
     private static Nodes nodes;
@@ -82,10 +81,8 @@ class FromTwoNodesToOne {
         nodes.reader()
                 .type(
                         survivor,
-                        Guide.section(RUNBOOKS, "Before you begin").steps().getFirst() + "\n"
-                                + Guide.section(RUNBOOKS, "Only one node is left")
-                                        .steps()
-                                        .getLast());
+                        ManualSection.REDIS_FUNCTIONS.steps().getFirst() + "\n"
+                                + ManualSection.ONE_NODE_LEFT.steps().getLast());
 
         await().atMost(PATIENCE).until(() -> nodes.redis(survivor, "GET last"), said -> said.contains("alone"));
         awaitWrite("again");

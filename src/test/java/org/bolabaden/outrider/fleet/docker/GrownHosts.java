@@ -3,15 +3,15 @@ package org.bolabaden.outrider.fleet.docker;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.bolabaden.outrider.blackbox.Debian;
+import org.bolabaden.outrider.deployment.ManualSection;
 
 /**
  * Three Docker hosts n1, n2 and n3 that run the Compose project in {@code resources/docker/grown}. Outrider is added by the commands of
- * docs/own-traefik.md, and by the lines that they print.
+ * docs/own-proxies.md#keep-your-own-traefik, and by the lines that they print.
  *
  * <p>The property {@code outrider.stack} names the directory of another project with the same names. If that has a script {@code prepare},
  * each host runs it first, for example to build images.
@@ -22,7 +22,6 @@ final class GrownHosts implements AutoCloseable {
     private static final Path PROJECT = Path.of(System.getProperty("outrider.stack", "src/test/resources/docker/grown"))
             .toAbsolutePath();
 
-    private static final Path PAGE = Path.of("docs", "own-traefik.md");
     // Traefik's start, and the owners of the user's files.
     private static final String USERS_THINGS = "docker inspect -f '{{.State.StartedAt}}' proxy;"
             + " find /srv/stack ! -name '*outrider*' -printf '%p %U:%G\\n' | sort";
@@ -44,14 +43,13 @@ final class GrownHosts implements AutoCloseable {
         certify();
         nodes.forEach(this::runTheProject);
         List<String> before = onAll(USERS_THINGS);
-        reader.follow(node(1), Guide.section(PAGE, "Set up the first host"));
-        String said = reader.follow(node(1), Guide.section(PAGE, "Add the other hosts"))
-                .getLast();
+        reader.follow(node(1), ManualSection.OWN_TRAEFIK_FIRST);
+        String said = reader.follow(node(1), ManualSection.OWN_TRAEFIK_OTHERS).getLast();
         assertThat(onAll(USERS_THINGS)).isEqualTo(before);
         List<String> containers = onAll(OUTRIDERS_CONTAINERS);
         for (DockerHost node : nodes) {
             addPrintedLines(node, said.substring(said.lastIndexOf("On " + name(node) + ":\n")));
-            reader.follow(node, Guide.section(PAGE, "Give each Traefik what it lacks"));
+            reader.follow(node, ManualSection.OWN_TRAEFIK_LINES);
         }
         assertThat(onAll(OUTRIDERS_CONTAINERS))
                 .isEqualTo(containers)
@@ -94,7 +92,7 @@ final class GrownHosts implements AutoCloseable {
 
     /** The printed text has to be the page's. Its lines are the only change in the user's files. */
     private static void addPrintedLines(DockerHost node, String printed) throws IOException {
-        String shown = shown("text");
+        String shown = ManualSection.OWN_TRAEFIK_OTHERS.file();
         assertThat(printed.substring(printed.indexOf('\n') + 1)).startsWith(shown.strip());
         List<String> lines = shown.lines()
                 .filter(line -> line.startsWith("    "))
@@ -107,11 +105,6 @@ final class GrownHosts implements AutoCloseable {
                 sed -i '/--entryPoints.websecure.address=/a\\      %s' compose.yaml
                 sed -i '/--entryPoints.websecure.address=/a\\      %s' compose.yaml
                 """.formatted(lines.toArray()));
-    }
-
-    /** The page's first block in that language. */
-    static String shown(String language) throws IOException {
-        return Files.readString(PAGE).split("```" + language + "\n", 2)[1].split("```", 2)[0];
     }
 
     /** Types that on the host, in the first host's checkout; it has to succeed. */

@@ -5,11 +5,11 @@ import static org.awaitility.Awaitility.await;
 import static org.bolabaden.outrider.fleet.docker.VisitedFleet.PATIENCE;
 
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import org.bolabaden.outrider.acceptance.Request;
+import org.bolabaden.outrider.deployment.ManualSection;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
@@ -17,11 +17,10 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 
-/** A fleet loses its checkout, a node's address and its first host. Its owner follows docs/operations.md while visitors come. */
+/** A fleet loses its checkout, a node's address and its first host. Its owner follows docs/hosts.md while visitors come. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Order(0)
 class KeptForYears {
-    private static final Path PAGE = Path.of("docs", "operations.md");
 
     private static VisitedFleet fleet;
 
@@ -53,7 +52,7 @@ class KeptForYears {
     @Test
     @Order(2)
     void aNodeGetsANewAddress() throws IOException {
-        List<String> steps = Guide.section(PAGE, "Give a node a new address").steps();
+        List<String> steps = ManualSection.NEW_ADDRESS.steps();
         fleet.losesNoRequest("a new address", () -> {
             assertThat(fleet.type(fleet.node(2), steps.getFirst())).contains("node2.example.org is at 10.8.0.12");
             fleet.nodes().set(1, new DockerHost(fleet.hosts(), 12, fleet.node(2).name()));
@@ -80,16 +79,14 @@ class KeptForYears {
         String apiToken = fleet.node(1).sh("cat /etc/bolabaden/secrets/api_token");
         fleet.losesNoRequest(
                 "a backup",
-                () -> fleet.type(
-                        fleet.node(1),
-                        Guide.section(PAGE, "Back up a node").steps().getFirst()));
+                () -> fleet.type(fleet.node(1), ManualSection.BACKUP.steps().getFirst()));
         theFirstHostDies();
         DockerHost spare = fleet.hosts().up(4, "spare.example.org");
         DockerHost survivor = fleet.nodes().getLast();
         survivor.sh("echo '# Written after the backup' >>/etc/bolabaden/services.yaml");
 
         fleet.losesNoRequest("a restore at another address", () -> {
-            fleet.type(survivor, Guide.section(PAGE, "Restore a node").steps().getFirst());
+            fleet.type(survivor, ManualSection.RESTORE.steps().getFirst());
             fleet.nodes().addFirst(spare);
             String status = spare.run("outrider status").said();
             System.out.print(status);

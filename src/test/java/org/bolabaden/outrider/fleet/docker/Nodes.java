@@ -18,9 +18,10 @@ import org.bolabaden.outrider.acceptance.Traffic;
 import org.bolabaden.outrider.acceptance.Visits;
 import org.bolabaden.outrider.apply.dns.update.CloudflareStandIn;
 import org.bolabaden.outrider.blackbox.Debian;
+import org.bolabaden.outrider.deployment.ManualSection;
 
 /**
- * Hosts set up as nodes by following docs/install.md: first one node, then three with a Redis and a Sentinel on each.
+ * Hosts set up as nodes by following the manual: first one node, then three with a Redis and a Sentinel on each.
  * The manual's site runs on the first two. Each stage is set up when a test first needs it.
  */
 final class Nodes implements Cluster, AutoCloseable {
@@ -53,8 +54,8 @@ final class Nodes implements Cluster, AutoCloseable {
             DockerHost host = another();
             // Port 8080 of loopback is already taken, as on many real hosts.
             host.sh("docker run -d -p 127.0.0.1:8080:80 nginx:1.29");
-            saidAtFirst = new ArrayList<>(reader.follow(host, Guide.section("The first host")));
-            saidAtFirst.addAll(reader.follow(host, Guide.section("A service without labels")));
+            saidAtFirst = new ArrayList<>(reader.follow(host, ManualSection.FIRST_HOST));
+            saidAtFirst.addAll(reader.follow(host, ManualSection.WITHOUT_LABELS));
         }
         return nodes.getFirst();
     }
@@ -98,7 +99,7 @@ final class Nodes implements Cluster, AutoCloseable {
 
     /** Types the manual's command on the first host. A host that is a node already is upgraded by it. */
     String add(DockerHost host) throws IOException {
-        String command = Guide.section("Add a host").steps().getFirst().replace("10.8.0.2", host.address());
+        String command = ManualSection.ADD_A_HOST.steps().getFirst().replace("10.8.0.2", host.address());
         return reader.type(nodes.getFirst(), command + " 2>&1");
     }
 

@@ -5,7 +5,6 @@ import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,6 +14,7 @@ import org.bolabaden.outrider.acceptance.Traffic;
 import org.bolabaden.outrider.acceptance.Visits;
 import org.bolabaden.outrider.apply.dns.update.CloudflareStandIn;
 import org.bolabaden.outrider.blackbox.Debian;
+import org.bolabaden.outrider.deployment.ManualSection;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
@@ -22,11 +22,10 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 
-/** From empty Docker hosts to a fleet by the words of docs/tutorial.md, and hosts that join and leave it while visitors come. */
+/** From empty Docker hosts to a fleet by the words of docs/get-started.md, and hosts that join and leave it while visitors come. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Order(0)
 class OneCommandAHost {
-    private static final Path TUTORIAL = Path.of("docs", "tutorial.md");
     private static final String WIKI = "wiki.example.org";
     private static final Duration PATIENCE = Duration.ofMinutes(2);
     private static final String ADD_FOURTH = "sudo outrider node add root@10.8.0.4";
@@ -105,15 +104,14 @@ class OneCommandAHost {
     @Test
     @Order(1)
     void threeCommandsAndAComposeFileGiveASiteOverTlsAtAllThreeHosts() throws IOException {
-        Guide fleet = Guide.section(TUTORIAL, "Make the fleet");
+        ManualSection fleet = ManualSection.MAKE_THE_FLEET;
         assertThat(fleet.steps()).hasSize(3).allMatch(step -> step.lines().count() == 1);
         System.out.print(reader.follow(node(1), fleet).getLast());
 
         Files.writeString(
                 Files.createDirectory(checkout.directory().resolve("wiki")).resolve("compose.yaml"),
-                Guide.file(TUTORIAL, "wiki/compose.yaml"));
-        assertThat(reader.follow(node(1), Guide.section(TUTORIAL, "Start a container"))
-                        .getLast())
+                ManualSection.START_A_CONTAINER.file());
+        assertThat(reader.follow(node(1), ManualSection.START_A_CONTAINER).getLast())
                 .contains("served by");
 
         NODES.subList(0, 3).forEach(node -> servesTheWikiByProxyHops(node, 2));
@@ -137,7 +135,7 @@ class OneCommandAHost {
     @Test
     @Order(3)
     void aTwinTakesOver() throws IOException {
-        List<String> steps = Guide.section(TUTORIAL, "See a failover").steps();
+        List<String> steps = ManualSection.FAILOVER.steps();
         reader.type(node(1), steps.get(0));
         await().atMost(PATIENCE)
                 .untilAsserted(

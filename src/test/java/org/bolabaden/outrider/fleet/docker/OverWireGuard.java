@@ -5,19 +5,17 @@ import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import org.bolabaden.outrider.acceptance.PublicDns;
 import org.bolabaden.outrider.blackbox.Debian;
+import org.bolabaden.outrider.deployment.ManualSection;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 
-/** Two hosts with public addresses alone, which docs/private-network.md joins by WireGuard. */
+/** Two hosts with public addresses alone, which docs/hosts.md#a-private-network joins by WireGuard. */
 @Order(0)
 class OverWireGuard {
-    private static final Path PAGE = Path.of("docs", "private-network.md");
-    private static final Path TUTORIAL = Path.of("docs", "tutorial.md");
     private static final String ADD = "sudo outrider node add root@203.0.113.2 2>&1";
 
     @Test
@@ -30,7 +28,7 @@ class OverWireGuard {
             makePublic(hosts, both);
             join(reader, both);
             DockerHost first = both.getFirst();
-            reader.type(first, Guide.section(TUTORIAL, "Make the fleet").steps().getFirst());
+            reader.type(first, ManualSection.MAKE_THE_FLEET.steps().getFirst());
             both.forEach(host -> host.sh("iptables -A INPUT -p udp -m length --length 1400: -j DROP"));
 
             assertThat(reader.tries(first, ADD).said()).contains("large packets are lost", "nothing was changed");
@@ -39,7 +37,7 @@ class OverWireGuard {
                     host -> host.sh(
                             "wg-quick down wg0; sed -i '/^Address/a MTU = 1280' /etc/wireguard/wg0.conf; wg-quick up wg0 >/run/wg.log 2>&1"));
             assertThat(reader.type(first, ADD)).contains("the node node2.example.org at 10.8.0.2");
-            Files.writeString(checkout.directory().resolve("wiki.yaml"), Guide.file(TUTORIAL, "wiki/compose.yaml"));
+            Files.writeString(checkout.directory().resolve("wiki.yaml"), ManualSection.START_A_CONTAINER.file());
             reader.type(first, "docker compose -f wiki.yaml up -d");
             await().atMost(Duration.ofMinutes(2))
                     .untilAsserted(() -> assertThat(both.getLast().run("""
@@ -74,11 +72,11 @@ class OverWireGuard {
     }
 
     private static void join(Reader reader, List<DockerHost> both) throws IOException {
-        List<String> steps = Guide.section(PAGE, "WireGuard").steps();
+        List<String> steps = ManualSection.WIREGUARD.steps();
         List<String> keys = both.stream()
                 .map(host -> reader.type(host, steps.getFirst()).strip())
                 .toList();
-        String first = Guide.file(PAGE, "/etc/wireguard/wg0.conf");
+        String first = ManualSection.WIREGUARD.file();
         String second =
                 first.replace("0.1/24", "0.2/24").replace("113.2:", "113.1:").replace("0.2/32", "0.1/32");
         for (int index = 0; index < 2; index++) {

@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.bolabaden.outrider.apply.dns.update.CloudflareStandIn;
 import org.bolabaden.outrider.blackbox.Debian;
+import org.bolabaden.outrider.deployment.ManualSection;
 
 /** A user who types the manual's commands and knows nothing else. */
 final class Reader {
@@ -37,9 +38,9 @@ final class Reader {
     }
 
     /** Runs every step of the section, and returns each step's output. */
-    List<String> follow(DockerHost host, Guide guide) {
+    List<String> follow(DockerHost host, ManualSection section) {
         List<String> said = new ArrayList<>();
-        for (String step : guide.steps()) {
+        for (String step : section.steps()) {
             long began = System.nanoTime();
             said.add(type(host, step));
             System.out.printf(

@@ -15,6 +15,7 @@ import org.bolabaden.outrider.acceptance.Request;
 import org.bolabaden.outrider.acceptance.Traffic;
 import org.bolabaden.outrider.acceptance.Visits;
 import org.bolabaden.outrider.blackbox.Debian;
+import org.bolabaden.outrider.deployment.ManualSection;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Order;
@@ -26,8 +27,6 @@ import org.junit.jupiter.api.Test;
  */
 @Order(0)
 class SmallHosts {
-    private static final Path TUTORIAL = Path.of("docs", "tutorial.md");
-    private static final Path IMAGE = Path.of("docs", "image.md");
     private static final String WIKI = "wiki.example.org";
     private static final Duration PATIENCE = Duration.ofMinutes(3);
     private static final String UPGRADE = "sudo helm-free-deploy/upgrade.sh --fleet";
@@ -45,7 +44,7 @@ class SmallHosts {
         Files.move(checkout.resolve("target/outrider"), checkout.resolve("outrider-native"));
         Files.writeString(
                 Files.createDirectory(checkout.resolve("wiki")).resolve("compose.yaml"),
-                Guide.file(TUTORIAL, "wiki/compose.yaml"));
+                ManualSection.START_A_CONTAINER.file());
         reader = new Reader(checkout, hosts);
     }
 
@@ -110,17 +109,14 @@ class SmallHosts {
         assertThat(wrong.exit()).as(wrong.said()).isOne();
         assertThat(wrong.said()).contains("true is not Outrider");
 
-        String command = Guide.section(IMAGE, "An executable from another machine")
-                .steps()
-                .get(1);
+        String command = ManualSection.BROUGHT_EXECUTABLE.steps().get(1);
         assertThat(reader.type(host, command + " 2>&1")).contains("nothing is compiled");
 
         assertThat(reader.type(host, "sudo outrider version")).contains("native");
         servesTheWiki("4 GB, native");
 
         // The manual's second line. The first one's image is here already, made from the executable.
-        List<String> image =
-                Guide.section(IMAGE, "An image from another machine").steps();
+        List<String> image = ManualSection.BROUGHT_IMAGE.steps();
         reader.type(host, image.getFirst().lines().toList().get(1) + " 2>&1");
         assertThat(reader.type(host, image.get(1) + " 2>&1")).contains("take Outrider's image my-outrider:1");
         endsWell();
@@ -133,7 +129,7 @@ class SmallHosts {
     }
 
     private static String firstCommand() throws IOException {
-        return Guide.section(TUTORIAL, "Make the fleet").steps().getFirst();
+        return ManualSection.MAKE_THE_FLEET.steps().getFirst();
     }
 
     private void installsByTheFirstCommand() throws IOException {
@@ -157,7 +153,7 @@ class SmallHosts {
     }
 
     private void servesTheWiki(String title) throws IOException {
-        reader.type(host, Guide.section(TUTORIAL, "Start a container").steps().getFirst() + " 2>&1");
+        reader.type(host, ManualSection.START_A_CONTAINER.steps().getFirst() + " 2>&1");
         await().atMost(PATIENCE).until(() -> hosts.get(host, WIKI), answer -> answer.startsWith("200 served by"));
         System.out.print(underLoad(
                 title, () -> host.sh("sleep 15; docker stats --no-stream --format '{{.Name}} {{.MemUsage}}'")));

@@ -9,19 +9,18 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import org.awaitility.core.ConditionFactory;
-import org.bolabaden.outrider.deployment.ManualPage;
+import org.bolabaden.outrider.deployment.ManualSection;
 import org.bolabaden.outrider.fleet.TypedCommand;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 
 /**
- * A host with 1 GB of memory and no swap compiles and runs the sidecar alone by the README's commands. With
+ * A host with 1 GB of memory and no swap compiles and runs the sidecar alone by the manual's commands. With
  * {@code -Doutrider.sidecar.prebuilt=true} and the JVM build under test, the image takes that build instead.
  */
 @Order(0)
 class TheSidecarAlone {
-    private static final Path README = Path.of("README.md");
     private static final String FOLDER = "helm-free-deploy/sidecar";
     private static final String STATUS = "docker compose exec outrider outrider status";
     // What a kernel and a system leave of 1 GB.
@@ -49,21 +48,19 @@ class TheSidecarAlone {
     @Test
     void itRunsIsScrapedAndCarriesARedisClientThroughAFailover() throws IOException {
         aSmallHost();
-        List<String> steps = Guide.section(README, "The sidecar alone").steps();
-        List<List<TypedCommand>> shown = shownWithOutput();
-        assertThat(shown).hasSize(2);
 
         long began = System.currentTimeMillis();
-        host.sh("exec 2>&1; cd " + checkout + "\n" + steps.getFirst());
+        host.sh("exec 2>&1; cd " + checkout + "\n"
+                + ManualSection.SIDECAR_ALONE.steps().getFirst());
         System.out.printf("figure: the first start: %d s%n", (System.currentTimeMillis() - began) / 1_000);
-        shown.getFirst().forEach(looking -> soon().untilAsserted(() -> printsWhatIsShown(looking)));
+        shownIn(ManualSection.SIDECAR_ALONE).forEach(looking -> soon().untilAsserted(() -> printsWhatIsShown(looking)));
         assertThat(tries("curl -s http://127.0.0.1:8090/")).startsWith("served by");
         assertThat(tries("curl -s http://127.0.0.1:9180/")).contains("All is well");
         assertThat(tries(commandIn("config/services.yaml")))
                 .contains("no mistake found")
                 .doesNotContain("warning");
 
-        shown.getLast().forEach(this::printsWhatIsShown);
+        shownIn(ManualSection.SIDECAR_FOLDER).forEach(this::printsWhatIsShown);
         String counted = theClientWroteThroughTheFailover();
 
         // HAProxy's own check would find the new primary too, so Outrider's part needs its own evidence.
@@ -75,11 +72,11 @@ class TheSidecarAlone {
                         .lines())
                 .allMatch(line -> line.endsWith(" 0 false"));
 
-        servesTheOwnersServerAtPort80(steps.getLast());
+        servesTheOwnersServerAtPort80(ManualSection.SIDECAR_FOLDER.steps().getFirst());
         reloadsAsHaproxysFileSays();
     }
 
-    /** Returns the last number that the README's client was told. */
+    /** Returns the last number that the manual's client was told. */
     private String theClientWroteThroughTheFailover() {
         List<String> answers = soon().until(
                         () -> tries("docker compose exec sentinel1 grep . /tmp/writes")
@@ -147,12 +144,9 @@ class TheSidecarAlone {
         awaitOutput(STATUS, "All is well");
     }
 
-    /** The README's blocks whose prompt names no machine. */
-    private static List<List<TypedCommand>> shownWithOutput() {
-        return ManualPage.read(README).examples().stream()
-                .filter(example -> example.text().startsWith("$ "))
-                .map(example -> TypedCommand.of(example.text().replaceAll("(?m)^\\$ ", "node1$0")))
-                .toList();
+    /** The section's commands with their output. Their prompt names no machine. */
+    private static List<TypedCommand> shownIn(ManualSection section) {
+        return TypedCommand.of(section.blocks("console").getFirst().replaceAll("(?m)^\\$ ", "node1$0"));
     }
 
     private void printsWhatIsShown(TypedCommand typed) {

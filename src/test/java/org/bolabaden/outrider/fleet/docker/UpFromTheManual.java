@@ -10,6 +10,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.blackbox.Debian;
+import org.bolabaden.outrider.deployment.ManualSection;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
@@ -17,7 +18,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
- * From a fresh checkout and an empty Docker host to a site that answers over TLS, by what docs/install.md says and no more; what is
+ * From a fresh checkout and an empty Docker host to a site that answers over TLS, by what the manual says and no more; what is
  * done with such a host afterwards; and how it grows to three.
  */
 @ExtendWith(SharedNodes.class)
@@ -150,7 +151,7 @@ class UpFromTheManual {
     @Order(2)
     void theDebianPackageWritesTheFileThatHaproxysPackageLeft(Nodes nodes) throws Exception {
         assumeFalse(Nodes.JVM, "the package has the native executable");
-        String given = Guide.section("Without Docker").steps().stream()
+        String given = ManualSection.WITHOUT_DOCKER.steps().stream()
                 .flatMap(String::lines)
                 .filter(line -> line.startsWith("sudo chown"))
                 .collect(Collectors.joining("\n"))

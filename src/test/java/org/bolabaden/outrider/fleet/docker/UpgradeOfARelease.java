@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import org.bolabaden.outrider.acceptance.Outcome;
 import org.bolabaden.outrider.acceptance.Request;
 import org.bolabaden.outrider.acceptance.Scenario;
+import org.bolabaden.outrider.deployment.ManualSection;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 
@@ -29,9 +29,7 @@ class UpgradeOfARelease {
             fleet.checkout().goBackTo("0946195");
             fleet.install("--build jvm");
             fleet.checkout().pull();
-            String command = Guide.section(Path.of("docs", "upgrading.md"), "Upgrade the fleet")
-                    .steps()
-                    .getFirst();
+            String command = ManualSection.UPGRADE.steps().getFirst();
 
             fleet.losesNoRequest("the upgrade from 0946195", () -> {
                 assertThat(fleet.type(fleet.node(1), command + (Nodes.JVM ? "" : " --build native")))

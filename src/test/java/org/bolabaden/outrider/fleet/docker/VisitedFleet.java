@@ -5,7 +5,6 @@ import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,6 +14,7 @@ import org.bolabaden.outrider.acceptance.Request;
 import org.bolabaden.outrider.acceptance.Traffic;
 import org.bolabaden.outrider.acceptance.Visits;
 import org.bolabaden.outrider.blackbox.Debian;
+import org.bolabaden.outrider.deployment.ManualSection;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,7 +25,6 @@ final class VisitedFleet implements AutoCloseable {
     static final String WIKI = "wiki.example.org";
     static final String BLOG = "blog.example.org";
     static final Duration PATIENCE = Duration.ofMinutes(2);
-    private static final Path TUTORIAL = Path.of("docs", "tutorial.md");
     private static final String REDIS =
             "REDISCLI_AUTH=$(cat /etc/bolabaden/secrets/redis_password) redis-cli -h %s -p %d %s";
 
@@ -49,7 +48,7 @@ final class VisitedFleet implements AutoCloseable {
         }
         nodes.forEach(checkout::nameImages);
         hosts.internet().publish(nodes);
-        List<String> steps = Guide.section(TUTORIAL, "Make the fleet").steps();
+        List<String> steps = ManualSection.MAKE_THE_FLEET.steps();
         type(node(1), steps.getFirst() + " --profiles 'edge redis' " + options);
         steps.subList(1, 3).forEach(step -> type(node(1), step));
         start(node(1), "wiki");
@@ -65,7 +64,7 @@ final class VisitedFleet implements AutoCloseable {
     /** Starts the tutorial's container under that name. */
     void start(DockerHost node, String site) throws IOException {
         node.sh("docker compose -p %s -f - up -d 2>&1 <<'END'\n%sEND"
-                .formatted(site, Guide.file(TUTORIAL, "wiki/compose.yaml").replace("wiki", site)));
+                .formatted(site, ManualSection.START_A_CONTAINER.file().replace("wiki", site)));
     }
 
     DockerHosts hosts() {

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Against a real Redis, with no more rights than docs/fleet.md says. */
+/** Against a real Redis, with no more rights than docs/reference/configuration.md#larger-fleets says. */
 @Tag("slow")
 class RedisPeerStoreTest {
     private static final Duration INTERVAL = Duration.ofMillis(500);

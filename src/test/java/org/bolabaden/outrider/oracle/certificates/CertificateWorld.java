@@ -127,7 +127,7 @@ final class CertificateWorld implements AutoCloseable {
         fleet.start();
     }
 
-    /** Only the host knows Pebble's root, and its containers get the host's bundle as docs/security.md says. */
+    /** Only the host knows Pebble's root, and its containers get the host's bundle as docs/reference/installer.md says. */
     private void giveTheHostsAuthorities(FleetNode node) throws IOException {
         node.write(HOSTS_BUNDLE.substring(1), Files.readString(authority.roots()));
         node.write(IMAGES_BUNDLE.substring(1), Files.readString(fleet.pki().authority()));

@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * The containers that had a target's visitors when the fleet was last at rest, and how long the docs promise that this holds. Each
- * exception below names the sentence of docs/discovery.md or docs/passing-through.md that it follows.
+ * The containers that had a target's visitors when the fleet was last at rest, and how long the routing must keep it so. Each
+ * exception below quotes the rule that it follows.
  */
 record Owners(Target target, List<Instance> containers) {
 

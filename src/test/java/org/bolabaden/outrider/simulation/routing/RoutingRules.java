@@ -180,7 +180,7 @@ final class RoutingRules {
     private void requireGuardsHold(Target target, Visits.Arrival arrival) {
         Instance container = arrival.container();
         boolean broken = container.image().guarded
-                // "Until then the guard sees a node's address", says docs/hops.md of a guard that Outrider has not seen
+                // On the hop by headers, a node's address reaches a guard that Outrider has not seen
                 // yet.
                 ? fleet.at(container.node().value()).hasRoutersFor(container)
                 : isByWayOfAnotherNode(target, arrival)
@@ -194,7 +194,7 @@ final class RoutingRules {
     }
 
     /**
-     * Returns false where the docs let a rival have the visitor. It "still gets the visitors of its own node's Traefik", also those that
+     * Returns false where the rules let a rival have the visitor. It "still gets the visitors of its own node's Traefik", also those that
      * were sent there for an owner. And a node that has lost its state knows only the claims that it has heard since.
      */
     private boolean isByWayOfAnotherNode(Target target, Visits.Arrival arrival) {

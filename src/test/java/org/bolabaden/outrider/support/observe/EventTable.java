@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/** The table of events in docs/events.md. */
+/** The table of events in docs/reference/events.md. */
 public final class EventTable {
     private static final Pattern NAME = Pattern.compile("`([a-z0-9_]+)`");
 
@@ -28,7 +28,7 @@ public final class EventTable {
 
     /** All rows. */
     public static List<Row> rows() throws IOException {
-        String page = Files.readString(Path.of("docs", "events.md"));
+        String page = Files.readString(Path.of("docs/reference/events.md"));
         return page.substring(page.indexOf("| event | level"))
                 .lines()
                 .skip(2)

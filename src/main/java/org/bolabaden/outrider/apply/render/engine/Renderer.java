@@ -50,7 +50,7 @@ public final class Renderer {
     private final RenderLimits limits;
     private final Map<String, Set<Path>> included = new ConcurrentHashMap<>();
 
-    /** Creates a renderer with the limits that docs/own-templates.md names. */
+    /** Creates a renderer with the limits that docs/reference/templates.md names. */
     public Renderer() {
         this(RenderLimits.DEFAULT);
     }

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 
 /**
  * What a template sees: the registry with every decision made. Names are those that templates write, {@code
- * {service.localFirst}}; docs/own-templates.md lists them. Texts are as the registry has them: a template quotes those that are
+ * {service.localFirst}}; docs/reference/templates.md lists them. Texts are as the registry has them: a template quotes those that are
  * free text with {@code .haproxy} or {@code .yaml} (see {@code Quoting}).
  *
  * @param version of Outrider

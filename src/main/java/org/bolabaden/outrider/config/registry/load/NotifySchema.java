@@ -137,7 +137,7 @@ final class NotifySchema {
         }
         String remedy = NearestName.of(name.value(), known)
                 .map(near -> "did you mean '" + near + "'?")
-                .orElse("expected one of those in docs/events.md, such as backend_down");
+                .orElse("expected one of those in docs/reference/events.md, such as backend_down");
         where.problems().add(name, "there is no event " + QuotableText.name(name.value()) + ", " + remedy);
         return Optional.empty();
     }

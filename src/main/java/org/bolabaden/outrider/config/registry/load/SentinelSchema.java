@@ -60,7 +60,7 @@ final class SentinelSchema {
             "isolation",
             Scalars.duration("1s", "1d"),
             "Take the primary out when no majority of the sentinels has answered for so long. Default: never. See"
-                    + " docs/redis.md first.");
+                    + " docs/reference/services.md#redis first.");
 
     static final MappingSchema<Values> FORM = MappingSchema.checked(
             "a mapping with master and sentinels",

@@ -43,7 +43,7 @@ final class ServiceSchema {
     private static final Key<List<Located<RawBackend>>> HTTP_BACKENDS = Key.optional(
             "backends",
             SOME_BACKENDS,
-            "Where the service runs. Default: where [labels](discovery.md) say; the service may then have only check, balance, maintenance and nodes.");
+            "Where the service runs. Default: where [labels](labels.md) say; the service may then have only check, balance, maintenance and nodes.");
     static final Key<List<Located<String>>> NODES = Key.optional(
             "nodes",
             new ListSchema<>(Scalars.HOST.located(), 1, "a list of nodes"),

@@ -41,7 +41,7 @@ import org.jspecify.annotations.Nullable;
 public record HopChoices(NodeName self, Map<NodeName, NodeOffers> offers, NodeAddresses nodes, KnownHops known) {
     static final String END_MASQUERADING =
             "let connections from the other nodes reach Traefik's port directly, with no MASQUERADE rule and no docker-proxy between"
-                    + " (docs/hops.md, \"A Traefik in a bridge network\"); never trust the gateway's address, since strangers can arrive with it too";
+                    + " (docs/own-proxies.md#masquerading); never trust the gateway's address, since strangers can arrive with it too";
 
     public static HopChoices of(
             NodeSettings settings, Registry registry, Map<NodeName, NodeOffers> nodeOffers, KnownHops known) {

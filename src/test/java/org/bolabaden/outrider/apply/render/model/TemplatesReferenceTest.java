@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The model is a public interface: docs/own-templates.md names all of it. */
+/** The model is a public interface: docs/reference/templates.md names all of it. */
 class TemplatesReferenceTest {
     static Stream<Class<?>> parts() {
         return Stream.of(ModelPart.class.getPermittedSubclasses());
@@ -19,7 +19,7 @@ class TemplatesReferenceTest {
     @ParameterizedTest
     @MethodSource("parts")
     void everyNameIsDocumented(Class<?> part) throws IOException {
-        String reference = Files.readString(Path.of("docs/own-templates.md"));
+        String reference = Files.readString(Path.of("docs/reference/templates.md"));
 
         for (RecordComponent component : part.getRecordComponents()) {
             assertThat(reference).containsPattern("[`.]" + component.getName() + "`");

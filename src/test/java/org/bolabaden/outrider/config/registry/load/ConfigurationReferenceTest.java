@@ -9,11 +9,11 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 
 /**
- * docs/configuration.md lists every key with type, default and meaning, as the schemas have them. After a change of a key:
+ * docs/reference/configuration.md lists every key with type, default and meaning, as the schemas have them. After a change of a key:
  * {@code ./mvnw test -Dtest=ConfigurationReferenceTest -Doutrider.update-docs=true}.
  */
 class ConfigurationReferenceTest {
-    private static final Path PAGE = Path.of("docs/configuration.md");
+    private static final Path PAGE = Path.of("docs/reference/configuration.md");
     private static final String START =
             "<!-- From here on generated from the schemas by ConfigurationReferenceTest -->\n";
 

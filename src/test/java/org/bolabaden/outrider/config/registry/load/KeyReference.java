@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The keys of a file for docs/configuration.md, made of its schema and indented as in the file. Nothing is told twice: a
+ * The keys of a file for docs/reference/configuration.md, made of its schema and indented as in the file. Nothing is told twice: a
  * mapping that may stand in several places has a section of its own, and keys that neighbours share are listed once.
  */
 final class KeyReference {

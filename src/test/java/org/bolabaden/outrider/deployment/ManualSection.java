@@ -1,0 +1,128 @@
+package org.bolabaden.outrider.deployment;
+
+import java.nio.file.Path;
+import java.util.List;
+import org.bolabaden.outrider.deployment.ManualPage.Example;
+
+/**
+ * The sections whose examples slow tests type. Each ends at the next heading, and lists the languages of its blocks in order, since the
+ * tests take blocks by their place. {@code ManualSectionTest} compares that list with the page.
+ */
+public enum ManualSection {
+    SIDECAR_ALONE("README.md", "The sidecar alone", "sh console"),
+    FLEET("README.md", "A fleet", "sh yaml console"),
+    MAKE_THE_FLEET("docs/get-started.md", "Make the fleet", "sh sh sh text"),
+    START_A_CONTAINER("docs/get-started.md", "Start a container", "yaml sh sh"),
+    FAILOVER("docs/get-started.md", "See a failover", "sh sh text sh"),
+    COPIES("docs/deploy.md", "Run several copies", "yaml"),
+    UPDATE("docs/deploy.md", "Update a container", "sh console"),
+    REBOOT("docs/deploy.md", "Reboot a host", "console console console"),
+    LOCAL_SITE("docs/deploy.md", "Keep a site local", "yaml console"),
+    WITHOUT_LABELS("docs/deploy.md", "A service without labels", "sh sh"),
+    MOVE_AN_APPLICATION("docs/deploy.md", "Move an application", "yaml console console console console console"),
+    DATABASE("docs/databases.md", "Reach a database from every node", "yaml console yaml console"),
+    MOVE_A_DATABASE("docs/databases.md", "Move a database", "console"),
+    REDIS("docs/databases.md", "Run a Redis with failover", "sh yaml console"),
+    MOVE_THE_PRIMARY("docs/databases.md", "Move the primary", "console"),
+    DYNAMIC_UPDATES("docs/certificates.md", "At BIND, Knot or PowerDNS", "sh yaml"),
+    OWN_CA("docs/certificates.md", "Use your own CA", "console console console yaml yaml console"),
+    WIREGUARD("docs/hosts.md", "A private network", "sh ini sh"),
+    ADD_A_HOST("docs/hosts.md", "Add a host", "sh"),
+    UPGRADE("docs/hosts.md", "Upgrade the fleet", "sh"),
+    BACKUP("docs/hosts.md", "Back up a node", "sh"),
+    RESTORE("docs/hosts.md", "Restore a node", "sh sh"),
+    REMOVE_A_NODE("docs/hosts.md", "Remove a node", "sh"),
+    NEW_ADDRESS("docs/hosts.md", "Give a node a new address", "sh sh"),
+    WRONG_LABEL("docs/troubleshooting.md", "A container is not served", "yaml console"),
+    REDIS_FUNCTIONS("docs/troubleshooting.md", "Redis takes no writes", "sh"),
+    NO_MAJORITY("docs/troubleshooting.md", "No majority of the Sentinels", "sh"),
+    NOREPLICAS("docs/troubleshooting.md", "Writes fail with NOREPLICAS", "sh"),
+    NO_GOOD_REPLICA("docs/troubleshooting.md", "No good replica", "sh"),
+    NO_KNOWN_REPLICA("docs/troubleshooting.md", "The Sentinels know no replica", "sh"),
+    SENTINELS_NOT_FOLLOWED("docs/troubleshooting.md", "Outrider does not follow the Sentinels", "sh"),
+    ONE_NODE_LEFT("docs/troubleshooting.md", "Only one node is left", "sh sh"),
+    PASSWORD("docs/security.md", "A password", "yaml console"),
+    LOGIN_SERVER("docs/security.md", "A login server", "yaml yaml console"),
+    CONTAINER_FIREWALL("docs/security.md", "Keep containers from posing as visitors", "sh sh"),
+    SIDECAR_FOLDER("docs/own-proxies.md", "The sidecar's folder", "console sh"),
+    OWN_TRAEFIK_FIRST("docs/own-proxies.md", "Set up the first host", "sh"),
+    OWN_TRAEFIK_OTHERS("docs/own-proxies.md", "Add the other hosts", "sh text"),
+    OWN_TRAEFIK_LINES("docs/own-proxies.md", "Give each Traefik what it lacks", "sh console"),
+    WITHOUT_DOCKER("docs/own-proxies.md", "Without Docker", "sh yaml sh"),
+    CLOUDFLARE("docs/recipes.md", "Behind Cloudflare", "yaml yaml"),
+    FLOATING_ADDRESS("docs/recipes.md", "A floating address at home", "text"),
+    ERROR_PAGES("docs/recipes.md", "Your own error pages", "yaml yaml yaml"),
+    SABLIER("docs/recipes.md", "Let an application sleep", "yaml yaml"),
+    FIRST_HOST("docs/reference/installer.md", "The first host", "sh"),
+    BROUGHT_EXECUTABLE("docs/reference/installer.md", "An executable from another machine", "sh sh"),
+    BROUGHT_IMAGE("docs/reference/installer.md", "An image from another machine", "sh sh"),
+    WRITTEN_LOGINS("docs/reference/services.md", "Logins", "yaml"),
+    MAINTENANCE_WINDOW("docs/reference/services.md", "Maintenance windows", "yaml"),
+    API_TLS("docs/reference/http-api.md", "TLS", "console yaml console"),
+    DEMO("src/test/resources/manual/demo.md", "What the demo prints", "text text text text text text text text"),
+    SECOND_COPY(
+            ManualSection.EXAMPLES,
+            "A second copy",
+            "yaml console console yaml console console yaml yaml yaml console"),
+    COPIES_BY_HEADER(ManualSection.EXAMPLES, "Copies by a header", "yaml yaml console yaml console yaml yaml console"),
+    STOPPED_SITE(
+            ManualSection.EXAMPLES,
+            "A stopped site",
+            "yaml console console console yaml console console yaml console yaml console console"),
+    MORE_LOGINS(ManualSection.EXAMPLES, "Logins without labels, and an allowlist", "yaml text console yaml console"),
+    PRIMARY_EXPLAINED(ManualSection.EXAMPLES, "The primary explained", "console"),
+    TUNNEL_ADDRESS(ManualSection.EXAMPLES, "The address behind a tunnel", "yaml console"),
+    REMOTE_DRAIN(ManualSection.EXAMPLES, "A drain from another node", "console"),
+    ERROR_PAGE_SHOWN(ManualSection.EXAMPLES, "An error page", "yaml console"),
+    SLEEP_AND_WAKING(ManualSection.EXAMPLES, "Sleep and waking", "console");
+
+    private static final String EXAMPLES = "src/test/resources/manual/examples.md";
+
+    private final String page;
+    private final String heading;
+    private final String languages;
+
+    ManualSection(String page, String heading, String languages) {
+        this.page = page;
+        this.heading = heading;
+        this.languages = languages;
+    }
+
+    public Path page() {
+        return Path.of(page);
+    }
+
+    List<String> expectedLanguages() {
+        return List.of(languages.split(" "));
+    }
+
+    public String text() {
+        return ManualPage.section(page(), heading);
+    }
+
+    public List<Example> examples() {
+        return ManualPage.of(page(), text()).examples();
+    }
+
+    /** Its blocks in that language, such as {@code yaml compose}. */
+    public List<String> blocks(String language) {
+        return examples().stream()
+                .filter(example -> example.language().equals(language))
+                .map(Example::text)
+                .toList();
+    }
+
+    /** Its blocks of commands, without the last line break, so that a test can add an option. */
+    public List<String> steps() {
+        return blocks("sh").stream().map(String::stripTrailing).toList();
+    }
+
+    /** Its first block that is no command: a file, or an output. */
+    public String file() {
+        return examples().stream()
+                .filter(example -> !example.language().matches("sh|console"))
+                .findFirst()
+                .orElseThrow()
+                .text();
+    }
+}
