@@ -9,6 +9,7 @@ import org.bolabaden.outrider.config.registry.BackendId;
 import org.bolabaden.outrider.config.registry.Section;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.Weight;
+import org.bolabaden.outrider.health.probe.FailureReason;
 import org.bolabaden.outrider.health.verdicts.DecidingRule;
 import org.bolabaden.outrider.health.verdicts.Verdict;
 import org.bolabaden.outrider.health.verdicts.Verdict.Status;
@@ -174,8 +175,13 @@ final class PoolPlan {
         boolean passedBefore = input.verdict(backend)
                 .filter(verdict -> verdict.rule() == DecidingRule.FALL)
                 .isPresent();
+        boolean hangs = input.verdict(backend)
+                .flatMap(verdict -> verdict.evidence().lastFailure())
+                .filter(why -> why.kind().equals(FailureReason.Kind.RESPONSE_TIMEOUT))
+                .isPresent();
         return drainedBackends.isAway(backend)
                 || status(backend) == Status.HELD
+                || hangs
                 || passedBefore
                 || GATEWAY_ERRORS.contains(answer);
     }

@@ -13,11 +13,13 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.apply.render.model.LoginFile;
 import org.bolabaden.outrider.apply.render.model.TemplateModelBuilder;
 import org.bolabaden.outrider.apply.render.model.TraefikBeside;
+import org.bolabaden.outrider.config.registry.BackendId;
 import org.bolabaden.outrider.config.registry.NodeSettings;
 import org.bolabaden.outrider.config.registry.Proxy;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.Stage;
 import org.bolabaden.outrider.plan.Plan;
+import org.bolabaden.outrider.plan.ServerPlan;
 import org.bolabaden.outrider.plan.ServicePlan;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.cause.CauseSource;
@@ -78,6 +80,21 @@ public final class OutputStage implements Stage, CauseSource {
             return plan.services().values().stream().map(ServicePlan::service).toList();
         }
 
+        /** Returns false if a twin has come or gone. Only Traefik's file can take its visitors elsewhere. */
+        boolean sameTwins(@Nullable Wanted other) {
+            return other != null && absentTwins().equals(other.absentTwins());
+        }
+
+        private List<BackendId> absentTwins() {
+            return plan.services().values().stream()
+                    .filter(service -> service.service().route().isPresent()
+                            && service.servers().size() > 1)
+                    .flatMap(service -> service.servers().stream())
+                    .filter(server -> server.caveats().contains(ServerPlan.Caveat.ABSENT))
+                    .map(server -> server.backend().id())
+                    .toList();
+        }
+
         public boolean samePrimaries(@Nullable Wanted other) {
             return other != null && plan.primaries().equals(other.plan.primaries());
         }
@@ -123,7 +140,8 @@ public final class OutputStage implements Stage, CauseSource {
     public void submit(Wanted next) {
         locked(() -> {
             long now = System.nanoTime();
-            boolean configured = !next.sameConfiguration(wanted) || !next.samePrimaries(wanted);
+            boolean configured =
+                    !next.sameConfiguration(wanted) || !next.samePrimaries(wanted) || !next.sameTwins(wanted);
             pace = pace.wanted(configured, next.undecided(), now)
                     .awaiting(next.awaitsNodes())
                     .among(next.plan().services().size());

@@ -41,7 +41,8 @@ import org.bolabaden.outrider.support.observe.Event;
  * @param files the configuration in the user's files, with the services of Outrider's own labels
  * @param known discovery's knowledge of the nodes at that time
  * @param shared the services that were made from both
- * @param watched the discovered backends for which the user wrote no check
+ * @param copies the discovered backends
+ * @param watched those of them for which the user wrote no check
  * @param paces the least time between two checks of a healthy backend, by its service
  */
 public record DiscoveredState(
@@ -50,6 +51,7 @@ public record DiscoveredState(
         HopChoices choices,
         SharedServices shared,
         Configuration running,
+        List<WatchedBackend> copies,
         List<WatchedBackend> watched,
         Map<ServiceName, Duration> paces) {
 
@@ -66,13 +68,15 @@ public record DiscoveredState(
             Optional<DiscoveredState> before,
             Instant now) {
         Configuration running = running(files, shared.registry(), before, now);
+        List<WatchedBackend> copies = WatchedBackend.all(shared, known.containers());
         return new DiscoveredState(
                 files,
                 known,
                 choices,
                 shared,
                 running,
-                WatchedBackend.all(shared, known.containers()),
+                copies,
+                copies.stream().filter(WatchedBackend::hasDefaultCheck).toList(),
                 EdgeCheckPace.of(shared.routes(), files.registry().discovery(), choices.self())
                         .least());
     }

@@ -28,7 +28,7 @@ public final class HealthyRoutes {
         return routes;
     }
 
-    /** Sets the keys of the routes whose containers are healthy. */
+    /** Sets the keys of the routes whose containers are healthy, and the keys that are followed by a copy's condition. */
     public void healthy(Set<String> keys) {
         synchronized (this) {
             healthy = keys;

@@ -56,8 +56,9 @@ public record ContainerState(Kind kind, String container, String words) {
      * Reads an entry of Docker's list.
      *
      * @param details {@code State} of {@code docker inspect}; a missing node if it is not known
+     * @param stopped whether the container was told to stop
      */
-    static ContainerState of(JsonNode listed, Container container, JsonNode details) {
+    static ContainerState of(JsonNode listed, Container container, JsonNode details, boolean stopped) {
         String name = container.place();
         String says = "Docker says that " + name;
         String state = listed.path("State").asText();
@@ -74,7 +75,7 @@ public record ContainerState(Kind kind, String container, String words) {
             return ofRunning(listed, name, says);
         }
         String words = says + (state.equals("created") ? " was created, and has not started" : " exited") + end;
-        if (memory || !error.isEmpty() || !STOPPED_CODES.contains(code)) {
+        if (memory || !error.isEmpty() || !(stopped || STOPPED_CODES.contains(code))) {
             return new ContainerState(Kind.CRASHED, name, words);
         }
         boolean onDemand = container.label("sablier.enable").orElse("").equalsIgnoreCase("true");

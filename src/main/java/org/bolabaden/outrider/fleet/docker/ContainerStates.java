@@ -4,11 +4,13 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BinaryOperator;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Section;
 import org.bolabaden.outrider.fleet.holder.ApplicationId;
@@ -20,8 +22,10 @@ import org.bolabaden.outrider.fleet.holder.Place;
  *
  * @param byRequest by the texts of {@link OutriderLabels#requests}
  * @param ofOneOffs the requests of the one-off containers, which have no state here
+ * @param changes the containers that are coming or going
  */
-public record ContainerStates(Map<String, ContainerState> byRequest, Set<String> ofOneOffs) {
+public record ContainerStates(
+        Map<String, ContainerState> byRequest, Set<String> ofOneOffs, List<ContainerChange> changes) {
 
     public ContainerStates {
         byRequest = Map.copyOf(byRequest);
@@ -34,6 +38,10 @@ public record ContainerStates(Map<String, ContainerState> byRequest, Set<String>
      * @param details gives {@code State} of {@code docker inspect} for an entry, or a missing node
      */
     public static ContainerStates read(JsonNode list, Function<JsonNode, JsonNode> details) {
+        return read(list, details, _ -> false);
+    }
+
+    static ContainerStates read(JsonNode list, Function<JsonNode, JsonNode> details, Predicate<String> stopped) {
         Map<String, ContainerState> states = new HashMap<>();
         BinaryOperator<ContainerState> deciding = BinaryOperator.minBy(Comparator.comparing(ContainerState::kind));
         Set<String> ofOneOffs = new HashSet<>();
@@ -42,11 +50,16 @@ public record ContainerStates(Map<String, ContainerState> byRequest, Set<String>
             if (container.isOneOff()) {
                 OutriderLabels.requests(container).forEach(ofOneOffs::add);
             } else if (!listed.path("State").asText().equals("removing")) {
-                ContainerState state = ContainerState.of(listed, container, details.apply(listed));
+                ContainerState state =
+                        ContainerState.of(listed, container, details.apply(listed), stopped.test(container.place()));
                 OutriderLabels.requests(container).forEach(request -> states.merge(request, state, deciding));
             }
         }
-        return new ContainerStates(states, ofOneOffs);
+        return new ContainerStates(states, ofOneOffs, List.of());
+    }
+
+    ContainerStates with(List<ContainerChange> present) {
+        return new ContainerStates(byRequest, ofOneOffs, present);
     }
 
     /** Returns true if only one-off containers give this router that host. */

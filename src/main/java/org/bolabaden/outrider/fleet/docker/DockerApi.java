@@ -22,7 +22,7 @@ import org.bolabaden.outrider.support.time.Deadline;
 
 /**
  * Asks Docker for its containers and its events, over its socket and in the API version that Docker offers. No request changes
- * anything. Only {@link #state} gets a container's environment, and drops it.
+ * anything. Only {@link #inspect} gets a container's environment, and drops it.
  */
 public record DockerApi(Path socket) {
     private static final int TIMEOUT_MILLIS = 5_000;
@@ -79,9 +79,18 @@ public record DockerApi(Path socket) {
 
     /** Returns {@code State} of {@code docker inspect}; a missing node if the container is gone, or a proxy before the socket refuses. */
     JsonNode state(String version, String id) {
+        return inspect(version, id).path("State");
+    }
+
+    /** Returns the container's {@code STOPSIGNAL}; empty if it has none, or cannot be inspected. */
+    String stopSignal(String version, String id) {
+        return inspect(version, id).at("/Config/StopSignal").asText();
+    }
+
+    private JsonNode inspect(String version, String id) {
         String path = version + "/containers/" + URLEncoder.encode(id, StandardCharsets.UTF_8) + "/json";
         try (HttpExchange answer = ask(path, TIMEOUT_MILLIS)) {
-            return JsonTrees.parse(whole(answer)).path("State");
+            return JsonTrees.parse(whole(answer));
         } catch (IOException refused) {
             return MissingNode.getInstance();
         }

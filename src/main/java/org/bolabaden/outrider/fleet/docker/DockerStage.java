@@ -7,7 +7,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -35,10 +34,6 @@ public final class DockerStage implements Stage {
     private static final Duration AFTER_FAULT = Duration.ofSeconds(1);
     private static final Duration LONGEST_TURN = Duration.ofMinutes(10);
     private static final int REPORTED_AT = 3;
-    /** A container that got a signal to stop counts as gone for this time. If it still runs then, it counts again. */
-    private static final Duration LEAVING = Duration.ofSeconds(60);
-    /** The signals that stop a container. Other signals usually make a program reread its files. */
-    private static final Set<String> ENDING = Set.of("2", "3", "9", "15", "SIGINT", "SIGQUIT", "SIGKILL", "SIGTERM");
 
     private final Runnable changed;
     private final Supplier<List<PublishedService>> earlier;
@@ -50,10 +45,10 @@ public final class DockerStage implements Stage {
     private volatile Runnable eventListener = () -> {};
     private boolean working;
     // The fields below are used only by the worker's thread.
-    private final Map<String, Instant> leaving = new HashMap<>();
+    private final ContainerChanges changes = new ContainerChanges();
     private final ExitDetails exits = new ExitDetails();
     private List<Container> running = List.of();
-    private ContainerStates states = new ContainerStates(Map.of(), Set.of());
+    private ContainerStates states = new ContainerStates(Map.of(), Set.of(), List.of());
     private Instant listedAt = Instant.EPOCH;
     private int failures;
 
@@ -129,9 +124,11 @@ public final class DockerStage implements Stage {
     private void list(DockerApi api, String version) throws IOException {
         Instant now = clock.instant();
         JsonNode all = api.listAll(version);
+        changes.correct(all, now);
         running = RunningContainers.read(all);
+        changes.listed(all, now);
         exits.follow(all, id -> api.state(version, id));
-        states = ContainerStates.read(all, exits::of);
+        states = ContainerStates.read(all, exits::of, changes::wasStopped);
         listedAt = now;
         if (failures >= REPORTED_AT) {
             events.emit(Event.info("docker_recovered").reason(api.socket() + " answers"));
@@ -146,16 +143,22 @@ public final class DockerStage implements Stage {
         JsonNode about = event.path("Actor").path("Attributes");
         String container = about.path("name").asText();
         if (action.equals("kill")) {
-            if (ENDING.contains(about.path("signal").asText("15"))) {
-                leaving.put(container, clock.instant());
+            String id = event.at("/Actor/ID").asText(container);
+            if (StopSignals.stops(about.path("signal").asText("15"), () -> api.stopSignal(version, id))) {
+                changes.signalled(container, clock.instant());
                 take();
             }
             return;
         }
-        leaving.remove(container);
+        boolean outdated =
+                switch (action) {
+                    case "die" -> changes.died(container, about.path("exitCode").asInt(), clock.instant());
+                    case "start" -> changes.started(container);
+                    default -> false;
+                };
         // List the containers again only if the event is newer than the last listing, so that forty containers that
         // start at once cause only a few requests to Docker.
-        if (time(event).isAfter(listedAt)) {
+        if (outdated || time(event).isAfter(listedAt)) {
             list(api, version);
         }
         eventListener.run();
@@ -168,12 +171,12 @@ public final class DockerStage implements Stage {
 
     private void take() {
         Instant now = clock.instant();
-        leaving.values().removeIf(since -> since.plus(LEAVING).isBefore(now));
+
         NodeContainers next = OutriderLabels.read(running.stream()
-                        .filter(container -> !leaving.containsKey(container.place()))
+                        .filter(container -> !changes.isStopping(container.place(), now))
                         .toList())
                 .after(before(), now)
-                .with(states);
+                .with(states.with(changes.all()));
         seen = Optional.of(next);
         changed.run();
     }

@@ -31,12 +31,16 @@ final class RunningContainers {
         return all;
     }
 
+    static String name(JsonNode one) {
+        return one.path("Names").path(0).asText(one.path("Id").asText()).replaceFirst("^/", "");
+    }
+
     static Container container(JsonNode one) {
         Map<String, String> labels = new LinkedHashMap<>();
         one.path("Labels")
                 .properties()
                 .forEach(label -> labels.put(label.getKey(), label.getValue().asText()));
-        String own = one.path("Names").path(0).asText(one.path("Id").asText()).replaceFirst("^/", "");
+        String own = name(one);
         List<Port> ports = new ArrayList<>();
         for (JsonNode port : one.path("Ports")) {
             Port read = new Port(

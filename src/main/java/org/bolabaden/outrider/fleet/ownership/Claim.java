@@ -180,7 +180,7 @@ public record Claim(
                 && (lower || (younger && (source != other.source || ranksLike(other))));
     }
 
-    /** Describes the claim for the user: {@code node1 (router shop@docker, service shop, port 80)}. */
+    /** Describes the claim for the user: {@code node1 (router shop@docker)}. */
     public String description() {
         return node + " (" + application + guard.description() + ")";
     }

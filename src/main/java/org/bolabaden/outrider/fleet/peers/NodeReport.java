@@ -39,7 +39,8 @@ import org.bolabaden.outrider.support.cause.NameFault;
  * @param offers the routes that its Traefik offers to the peers; empty if it sends none
  * @param containers the services that peers reach at ports which its containers publish
  * @param deadProxies for each of its proxies that it considers dead, the reason
- * @param healthyRoutes the keys of its routes whose containers it checks and finds healthy
+ * @param healthyRoutes the keys of its routes whose containers it checks and finds healthy, and for a copy that is starting, stopping or
+ *     impaired its key followed by that condition
  * @param certificates the certificates that it holds; empty without {@code certificates:}
  * @param edition the registry that it offers to its peers; empty unless distribution.yaml has {@code method: peers}
  * @param ages what it says about the ages of claims

@@ -54,7 +54,7 @@ import org.bolabaden.outrider.support.observe.Worded;
  * A {@link NodeReport} as JSON, the form in which {@code /api/v1/local} returns it and {@code peers.json} keeps it.
  *
  * @param clock the time on the reporting node; earlier releases do not send it
- * @param vouched the keys of the routes whose containers the node finds healthy
+ * @param vouched the keys of the routes whose containers the node finds healthy, and keys followed by a copy's condition
  */
 @RegisterForReflection(ignoreNested = false)
 public record NodeReportJson(

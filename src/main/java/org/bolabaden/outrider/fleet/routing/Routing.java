@@ -1,8 +1,12 @@
 package org.bolabaden.outrider.fleet.routing;
 
+import java.util.List;
 import java.util.Optional;
 import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.fleet.discovery.DiscoveredState;
+import org.bolabaden.outrider.fleet.docker.ContainerChange;
+import org.bolabaden.outrider.fleet.docker.ContainerStates;
+import org.bolabaden.outrider.fleet.docker.NodeContainers;
 
 /**
  * One decision of {@link FleetRouting}: who serves each name, and what this node has to write, tell and keep for that. Immutable.
@@ -21,5 +25,14 @@ public record Routing(
 
     Optional<DiscoveredState> state() {
         return discovered.map(DiscoveredRouting::state);
+    }
+
+    /** Returns this node's containers that are coming or going. */
+    public List<ContainerChange> containerChanges() {
+        return discovered
+                .flatMap(now -> now.facts().own().docker())
+                .flatMap(NodeContainers::states)
+                .map(ContainerStates::changes)
+                .orElse(List.of());
     }
 }

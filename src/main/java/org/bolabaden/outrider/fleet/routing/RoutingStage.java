@@ -243,6 +243,10 @@ public final class RoutingStage implements Stage, CauseSource {
     }
 
     private void handOn(Routing before, Routing now) {
+        // This comes first, so that the peers hear of a new copy and of its condition together.
+        if (!now.state().equals(before.state()) || !now.containerChanges().equals(before.containerChanges())) {
+            watchedListener.run();
+        }
         if (!Objects.equals(now.report(), before.report())) {
             tellNews();
             followers.peers().run();
@@ -251,7 +255,6 @@ public final class RoutingStage implements Stage, CauseSource {
             before.state()
                     .ifPresent(last ->
                             now.state().ifPresent(next -> next.movedSince(last).forEach(followers.checker())));
-            watchedListener.run();
         }
         if (!Objects.equals(now.running(), before.running()) || !now.planned().equals(before.planned())) {
             followers.planner().run();

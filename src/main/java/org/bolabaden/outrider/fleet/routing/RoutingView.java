@@ -37,6 +37,11 @@ public final class RoutingView {
         return routing.get().state().map(DiscoveredState::watched).orElse(List.of());
     }
 
+    /** Returns all discovered backends. */
+    public List<WatchedBackend> copies() {
+        return routing.get().state().map(DiscoveredState::copies).orElse(List.of());
+    }
+
     /** Returns the least time between two checks of a healthy backend, or empty if its own interval holds. */
     public Optional<Duration> pace(BackendId backend) {
         return routing.get().state().flatMap(state -> state.pace(backend));

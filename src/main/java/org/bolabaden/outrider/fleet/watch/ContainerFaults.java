@@ -46,6 +46,9 @@ record ContainerFaults(ContainerSymptom symptom, List<Container> running) {
                         + symptom.container().service();
             case NEVER_OPEN -> traefik + " sends the requests to " + address + ", where no program listens";
             case CLOSED -> traefik + " sends the requests to " + address + ", where the application no longer listens";
+            case ONE_REPLICA ->
+                traefik + " spreads the requests over "
+                        + symptom.container().ports().size() + " containers, and not all of them take connections";
             case UNREACHABLE -> traefik + " sends the requests to " + address + ", and that address does not answer";
             case NO_ANSWER -> address + " takes connections, but " + traefik + " gets no HTTP answer from it";
             case NO_TLS -> traefik + " speaks HTTPS to " + address + ", and answers with an error";
@@ -61,6 +64,8 @@ record ContainerFaults(ContainerSymptom symptom, List<Container> running) {
             case CLOSED ->
                 "Read the container's log: 'docker logs "
                         + container().map(Container::place).orElse("CONTAINER") + "'.";
+            case ONE_REPLICA ->
+                "Read 'docker compose logs', and restart the container that fails. Traefik leaves it out by itself if the service has a healthcheck in its Compose file.";
             case UNREACHABLE -> ofNetwork();
             case NO_ANSWER ->
                 "If the application speaks HTTPS or gRPC at that port, set " + key("server.scheme")

@@ -30,6 +30,8 @@ record ContainerSymptom(Kind kind, WatchedBackend name, OwnContainer container) 
         NEVER_OPEN,
         /** The port took connections, and refuses them now. */
         CLOSED,
+        /** One of several containers takes no connections. */
+        ONE_REPLICA,
         /** The container's address gives no answer at all. */
         UNREACHABLE,
         /** The port takes this node's connections, and Traefik gets no answer from it. */
@@ -61,6 +63,9 @@ record ContainerSymptom(Kind kind, WatchedBackend name, OwnContainer container) 
         }
         if (ports.stream().allMatch(ContainerSymptom::isSilent)) {
             return Optional.of(Kind.UNREACHABLE);
+        }
+        if (ports.stream().anyMatch(CheckStreak::passes) && ports.stream().anyMatch(port -> port.failures() > 1)) {
+            return Optional.of(Kind.ONE_REPLICA);
         }
         boolean gateway = health.answer() == BAD_GATEWAY || health.answer() == GATEWAY_TIMEOUT;
         // An application that hangs up on a handshake makes Traefik answer 502.

@@ -12,10 +12,12 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.BackendId;
 import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.NodeName;
+import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.ServiceName;
 import org.bolabaden.outrider.config.registry.Stage;
 import org.bolabaden.outrider.fleet.discovery.links.CheckStreak;
@@ -33,6 +35,7 @@ import org.bolabaden.outrider.health.probe.ProbeMetrics;
 import org.bolabaden.outrider.health.probe.ProbeResult;
 import org.bolabaden.outrider.health.verdicts.BackendHealth;
 import org.bolabaden.outrider.health.verdicts.HealthTracker;
+import org.bolabaden.outrider.health.verdicts.Verdict;
 import org.bolabaden.outrider.support.cause.NameFault;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.jspecify.annotations.Nullable;
@@ -59,6 +62,9 @@ public final class ContainerWatch implements ProbeListener, Stage {
     private final Set<String> reportedHealthy = new HashSet<>();
     private final Set<BackendId> suspected = new HashSet<>();
 
+    private final CopyGate gate;
+    private Set<String> conditions = Set.of();
+    private List<WatchedBackend> copies = List.of();
     private @Nullable ProbeEngine engine;
     private @Nullable Looks looks;
     private Supplier<Map<NodeName, Set<String>>> peers = Map::of;
@@ -79,6 +85,11 @@ public final class ContainerWatch implements ProbeListener, Stage {
         this.health = health;
         this.judge = judge;
         this.counts = counts;
+        this.gate = new CopyGate(
+                id -> health.of(id)
+                        .filter(known -> known.state().status() == Verdict.Status.UP)
+                        .isPresent(),
+                own::streaks);
     }
 
     /**
@@ -124,21 +135,32 @@ public final class ContainerWatch implements ProbeListener, Stage {
     }
 
     private synchronized void follow() {
-        List<WatchedBackend> now = discovery.view().watched();
         if (looks == null) {
             return;
         }
-        boolean same = now.equals(followed);
-        followed = now;
-        if (same) {
-            return;
+        List<WatchedBackend> before = copies;
+        copies = discovery.view().copies();
+        if (!copies.equals(before)) {
+            watch(copies.stream().filter(WatchedBackend::hasDefaultCheck).toList(), looks);
         }
+        Set<ServiceName> inTurns = discovery.running().registry().services().values().stream()
+                .filter(service -> service.copies().takesTurns())
+                .map(Service::name)
+                .collect(Collectors.toSet());
+        recheck(gate.follow(copies, inTurns, discovery.routing().containerChanges(), Instant.now()));
+        publishConditions();
+    }
+
+    private void watch(List<WatchedBackend> now, Looks looks) {
+        followed = now;
         Map<BackendId, WatchedBackend> before = names;
         names = now.stream().collect(Collectors.toMap(name -> name.backend().id(), name -> name, (one, other) -> one));
         symptoms.entrySet().removeIf(one -> !one.getValue().name().equals(names.get(one.getKey())));
         suspected.retainAll(names.keySet());
         edges.greet(follower, byEdge.follow(now));
-        List<Backend> ports = own.follow(now).toList();
+        List<Backend> ports = own.follow(
+                        copies.stream().filter(OwnContainers::needsPorts).toList())
+                .toList();
         looks.engine().beside(OwnContainers.SERVICE, ports);
         looks.engine().within(ports.stream().map(Backend::id).toList(), Duration.ZERO);
         looks.soon(now.stream()
@@ -160,6 +182,7 @@ public final class ContainerWatch implements ProbeListener, Stage {
     public synchronized void heard() {
         Map<NodeName, Set<String>> before = healthyByNode;
         healthyByNode = peers.get();
+        recheck(gate.heard(healthyByNode, Instant.now()));
         if (looks != null) {
             suspect(followed.stream()
                     .filter(name -> reportsHealthy(before, name) && !reportsHealthy(healthyByNode, name))
@@ -222,7 +245,7 @@ public final class ContainerWatch implements ProbeListener, Stage {
         if (name == null || before.isEmpty()) {
             return Optional.empty();
         }
-        Advice advice = advice(name);
+        Advice advice = gate.closed(backend.id()).<Advice>map(Advice.Dead::new).orElseGet(() -> advice(name));
         // Only a new request shows that a symptom is over.
         boolean asked = doubted || symptoms.containsKey(backend.id());
         Optional<ProbeResult> known = KnownResults.of(advice, before.get(), greetings(name), asked, Instant.now());
@@ -264,16 +287,14 @@ public final class ContainerWatch implements ProbeListener, Stage {
         if (backend.id().service().equals(OwnContainers.SERVICE)) {
             return onPort(backend, result);
         }
-        return backend.check().schedule().patience().isEmpty()
-                ? judge.onResult(backend, result)
-                : onPatient(backend, result);
+        return gate.follows(backend.id().service()) ? onDiscovered(backend, result) : judge.onResult(backend, result);
     }
 
-    private synchronized Duration onPatient(Backend backend, ProbeResult result) {
+    private synchronized Duration onDiscovered(Backend backend, ProbeResult result) {
 
         WatchedBackend name = names.get(backend.id());
         if (name == null) {
-            return judge.onResult(backend, result);
+            return throughGate(backend, result);
         }
         if (own.answered(name, result)) {
             OwnContainers.ports(name)
@@ -291,7 +312,7 @@ public final class ContainerWatch implements ProbeListener, Stage {
 
     private Duration judged(WatchedBackend name, ProbeResult result) {
         suspected.remove(name.backend().id());
-        Duration delay = judge.onResult(name.backend(), result);
+        Duration delay = throughGate(name.backend(), result);
         if (name.backend().local()) {
             BackendId id = name.backend().id();
             health.of(id)
@@ -304,6 +325,35 @@ public final class ContainerWatch implements ProbeListener, Stage {
         return delay;
     }
 
+    private Duration throughGate(Backend backend, ProbeResult result) {
+        ProbeResult counted = gate.overrule(backend.id(), result)
+                .flatMap(why -> health.of(backend.id()).map(known -> KnownResults.failed(why, known, result.at())))
+                .orElse(result);
+        Duration delay = judge.onResult(backend, counted);
+        recheck(gate.judged(backend.id(), counted, Instant.now()));
+        return delay;
+    }
+
+    private void recheck(List<WatchedBackend> changed) {
+        if (!changed.isEmpty()) {
+            looks().atOnce(changed);
+            publishConditions();
+        }
+    }
+
+    private void publishConditions() {
+        Set<String> before = conditions;
+        conditions = gate.entries();
+        if (!conditions.equals(before)) {
+            publish();
+        }
+    }
+
+    /** Returns what the owner of a discovered backend says of it, whether or not it has a twin. Never blocks. */
+    public Optional<CopyCondition> condition(BackendId backend) {
+        return gate.condition(backend);
+    }
+
     /** Returns why containers of this node do not serve, as far as their checks show it. Never blocks. */
     public List<NameFault> faults() {
         return symptoms.values().stream()
@@ -314,16 +364,27 @@ public final class ContainerWatch implements ProbeListener, Stage {
     }
 
     private void publish() {
-        discovery.healthyRoutes().healthy(Set.copyOf(reportedHealthy));
+        discovery
+                .healthyRoutes()
+                .healthy(Stream.concat(reportedHealthy.stream(), conditions.stream())
+                        .collect(Collectors.toSet()));
         publisher.run();
     }
 
     private synchronized Duration onPort(Backend port, ProbeResult result) {
         List<WatchedBackend> changed = own.seen(port.address(), result);
+        List<BackendId> behind = own.behind(port.address()).stream()
+                .map(name -> name.backend().id())
+                .toList();
+        behind.forEach(id -> recheck(gate.review(id.service(), Instant.now())));
         if (result.passed()) {
             looks().soon(changed);
         } else {
             suspect(changed);
+        }
+        if (!result.passed()
+                && behind.stream().anyMatch(id -> condition(id).equals(Optional.of(CopyCondition.STARTING)))) {
+            return looks().settings().fastInterval();
         }
         return own.streak(port.address())
                 .unusualDelay(looks().settings().fastInterval())

@@ -13,6 +13,8 @@ import org.bolabaden.outrider.health.verdicts.BackendHealth.State;
 final class KnownResults {
     private static final ProbeResult.Timings NO_TIME = new ProbeResult.Timings(0, 0, 0, 0, 0);
 
+    private static final int BAD_GATEWAY = 502;
+
     private KnownResults() {}
 
     /**
@@ -38,13 +40,14 @@ final class KnownResults {
                 && health.last().filter(ProbeResult::passed).isPresent();
     }
 
+    /** Returns a result for a container that is out. One that takes no connections gets the status that Traefik would answer. */
     static ProbeResult failed(FailureReason why, BackendHealth health, Instant now) {
         return new ProbeResult(
                 now,
                 NO_TIME,
                 Optional.of(why),
                 health.last().flatMap(ProbeResult::address),
-                0,
+                why.isAbsence() || why.kind().equals(FailureReason.Kind.RESPONSE_TIMEOUT) ? 0 : BAD_GATEWAY,
                 health.last().map(ProbeResult::observed).orElse(PeerDetails.NOTHING));
     }
 

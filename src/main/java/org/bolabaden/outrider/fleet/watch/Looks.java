@@ -2,6 +2,8 @@ package org.bolabaden.outrider.fleet.watch;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.BackendId;
 import org.bolabaden.outrider.config.registry.NodeSettings;
 import org.bolabaden.outrider.fleet.discovery.services.WatchedBackend;
 import org.bolabaden.outrider.health.probe.ProbeEngine;
@@ -37,6 +39,18 @@ record Looks(ProbeEngine engine, NodeSettings.HealthChecks settings) {
         if (!names.isEmpty()) {
             engine.within(names.stream().map(name -> name.backend().id()).toList(), spread(names.size()));
         }
+    }
+
+    /** Checks the copies whose condition has changed, and their ports. */
+    void atOnce(List<WatchedBackend> copies) {
+        engine.within(
+                copies.stream()
+                        .flatMap(copy -> Stream.concat(
+                                Stream.of(copy.backend().id()),
+                                OwnContainers.ports(copy).stream()
+                                        .map(port -> new BackendId(OwnContainers.SERVICE, port))))
+                        .toList(),
+                copies.size() <= FEW ? Duration.ZERO : spread(copies.size()));
     }
 
     static Duration spread(int checks) {

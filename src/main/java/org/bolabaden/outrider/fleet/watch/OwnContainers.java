@@ -40,6 +40,11 @@ final class OwnContainers {
         return names.entrySet().stream().map(port -> check(port.getKey(), port.getValue()));
     }
 
+    /** A check from services.yaml tells of one container, but cannot choose among replicas. */
+    static boolean needsPorts(WatchedBackend name) {
+        return name.hasDefaultCheck() || (name.twin() && ports(name).size() > 1);
+    }
+
     static List<Endpoint> ports(WatchedBackend name) {
         return name.container().map(OwnContainer::ports).orElse(List.of());
     }
@@ -61,9 +66,18 @@ final class OwnContainers {
         return streaks.getOrDefault(port, CheckStreak.NONE);
     }
 
+    /** Returns the results of those ports of the name that are checked. */
+    Map<Endpoint, CheckStreak> streaks(WatchedBackend name) {
+        return ports(name).stream().filter(names::containsKey).collect(Collectors.toMap(port -> port, this::streak));
+    }
+
+    List<WatchedBackend> behind(Endpoint port) {
+        return names.getOrDefault(port, List.of());
+    }
+
     /** Records the result of a port's check, and returns the names whose advice has changed. */
     List<WatchedBackend> seen(Endpoint port, ProbeResult result) {
-        List<WatchedBackend> behind = names.getOrDefault(port, List.of());
+        List<WatchedBackend> behind = behind(port);
         if (result.passed() && streak(port).passes()) {
             // One open port makes a container well, so a port that stays open changes no advice.
             remember(port, result, behind);

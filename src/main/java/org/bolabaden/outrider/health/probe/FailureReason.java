@@ -10,6 +10,15 @@ public record FailureReason(Kind kind, String detail) {
     /** A backend that was checked as a read replica is the primary now. It counts as absent, not as faulty. */
     public static final FailureReason PRIMARY_IN_READ_POOL = new FailureReason(Kind.ABSENT, "is_primary");
 
+    /** Docker is stopping a container, and another node's copy serves. */
+    public static final FailureReason STOPPING = new FailureReason(Kind.ABSENT, "stopping");
+
+    /** A new container has not answered yet, and another node's copy serves. */
+    public static final FailureReason STARTING = new FailureReason(Kind.ABSENT, "starting");
+
+    /** A container of {@code docker compose run} has the site's labels, and another node's copy serves. */
+    public static final FailureReason ONE_OFF = new FailureReason(Kind.ABSENT, "one_off");
+
     public FailureReason(Kind kind) {
         this(kind, "");
     }

@@ -2,6 +2,7 @@ package org.bolabaden.outrider.health.verdicts;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Map;
 import java.util.Optional;
 import org.bolabaden.outrider.config.registry.HealthRules.FlapDamping;
 import org.bolabaden.outrider.health.probe.FailureReason;
@@ -24,6 +25,12 @@ record VerdictRules(BackendHealth before, State next, FlapPenalty flap, ProbeRes
     private static final String FORBIDDEN =
             "its name leads to this node's own loopback, which services.yaml may not use here:"
                     + " give the node an address in nodes:, or see registry_may in watcher.yaml";
+
+    private static final Map<FailureReason, String> ABSENCES = Map.of(
+            FailureReason.PRIMARY_IN_READ_POOL, "it is the primary, and this pool is for its replicas",
+            FailureReason.STOPPING, "its container is being stopped",
+            FailureReason.STARTING, "its container is starting",
+            FailureReason.ONE_OFF, "a container of 'docker compose run' has its labels, and would get visitors");
 
     Verdict at(Instant now) {
         Verdict was = before.verdict();
@@ -51,6 +58,9 @@ record VerdictRules(BackendHealth before, State next, FlapPenalty flap, ProbeRes
                         was.rule(),
                         was.evidence().checks());
             }
+            if (status == Status.ABSENT && !absence().equals(was.reason())) {
+                return verdict(status, now, absence(), DecidingRule.ABSENT, 1);
+            }
             return was.adopted() && result.passed() ? confirmed(was, now) : was;
         }
         return switch (status) {
@@ -69,9 +79,7 @@ record VerdictRules(BackendHealth before, State next, FlapPenalty flap, ProbeRes
     }
 
     private String absence() {
-        return result.failure().equals(Optional.of(FailureReason.PRIMARY_IN_READ_POOL))
-                ? "it is the primary, and this service is for its replicas"
-                : "its node has no container of it now";
+        return result.failure().map(ABSENCES::get).orElse("its node has no container of it now");
     }
 
     private Verdict confirmed(Verdict was, Instant now) {

@@ -97,17 +97,24 @@ record ComposeSite(DockerHosts hosts, ComposeCommand command, int copies, List<D
                     .atMost(PATIENCE)
                     .pollDelay(Duration.ZERO)
                     .pollInterval(Duration.ofSeconds(1))
-                    .until(() -> node.api("/api/v1/backends").valueStream()
-                            .filter(one -> one.path("backend").asText().startsWith(host() + "/"))
-                            .filter(one -> one.path("status").asText().equals("up"))
-                            .count() == copies);
+                    .until(() -> node.api("/api/v1/backends")
+                                    .valueStream()
+                                    .filter(one -> one.path("backend").asText().startsWith(host() + "/"))
+                                    .filter(one -> one.path("status").asText().equals("up"))
+                                    .count()
+                            == copies);
         }
     }
 
     List<Run> measure(int runs) throws IOException {
         Path stop = hosts.directory().resolve(name() + ".stop");
-        Stream<String> words = Stream.of("/usr/bin/python3", "src/test/resources/docker/visitors.py", host(), stop.toString(), alone());
-        Process visitors = hosts.network().start(DockerHosts.VISITOR, log(), Stream.concat(words, doors().stream()).toArray(String[]::new));
+        Stream<String> words = Stream.of(
+                "/usr/bin/python3", "src/test/resources/docker/visitors.py", host(), stop.toString(), alone());
+        Process visitors = hosts.network()
+                .start(
+                        DockerHosts.VISITOR,
+                        log(),
+                        Stream.concat(words, doors().stream()).toArray(String[]::new));
         List<Long> marks = new ArrayList<>();
         try {
             marks.add(settled());
@@ -123,7 +130,8 @@ record ComposeSite(DockerHosts hosts, ComposeCommand command, int copies, List<D
         all.stream()
                 .filter(visit -> copies > 1 && visit.failed() && !visit.door().equals(alone()))
                 .forEach(visit -> System.out.printf(
-                        "lost: %s %s at %s: %s%n", Instant.ofEpochMilli(visit.began()), host(), visit.door(), visit.outcome()));
+                        "lost: %s %s at %s: %s%n",
+                        Instant.ofEpochMilli(visit.began()), host(), visit.door(), visit.outcome()));
         return IntStream.range(0, runs)
                 .mapToObj(run -> new Run(all.stream()
                         .filter(visit -> visit.began() >= marks.get(run) && visit.began() < marks.get(run + 1))
@@ -134,19 +142,25 @@ record ComposeSite(DockerHosts hosts, ComposeCommand command, int copies, List<D
     /** Waits until every Traefik answers steadily, and the own node from its own container. Returns that time. */
     private long settled() {
         long from = System.currentTimeMillis();
-        await(host() + " settles").atMost(PATIENCE).pollInterval(Duration.ofMillis(300)).until(() -> {
-            List<Visit> newest = visits().reversed().stream().filter(visit -> visit.began() >= from).toList();
-            return Stream.concat(doors().stream(), Stream.of(alone())).allMatch(door -> isSteady(door, newest));
-        });
+        await(host() + " settles")
+                .atMost(PATIENCE)
+                .pollInterval(Duration.ofMillis(300))
+                .until(() -> {
+                    List<Visit> newest = visits().reversed().stream()
+                            .filter(visit -> visit.began() >= from)
+                            .toList();
+                    return Stream.concat(doors().stream(), Stream.of(alone())).allMatch(door -> isSteady(door, newest));
+                });
         return System.currentTimeMillis();
     }
 
     private boolean isSteady(String door, List<Visit> newest) {
         String server = door.equals(doors().getFirst()) ? nodes.getFirst().name() : "";
         return newest.stream()
-                .filter(visit -> visit.door().equals(door))
-                .takeWhile(visit -> !visit.failed() && visit.outcome().endsWith(server))
-                .count() >= IN_A_ROW;
+                        .filter(visit -> visit.door().equals(door))
+                        .takeWhile(visit -> !visit.failed() && visit.outcome().endsWith(server))
+                        .count()
+                >= IN_A_ROW;
     }
 
     private Path log() {
@@ -155,7 +169,8 @@ record ComposeSite(DockerHosts hosts, ComposeCommand command, int copies, List<D
 
     private List<Visit> visits() throws IOException {
         String text = Files.readString(log());
-        return text.substring(0, text.lastIndexOf('\n') + 1).lines()
+        return text.substring(0, text.lastIndexOf('\n') + 1)
+                .lines()
                 .map(line -> line.split(" ", 3))
                 .map(words -> new Visit(Long.parseLong(words[0]), words[1], words[2]))
                 .sorted(Comparator.comparingLong(Visit::began))

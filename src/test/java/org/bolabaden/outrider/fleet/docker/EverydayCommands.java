@@ -81,11 +81,18 @@ class EverydayCommands {
         assertSoftly(softly -> {
             softly.assertThat(between - before).as("messages with two copies").isZero();
             for (ComposeSite site : twins) {
-                softly.assertThat(each(site, run -> lostHere(site, run))).as("%s at its node", site.host()).allMatch(lost -> lost <= 3);
-                softly.assertThat(each(site, run -> lostElsewhere(site, run))).as("%s at the others", site.host()).containsOnly(0L);
-                softly.assertThat(about(site, sent)).as("messages about %s", site.host()).isZero();
+                softly.assertThat(each(site, run -> lostHere(site, run)))
+                        .as("%s at its node", site.host())
+                        .allMatch(lost -> lost <= 3);
+                softly.assertThat(each(site, run -> lostElsewhere(site, run)))
+                        .as("%s at the others", site.host())
+                        .containsOnly(0L);
+                softly.assertThat(about(site, sent))
+                        .as("messages about %s", site.host())
+                        .isZero();
             }
-            singles.forEach(site -> softly.assertThat(each(site, run -> millisOut(site, run) - run.millisOut(site.alone())))
+            singles.forEach(site -> softly.assertThat(
+                            each(site, run -> millisOut(site, run) - run.millisOut(site.alone())))
                     .as("ms that %s is out longer than with one Traefik", site.host())
                     .allMatch(longer -> longer <= 1_000));
         });
@@ -110,7 +117,8 @@ class EverydayCommands {
         await(node + " is well")
                 .atMost(Duration.ofMinutes(3))
                 .pollInterval(Duration.ofSeconds(1))
-                .untilAsserted(() -> assertThat(node.run("outrider status").said()).contains("All is well"));
+                .untilAsserted(
+                        () -> assertThat(node.run("outrider status").said()).contains("All is well"));
         node.sh("""
                 echo 'notify: [{webhook: {url: "http://127.0.0.1:9999/"}}]' >>/etc/bolabaden/watcher.yaml
                 outrider notify --test 2>&1
@@ -128,18 +136,26 @@ class EverydayCommands {
     private List<ComposeSite> sites(int copies) {
         List<ComposeCommand> commands = CHOSEN.isEmpty()
                 ? List.of(ComposeCommand.values())
-                : Stream.of(CHOSEN.toUpperCase(Locale.ROOT).split(",")).map(ComposeCommand::valueOf).toList();
+                : Stream.of(CHOSEN.toUpperCase(Locale.ROOT).split(","))
+                        .map(ComposeCommand::valueOf)
+                        .toList();
         return IntStream.range(0, commands.size())
                 .mapToObj(at -> new ComposeSite(
-                        hosts, commands.get(at), copies, IntStream.range(at, at + 3).mapToObj(one -> nodes.get(one % 3)).toList()))
+                        hosts,
+                        commands.get(at),
+                        copies,
+                        IntStream.range(at, at + 3)
+                                .mapToObj(one -> nodes.get(one % 3))
+                                .toList()))
                 .toList();
     }
 
     private void sideBySide(List<ComposeSite> sites, ThrowingConsumer<ComposeSite> step) throws Exception {
         try (ExecutorService lanes = Executors.newCachedThreadPool()) {
             List<Future<?>> work = new ArrayList<>();
-            nodes.forEach(node -> work.add(lanes.submit(
-                    () -> sites.stream().filter(site -> site.nodes().getFirst().equals(node)).forEach(step))));
+            nodes.forEach(node -> work.add(lanes.submit(() -> sites.stream()
+                    .filter(site -> site.nodes().getFirst().equals(node))
+                    .forEach(step))));
             for (Future<?> lane : work) {
                 lane.get();
             }
@@ -147,7 +163,8 @@ class EverydayCommands {
     }
 
     private void print(List<ComposeSite> twins, List<ComposeSite> singles, List<String> sent) {
-        System.out.println("| Command | Two copies: lost at its node | at the other nodes | messages | One copy: seconds out | one Traefik alone |");
+        System.out.println(
+                "| Command | Two copies: lost at its node | at the other nodes | messages | One copy: seconds out | one Traefik alone |");
         System.out.println("|---|---|---|---|---|---|");
         for (int at = 0; at < twins.size(); at++) {
             ComposeSite two = twins.get(at);
@@ -188,6 +205,8 @@ class EverydayCommands {
     }
 
     private static String seconds(List<Long> millis) {
-        return millis.stream().map(one -> String.format(Locale.ROOT, "%.1f", one / 1e3)).collect(Collectors.joining(", "));
+        return millis.stream()
+                .map(one -> String.format(Locale.ROOT, "%.1f", one / 1e3))
+                .collect(Collectors.joining(", "));
     }
 }

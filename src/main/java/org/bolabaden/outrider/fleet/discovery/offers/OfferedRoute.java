@@ -1,5 +1,6 @@
 package org.bolabaden.outrider.fleet.discovery.offers;
 
+import org.bolabaden.outrider.fleet.traefik.model.LabelAdapter;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.EnumMap;
@@ -123,9 +124,9 @@ public record OfferedRoute(
                 allowed(), guard, byAddress, variant(mainScheme()).orElseThrow().guards());
     }
 
-    /** Returns the labels' names for the container, for the user. */
+    /** Names the application. A container's service and port are no part of that: an update may change them. */
     public String application() {
-        return "router " + router + ", service " + service + ", port " + port;
+        return "router " + router + (provider().equals(LabelAdapter.PROVIDER) ? "" : ", service " + service + ", port " + port);
     }
 
     /** Returns the provider of the route's router, such as {@code docker}. */
@@ -149,10 +150,7 @@ public record OfferedRoute(
 
     /** Returns true if the labels of both routes describe the same application. */
     public boolean isOfTheSame(OfferedRoute other) {
-        return router.equals(other.router)
-                && service.equals(other.service)
-                && port == other.port
-                && protection().letsInLike(other.protection());
+        return application().equals(other.application()) && protection().letsInLike(other.protection());
     }
 
     /**

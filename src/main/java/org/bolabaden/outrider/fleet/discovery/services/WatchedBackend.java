@@ -8,7 +8,7 @@ import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.fleet.discovery.own.OwnContainer;
 
 /**
- * A discovered container that has no check in services.yaml.
+ * A node's copy of a discovered route.
  *
  * @param backend the backend, whose node is the owner and whose address is the edge by which this node reaches it
  * @param route the key by which the owner reports it as healthy
@@ -20,12 +20,11 @@ import org.bolabaden.outrider.fleet.discovery.own.OwnContainer;
 public record WatchedBackend(
         Backend backend, String route, boolean twin, boolean gone, Optional<OwnContainer> container) {
 
-    /** Returns the watched backends of the routes that this node serves. Pure. */
+    /** Returns the backends of the routes that this node serves. Pure. */
     public static List<WatchedBackend> all(SharedServices shared, Map<String, OwnContainer> containers) {
         return shared.routes().stream()
                 .flatMap(route -> shared.registry().service(route.name()).stream()
                         .flatMap(service -> service.backends().stream())
-                        .filter(WatchedBackend::isWatched)
                         .flatMap(backend -> of(backend, route, containers)))
                 .toList();
     }
@@ -38,6 +37,11 @@ public record WatchedBackend(
                         route.owners().size() > 1,
                         offered.gone().isPresent(),
                         backend.local() ? Optional.ofNullable(containers.get(offered.key())) : Optional.empty()));
+    }
+
+    /** Returns true if services.yaml has no check for it, so that cheaper checks may stand in for its requests. */
+    public boolean hasDefaultCheck() {
+        return isWatched(backend);
     }
 
     static boolean isWatched(Backend backend) {
