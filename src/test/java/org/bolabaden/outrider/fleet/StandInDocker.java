@@ -89,6 +89,11 @@ public final class StandInDocker {
         announce(containers.get(name).event("start"));
     }
 
+    /** Docker reports that it has told the container to stop. */
+    public synchronized void signal(String name) {
+        announce(containers.get(name).event("kill"));
+    }
+
     /** Docker reports the container as stopped. The server at its address is the test's to close. */
     public synchronized void stop(String name) {
         stopped.add(name);

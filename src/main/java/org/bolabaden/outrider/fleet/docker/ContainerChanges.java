@@ -125,7 +125,7 @@ final class ContainerChanges {
         running.forEach((name, one) -> {
             Running was = before.get(name);
             boolean known = was != null && was.id().equals(one.id()) && (was.isReady() || is(name, Kind.STOPPING));
-if (one.isReady() && !known) {
+            if (one.isReady() && !known) {
                 begin(name, one, now);
             }
         });

@@ -1,6 +1,5 @@
 package org.bolabaden.outrider.fleet.discovery.offers;
 
-import org.bolabaden.outrider.fleet.traefik.model.LabelAdapter;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.EnumMap;
@@ -11,6 +10,7 @@ import org.bolabaden.outrider.config.registry.Copies;
 import org.bolabaden.outrider.config.registry.EdgeScheme;
 import org.bolabaden.outrider.config.registry.RouteGuard;
 import org.bolabaden.outrider.fleet.ownership.Claim;
+import org.bolabaden.outrider.fleet.traefik.model.LabelAdapter;
 
 /**
  * The requests for one host that a node's Traefik serves, and offers to serve for the other nodes.
@@ -126,7 +126,8 @@ public record OfferedRoute(
 
     /** Names the application. A container's service and port are no part of that: an update may change them. */
     public String application() {
-        return "router " + router + (provider().equals(LabelAdapter.PROVIDER) ? "" : ", service " + service + ", port " + port);
+        return "router " + router
+                + (provider().equals(LabelAdapter.PROVIDER) ? "" : ", service " + service + ", port " + port);
     }
 
     /** Returns the provider of the route's router, such as {@code docker}. */
