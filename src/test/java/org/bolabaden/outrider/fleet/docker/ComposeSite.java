@@ -99,7 +99,7 @@ record ComposeSite(DockerHosts hosts, ComposeCommand command, int copies, List<D
                     .pollInterval(Duration.ofSeconds(1))
                     .until(() -> node.api("/api/v1/backends")
                                     .valueStream()
-                                    .filter(one -> one.path("backend").asText().startsWith(host() + "/"))
+                                    .filter(one -> one.path("service").asText().equals(host()))
                                     .filter(one -> one.path("status").asText().equals("up"))
                                     .count()
                             == copies);

@@ -21,12 +21,13 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.assertj.core.api.ThrowingConsumer;
+import org.bolabaden.outrider.deployment.ManualSection;
 import org.bolabaden.outrider.fleet.docker.ComposeSite.Run;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /**
- * Measures what Compose's everyday commands cost the visitors of the tutorial's three nodes, and prints the table. The nodes work side
+ * Measures what Compose's everyday commands cost the visitors of the manual's three nodes, and prints the table. The nodes work side
  * by side, each on its own sites. {@code -Doutrider.everyday.runs=1} and {@code -Doutrider.everyday.commands=restart,run} choose less.
  */
 class EverydayCommands {
@@ -102,7 +103,7 @@ class EverydayCommands {
         Reader reader = new Reader(Checkout.on(hosts).directory(), hosts);
         IntStream.rangeClosed(1, 3).forEach(number -> nodes.add(hosts.up(number)));
         hosts.internet().publish(nodes);
-        reader.follow(nodes.getFirst(), Guide.section(Path.of("docs", "tutorial.md"), "Make the fleet"));
+        reader.follow(nodes.getFirst(), ManualSection.MAKE_THE_FLEET);
         nodes.forEach(node -> node.sh("""
                 docker tag nginx:1.29 site:0
                 printf 'FROM site:0\\nENV VERSION=1\\n' | docker build -q -t site:1 -
