@@ -55,7 +55,7 @@ public final class Artefact {
         return builder;
     }
 
-    static Ended ended(List<String> command) {
+    public static Ended ended(List<String> command) {
         try {
             Process process = withoutDocker(new ProcessBuilder(command)).start();
             process.getOutputStream().close();

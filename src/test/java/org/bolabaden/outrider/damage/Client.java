@@ -39,6 +39,15 @@ record Client(FleetNode node, String service, String asksFor, Callable<String> a
         return onTheNode(rig, node, service, address, "GET / HTTP/1.0\r\n\r\n", PAGE);
     }
 
+    static Client visitorOf(Rig rig, FleetNode node, String host, InetSocketAddress address) {
+        String request = "GET / HTTP/1.0\r\nHost: " + host + "\r\n\r\n";
+        return new Client(
+                node,
+                host,
+                host,
+                onTheNode(rig, node, host, address, request, PAGE + " " + host).attempt());
+    }
+
     static Client writer(Rig rig, FleetNode node, String service, InetSocketAddress address) {
         return onTheNode(rig, node, service, address, "SET key value\r\nQUIT\r\n", "+OK\r\n+OK");
     }

@@ -25,10 +25,9 @@ class DamageIT {
     void aNameWhoseClientsFailIsNotWellAndThePhoneIsTold(Way way, String changes, @TempDir Path directory)
             throws IOException {
         try (Rig rig = way.start(directory)) {
-            List<Damage> all = rig.damages.draw(1, Integer.MAX_VALUE);
+            List<Damage> all = rig.damages.matching(changes);
 
             List<Round> rounds = all.stream()
-                    .filter(damage -> damage.toString().matches(changes))
                     .map(damage -> Round.run(way, rig, all.indexOf(damage) + 1, damage, BOUNDS))
                     .toList();
 

@@ -5,11 +5,15 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -26,21 +30,49 @@ final class Damages {
     private static final Map<String, Integer> MODES = new TreeMap<>(Map.of("a-r", 0444, "a-w", 0222, "go-rwx", 077));
 
     private final List<Damage> all = new ArrayList<>();
+    private final Map<Damage, BooleanSupplier> conditions = new HashMap<>();
 
     /** Adds the slips in a text. {@code save} puts a text in force. */
     void ofText(String part, String text, Consumer<String> save) {
         List<String> lines = text.lines().toList();
         for (Typo typo : Typo.allIn(text)) {
             if (!lines.get(typo.line()).endsWith(INSTRUMENT)) {
-                all.add(new Damage(
-                        typo.kind(),
-                        part,
-                        typo.toString(),
-                        () -> save.accept(typo.appliedTo(text)),
-                        () -> save.accept(text),
-                        name -> names(text, name) && !names(typo.appliedTo(text), name)));
+                add(part, typo, text, save);
             }
         }
+    }
+
+    private Damage add(String part, Typo typo, String text, Consumer<String> save) {
+        all.add(new Damage(
+                typo.kind(),
+                part,
+                typo.toString(),
+                () -> save.accept(typo.appliedTo(text)),
+                () -> save.accept(text),
+                name -> names(text, name) && !names(typo.appliedTo(text), name)));
+        return all.getLast();
+    }
+
+    /**
+     * Like {@link #ofFile}, for a program that refuses most slips and then goes on as before. All refused slips are one part. Of the others,
+     * each section's are a part.
+     */
+    void ofSections(FleetNode node, Path path, Runnable load, Predicate<String> accepts) {
+        YamlFile file = new YamlFile(path);
+        String whole = file.text();
+        Consumer<String> save = text -> {
+            file.edit(_ -> text);
+            load.run();
+        };
+        String section = "";
+        for (Typo typo : Typo.allIn(whole)) {
+            section = typo.before().startsWith(" ") ? section : typo.before().replace(' ', '_');
+            conditions.put(
+                    add(part(node, path) + "#" + section, typo, whole, save),
+                    () -> accepts.test(typo.appliedTo(whole)));
+            conditions.put(add(part(node, path), typo, whole, save), () -> !accepts.test(typo.appliedTo(whole)));
+        }
+        ofModes(node, path, load);
     }
 
     private static boolean names(String text, String name) {
@@ -115,16 +147,37 @@ final class Damages {
         List<Damage> drawn = new ArrayList<>();
         for (int turn = 0; drawn.size() < count && !left.isEmpty(); turn++) {
             Damage.Kind kind = Damage.Kind.values()[turn % Damage.Kind.values().length];
-            List<List<Damage>> parts = List.copyOf(left.stream()
+            List<List<Damage>> parts = new ArrayList<>(left.stream()
                     .filter(damage -> damage.kind() == kind)
                     .collect(Collectors.groupingBy(Damage::part, TreeMap::new, Collectors.toList()))
                     .values());
-            if (!parts.isEmpty()) {
-                List<Damage> ofPart = parts.get(random.nextInt(parts.size()));
-                drawn.add(ofPart.get(random.nextInt(ofPart.size())));
-                left.remove(drawn.getLast());
+            int before = drawn.size();
+            while (drawn.size() == before && !parts.isEmpty()) {
+                takeOne(parts.remove(random.nextInt(parts.size())), left, random)
+                        .ifPresent(drawn::add);
             }
         }
         return drawn;
+    }
+
+    private Optional<Damage> takeOne(List<Damage> ofPart, List<Damage> left, SplittableRandom random) {
+        while (!ofPart.isEmpty()) {
+            Damage next = ofPart.remove(random.nextInt(ofPart.size()));
+            left.remove(next);
+            if (applies(next)) {
+                return Optional.of(next);
+            }
+        }
+        return Optional.empty();
+    }
+
+    private boolean applies(Damage damage) {
+        return conditions.getOrDefault(damage, () -> true).getAsBoolean();
+    }
+
+    List<Damage> matching(String pattern) {
+        return all.stream()
+                .filter(damage -> damage.toString().matches(pattern) && applies(damage))
+                .toList();
     }
 }

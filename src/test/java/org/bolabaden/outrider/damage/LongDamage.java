@@ -36,7 +36,9 @@ class LongDamage {
         try (ExecutorService threads = Executors.newCachedThreadPool()) {
             for (Way way : Way.values()) {
                 Queue<Integer> numbers = numbers(way);
-                for (int left = Math.min(SHARDS, numbers.size()); left > 0; left--) {
+                for (int left = Math.min(Integer.getInteger("outrider.damage.shards." + way, SHARDS), numbers.size());
+                        left > 0;
+                        left--) {
                     Shard shard =
                             new Shard(way, SEED, Judgement.Bounds.PROMISED, directory.resolve("" + shards.size()));
                     shards.add(threads.submit(() -> {

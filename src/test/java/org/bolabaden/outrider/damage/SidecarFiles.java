@@ -7,8 +7,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.apply.haproxy.HaproxyVersion;
+import org.bolabaden.outrider.blackbox.Artefact;
 import org.bolabaden.outrider.blackbox.SeedHost;
 import org.bolabaden.outrider.fleet.Daemon;
 import org.bolabaden.outrider.fleet.FleetNode;
@@ -16,11 +18,14 @@ import org.bolabaden.outrider.fleet.NodeOutrider;
 import org.bolabaden.outrider.fleet.YamlFile;
 
 /**
- * The sidecar beside a hand-written haproxy.cfg: the files of helm-free-deploy/sidecar, with the servers of its example. The host has a
+ * The sidecar beside a hand-written haproxy.cfg: the files of helm-free-deploy/sidecar, with the servers of its example. Those all have
+ * twins, so that hardly a single change hurts. The owner has therefore added sites and databases with one server each. The host has a
  * network of its own, so that a misspelt port leads to no program of the machine.
  */
 final class SidecarFiles {
     private static final Path SHIPPED = Path.of("helm-free-deploy/sidecar/config");
+
+    private static final Map<String, Boolean> ACCEPTED = new ConcurrentHashMap<>();
 
     private SidecarFiles() {}
 
@@ -41,6 +46,7 @@ final class SidecarFiles {
         }
         Rig.instrument(config.resolve("watcher.yaml"));
         startServers(rig.damages, node);
+        SingleServers.addTo(rig, node, config);
 
         Daemon haproxy = node.application(
                 "haproxy",
@@ -59,9 +65,14 @@ final class SidecarFiles {
         });
         rig.add(Client.plainVisitor(rig, node, "web", new InetSocketAddress("127.0.0.1", 8090)));
         rig.add(Client.writer(rig, node, "redis-main", new InetSocketAddress("127.0.0.1", 6390)));
+        SingleServers.clients(rig, node).forEach(rig::add);
         rig.requireWhole();
 
-        rig.damages.ofFile(node, config.resolve("haproxy.cfg"), () -> Owner.reload(haproxy));
+        rig.damages.ofSections(
+                node,
+                config.resolve("haproxy.cfg"),
+                () -> Owner.reload(haproxy),
+                text -> ACCEPTED.computeIfAbsent(text, _ -> accepts(node.write("slip.cfg", text))));
         rig.damages.ofFile(node, config.resolve("services.yaml"), () -> {});
         rig.damages.ofFile(node, config.resolve("watcher.yaml"), () -> Owner.restartIfNeeded(node.outrider()));
         rig.damages.ofModes(
@@ -70,6 +81,20 @@ final class SidecarFiles {
                         sockets.resolve("admin.sock"),
                         sockets.resolve("master.sock"),
                         node.directory().resolve("root/state")));
+    }
+
+    /** HAProxy gets no network, since a slip can turn any word into a host name. */
+    private static boolean accepts(Path file) {
+        return Artefact.ended(List.of(
+                                "unshare",
+                                "--net",
+                                HaproxyVersion.V3_2.program().toString(),
+                                "-c",
+                                "-q",
+                                "-f",
+                                file.toString()))
+                        .exit()
+                == 0;
     }
 
     private static void startServers(Damages damages, FleetNode node) {
