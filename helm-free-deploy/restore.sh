@@ -125,9 +125,10 @@ unpack() {
     readdress_backup
     # Outrider would otherwise take the containers that this host lacks for removed.
     if [ -d "$WORK/state/outrider" ]; then
-        rm -f "$WORK/state/outrider/restored.json"
+        rm -rf "$WORK"/state/outrider/restored{.json,-by}
+        if is_sent_by_fleet && [ -d "${FILE%/*}/restored-by" ]; then cp -r "${FILE%/*}/restored-by" "$WORK/state/outrider"; fi
         echo '{"pending": true}' >"$WORK/state/outrider/restored.json"
-        chown --reference="$WORK/state/outrider" "$WORK/state/outrider/restored.json"
+        chown -hR --reference="$WORK/state/outrider" "$WORK"/state/outrider/restored*
     fi
     node_env_with_options "$WORK/etc/node.env" >"$WORK/node.env"
     rm "$WORK/etc/node.env"

@@ -37,15 +37,20 @@ settle_restored_node() { # TARGET NAME
     take_primary
 }
 
+# This node also knows the lost one's sites that are newer than the backup.
 start_restored_node() { # TARGET FILE
+    local file
+    for file in "${SETTINGS[BOLABADEN_STATE]}"/outrider/{discovered,containers,gone}.json; do
+        if [ -f "$file" ] && [ ! -L "$file" ]; then on "$1" install -D -m 600 /dev/stdin "$INCOMING/restored-by/${file##*/}" <"$file" || return; fi
+    done
     on "$1" install -m 600 /dev/stdin "$INCOMING/backup.tar.gz" <"$2" &&
         on "$1" bash "$INCOMING/helm-free-deploy/restore.sh" "$INCOMING/backup.tar.gz" "${NEW_OPTIONS[@]}" </dev/null
 }
 
-# The restored node has none of the user's containers, so the fleet takes their sites for removed.
+# The restored node has none of the user's containers.
 say_what_was_down() { # NAME
     if [ ! -s "$WORK/failed" ]; then return; fi
-    say "status no longer lists a site that came to $1 after the backup. Before the restore it said:"
+    say "status lists the sites of $1 until they run again. Before the restore it said:"
     sed 's/^/    /' "$WORK/failed"
 }
 

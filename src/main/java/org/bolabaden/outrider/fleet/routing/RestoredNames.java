@@ -25,11 +25,13 @@ import org.bolabaden.outrider.support.observe.EventSink;
 
 /**
  * Keeps the names of a restored node wanted. Docker on its new host has none of the containers, which would otherwise look as if an operator
- * had removed them. The restore says so by a file in the state directory.
+ * had removed them. The restore says so by a file in the state directory. A restore from another node adds that node's
+ * state files, which also have the names that are newer than the backup.
  */
 public final class RestoredNames {
 
     private static final String NAME = "restored.json";
+    private static final String OF_A_PEER = "restored-by";
     private static final StateFile<Mark> FILE = StateFile.of(Mark.class, "the mark of a restore");
 
     private RestoredNames() {}
@@ -42,19 +44,28 @@ public final class RestoredNames {
         Path mark = stateDirectory.resolve(NAME);
         if (FILE.readIfIntact(mark, Mark::pending).orElse(false)) {
             SavedRouting saved = new RoutingFiles(stateDirectory, _ -> {}).last();
+            SavedRouting peer = new RoutingFiles(stateDirectory.resolve(OF_A_PEER), _ -> {}).last();
             new StateWriter(events, "the sites that the restore has not brought back are forgotten").write(() -> {
                 GoneFile.write(
                         stateDirectory,
                         saved.owners()
                                 .self()
-                                .map(self -> withNamesOf(self, saved, now))
+                                .map(self -> withNamesOf(self, saved, peer, now))
                                 .orElse(saved.gone()));
                 FILE.write(mark, new Mark(false));
             });
         }
     }
 
-    private static GoneLedger withNamesOf(NodeName self, SavedRouting saved, Instant now) {
+    private static GoneLedger withNamesOf(NodeName self, SavedRouting backup, SavedRouting peer, Instant now) {
+        Map<String, MissingName> names = namesOf(self, backup, now);
+        names.putAll(namesOf(self, peer, now));
+        Map<NodeName, List<MissingName>> missing = new HashMap<>(backup.gone().missing());
+        missing.put(self, List.copyOf(names.values()));
+        return new GoneLedger(missing, backup.gone().forgotten());
+    }
+
+    private static Map<String, MissingName> namesOf(NodeName self, SavedRouting saved, Instant now) {
         Optional<NodeOffers> own = Optional.ofNullable(saved.routes().get(self));
         Set<String> stopped = saved.gone().waiting(self);
         Map<String, MissingName> names = new TreeMap<>();
@@ -74,8 +85,6 @@ public final class RestoredNames {
                 .flatMap(Function.identity())
                 .filter(OfferedName::isOfDocker)
                 .forEach(name -> names.putIfAbsent(name.id(), MissingName.notRestored(name, now)));
-        Map<NodeName, List<MissingName>> missing = new HashMap<>(saved.gone().missing());
-        missing.put(self, List.copyOf(names.values()));
-        return new GoneLedger(missing, saved.gone().forgotten());
+        return names;
     }
 }

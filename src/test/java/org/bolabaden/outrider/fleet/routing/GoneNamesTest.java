@@ -258,6 +258,26 @@ class GoneNamesTest {
         Path state = Files.createDirectory(directory.resolve("backup"));
         new RoutingFiles(state, _ -> {})
                 .save(owner.last.discovered().orElseThrow().saved());
+
+        assertWantedAfterARestore(label, state);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aSiteThatIsNewerThanTheBackupStaysDownToo(Label label) throws Exception {
+        seconds(3);
+        Path state = Files.createDirectory(directory.resolve("backup"));
+        new RoutingFiles(state, _ -> {})
+                .save(owner.last.discovered().orElseThrow().saved());
+        owner.has(shop(label, RUNS));
+        seconds(3);
+        new RoutingFiles(Files.createDirectory(state.resolve("restored-by")), _ -> {})
+                .save(other.last.discovered().orElseThrow().saved());
+
+        assertWantedAfterARestore(label, state);
+    }
+
+    private void assertWantedAfterARestore(Label label, Path state) throws Exception {
         Files.writeString(state.resolve("restored.json"), "{\"pending\": true}");
 
         RestoredNames.keepWanted(state, _ -> {}, now);
