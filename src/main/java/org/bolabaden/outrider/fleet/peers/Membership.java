@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -36,6 +37,8 @@ import org.bolabaden.outrider.support.observe.EventSink;
 public final class Membership {
     private static final Duration LEAST_SILENCE = Duration.ofSeconds(10);
     private static final int POLLS_MISSED = 3;
+    // 'outrider node remove' takes a node out of the list first, and uninstalls it once the other nodes have followed.
+    private static final Duration LEAVING = Duration.ofMinutes(5);
 
     private final Inputs inputs;
     private final EventSink events;
@@ -43,6 +46,8 @@ public final class Membership {
     private final RosterFile file;
     private final StateWriter stateWriter;
     private final RecentCalls calls = new RecentCalls();
+    // The nodes that still answered when they left the list, each with the time until which it may call unremarked.
+    private final Map<NodeName, Instant> leaving = new ConcurrentHashMap<>();
     private volatile Roster roster;
     private volatile NodeSettings settings;
     private volatile NodeName self;
@@ -104,6 +109,15 @@ public final class Membership {
         if (!listed.equals(before.listed()) || !own.equals(before.ownEntry())) {
             readAddresses();
         }
+        leaving.keySet().removeAll(listed.keySet());
+        before.listed().keySet().stream()
+                .filter(node -> !listed.containsKey(node)
+                        && inputs.fleet()
+                                .get()
+                                .of(node)
+                                .filter(Peer::answersDirectly)
+                                .isPresent())
+                .forEach(node -> leaving.put(node, clock.instant().plus(LEAVING)));
         change(now -> now.following(self, listed, own, clock.instant()));
     }
 
@@ -160,9 +174,7 @@ public final class Membership {
         Optional<Roster.Former> former = roster.formerAs(
                 call, node -> fleet.of(node).filter(Peer::answersDirectly).isPresent());
         if (former.isPresent()) {
-            if (calls.note(former.get().node(), call, Admission.REMOVED, clock.instant())) {
-                events.emit(MemberCauses.returned(former.get().node(), call));
-            }
+            noteRemoved(former.get().node(), call);
             if (call.withdrawn()) {
                 change(now -> now.withdrawn(call.source()));
             }
@@ -173,6 +185,15 @@ public final class Membership {
                 call.node().isEmpty() || roster.listedAs(call).isPresent() ? Admission.LISTED : Admission.UNLISTED;
         call.node().ifPresent(name -> calls.note(roster.nameOf(name), call, admission, clock.instant()));
         return admission;
+    }
+
+    private void noteRemoved(NodeName node, PeerCall call) {
+        Instant now = clock.instant();
+        boolean begins = calls.note(node, call, Admission.REMOVED, now);
+        Instant until = leaving.get(node);
+        if (until == null ? begins : now.isAfter(until) && leaving.remove(node, until)) {
+            events.emit(MemberCauses.returned(node, call));
+        }
     }
 
     /** Forgets the callers that have stopped, and writes the state file again if that has failed. Call it every few seconds. */
@@ -241,7 +262,10 @@ public final class Membership {
 
     /** Returns what is wrong with who is in the fleet. */
     public List<Cause> causes(Instant now) {
-        return new MemberCauses(roster, inputs.fleet().get(), now).of(calls.all());
+        return new MemberCauses(roster, inputs.fleet().get(), now)
+                .of(calls.all().stream()
+                        .filter(call -> !leaving.containsKey(call.node()))
+                        .toList());
     }
 
     private synchronized void change(UnaryOperator<Roster> step) {

@@ -122,6 +122,21 @@ class NodeListEditsTest {
     }
 
     @Test
+    void aNodeThatIsRemovedWhileItRunsHasMinutesToBeUninstalled() throws Exception {
+        fleetOf(2);
+        erase(1, 2);
+        fleet.settle();
+
+        assertThat(fleet.node(1).causes()).isEmpty();
+        assertThat(fleet.node(1).eventNames()).doesNotContain("removed_node_calls");
+
+        fleet.rounds(150);
+
+        assertThat(fleet.node(1).causes()).containsExactly("the removed node node2 still runs");
+        assertThat(fleet.node(1).eventNames()).containsOnlyOnce("removed_node_calls");
+    }
+
+    @Test
     void aRemovedNodeLearnsItGetsNothingAndIsBackOnceItIsListedAgain() throws Exception {
         fleetOf(2);
         ListedNode removed = fleet.node(2);
