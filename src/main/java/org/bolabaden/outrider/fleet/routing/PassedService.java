@@ -71,6 +71,12 @@ public record PassedService(Service service, PassedCopies copies) {
         return states;
     }
 
+    /** Returns true if this node sends the name's connections to another node. */
+    public boolean isPassedOn() {
+        return byBackend().entrySet().stream()
+                .anyMatch(copy -> !copy.getKey().local() && copy.getValue().serves());
+    }
+
     /** Returns true if the text is the service's name, its host, or its host and port. */
     public boolean isCalled(String text) {
         return service.isCalled(text)

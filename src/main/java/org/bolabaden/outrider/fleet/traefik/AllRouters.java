@@ -12,10 +12,11 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicReference;
 import org.bolabaden.outrider.fleet.traefik.model.ApiAdapter;
 import org.bolabaden.outrider.fleet.traefik.model.Router;
+import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets another thread get all HTTP routers of the running Traefik, Outrider's own included. {@link TraefikPoller} owns
+ * Lets another thread get all routers of the running Traefik, Outrider's own included. {@link TraefikPoller} owns
  * the connection to the API, so its thread reads them at the end of a poll.
  */
 public final class AllRouters {
@@ -25,8 +26,8 @@ public final class AllRouters {
             new AtomicReference<>();
     private final Runnable wakePoller;
 
-    /** Traefik's HTTP routers, and how long Traefik took to list them. */
-    public record Reading(Collection<Router> routers, Duration took) {}
+    /** Traefik's HTTP and TCP routers, and how long Traefik took to list them. */
+    public record Reading(Collection<Router> routers, Collection<Router> tcp, Duration took) {}
 
     AllRouters(Runnable wakePoller) {
         this.wakePoller = wakePoller;
@@ -59,13 +60,11 @@ public final class AllRouters {
         long began = System.nanoTime();
         try {
             ApiAdapter.Lists http = new ApiAdapter.Lists(api.list("http/routers"), List.of(), List.of());
+            ApiAdapter.Lists tcp = new ApiAdapter.Lists(api.list("tcp/routers"), List.of(), List.of());
             Duration took = Duration.ofNanos(System.nanoTime() - began);
+            TraefikConfig read = ApiAdapter.read(List.of(), http, tcp, Optional.empty());
             return Optional.of(new Reading(
-                    ApiAdapter.read(List.of(), http, ApiAdapter.Lists.EMPTY, Optional.empty())
-                            .http()
-                            .routers()
-                            .values(),
-                    took));
+                    read.http().routers().values(), read.tcp().routers().values(), took));
         } catch (IOException silent) {
             // Not reported here: TraefikPoller reports a failing API at its next poll.
             return Optional.empty();

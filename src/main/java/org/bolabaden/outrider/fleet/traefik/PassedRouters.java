@@ -3,13 +3,17 @@ package org.bolabaden.outrider.fleet.traefik;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.NodeSettings;
 import org.bolabaden.outrider.fleet.traefik.model.Kind;
+import org.bolabaden.outrider.fleet.traefik.model.Router;
 import org.bolabaden.outrider.support.names.Endpoint;
 
 /**
@@ -69,6 +73,16 @@ public record PassedRouters(
                 .filter(name -> name.matches(CLOSED + "[0-9]{1,18}@file"))
                 .mapToLong(name -> Long.parseLong(name.substring(CLOSED.length(), name.indexOf('@'))))
                 .min();
+    }
+
+    /** Returns the {@link Tcp#name} of each of these routers that passes connections to another node. */
+    public static Set<String> passingOn(Collection<Router> read) {
+        return read.stream()
+                .filter(router -> router.enabled()
+                        && router.name().startsWith(PREFIX)
+                        && router.service().startsWith(TO))
+                .map(router -> router.name().substring(PREFIX.length()).replaceFirst("@file$", ""))
+                .collect(Collectors.toSet());
     }
 
     public boolean isEmpty() {

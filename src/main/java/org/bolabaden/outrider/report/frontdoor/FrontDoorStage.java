@@ -21,6 +21,7 @@ import org.bolabaden.outrider.config.registry.FrontDoorRules;
 import org.bolabaden.outrider.config.registry.NodeSettings;
 import org.bolabaden.outrider.config.registry.Proxy;
 import org.bolabaden.outrider.config.registry.Stage;
+import org.bolabaden.outrider.fleet.routing.PassedService;
 import org.bolabaden.outrider.fleet.traefik.TraefikPoller;
 import org.bolabaden.outrider.fleet.traefik.model.EntryPoint;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
@@ -78,7 +79,8 @@ public final class FrontDoorStage implements Stage, CauseSource {
             NameLookups lookups) {}
 
     /** The host names and CA files derived from one plan, cached by the plan's number. */
-    private record Named(long plan, List<ServedName> names, List<Path> authorities, Set<String> lookedUp) {}
+    private record Named(
+            long plan, List<ServedName> names, List<Path> authorities, Set<String> lookedUp, Set<String> passedOn) {}
 
     public FrontDoorStage(
             Inputs inputs,
@@ -126,7 +128,8 @@ public final class FrontDoorStage implements Stage, CauseSource {
         update.ifPresent(now -> ways.look(
                 now,
                 inputs.traefik().fault().isEmpty() ? inputs.traefik().running() : Optional.empty(),
-                routing.fates()));
+                routing.fates(),
+                routing.passed()));
         return handshakes.pause(PACE);
     }
 
@@ -144,10 +147,14 @@ public final class FrontDoorStage implements Stage, CauseSource {
         Optional<TraefikConfig> traefik = inputs.traefik().running();
         Optional<Path> file = liveFile();
         if (traefik.isPresent() && file.isPresent()) {
-            found.putAll(routing.look(now.names(), traefik.get(), file.get()));
+            found.putAll(routing.look(now.names(), now.passedOn(), traefik.get(), file.get()));
         } else if (traefik.isPresent()) {
             // The routers are still evidence, but the remedies for a built-in template's file would mislead.
-            routing.look(now.names(), traefik.get(), anyFile(update.running().settings()));
+            routing.look(
+                    now.names(),
+                    now.passedOn(),
+                    traefik.get(),
+                    anyFile(update.running().settings()));
         }
         inputs.misrouted().accept(found.keySet().stream().map(ServedName::host).collect(Collectors.toSet()));
         List<HttpsName> names = rules.certificates() ? httpsNames(now, update.running(), traefik) : List.of();
@@ -161,7 +168,11 @@ public final class FrontDoorStage implements Stage, CauseSource {
                     update.plan().sequence(),
                     ServedName.of(update.plan(), update.running().settings().traefik()),
                     ProxyAddresses.authorities(update.running()),
-                    ServedName.toLookUp(update.plan(), update.running().settings()));
+                    ServedName.toLookUp(update.plan(), update.running().settings()),
+                    update.plan().routing().passed().stream()
+                            .filter(PassedService::isPassedOn)
+                            .map(passed -> passed.copies().name().toString())
+                            .collect(Collectors.toSet()));
         }
         return named;
     }

@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.fleet.traefik.AllRouters;
+import org.bolabaden.outrider.fleet.traefik.PassedRouters;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 import org.bolabaden.outrider.fleet.traefik.model.UnnamedHosts;
 import org.bolabaden.outrider.health.budget.EdgeBudget;
@@ -44,6 +45,8 @@ final class RoutingWatch {
     private volatile Map<ServedName, Fate> fates = Map.of();
     private Map<ServedName, Deadline> faultFrom = Map.of();
     private Map<ServedName, StepFault> faults = Map.of();
+    private Set<String> toPass = Set.of();
+    private Map<String, Boolean> passed = Map.of();
     private long readings;
     private Deadline earliestReading = Deadline.now();
     private Deadline latestReading = Deadline.now();
@@ -60,40 +63,49 @@ final class RoutingWatch {
      * Returns the host names that Traefik persistently fails to route, each with its fault; none while Traefik's API
      * does not answer. Blocks while it reads the API.
      *
+     * @param passedOn the TLS server names whose connections are to go to other nodes
      * @param now Traefik's configuration apart from Outrider's; the same instance while nothing has changed
      * @param file the file that Outrider writes for Traefik
      */
     @SuppressWarnings("ReferenceEquality")
-    Map<ServedName, StepFault> look(List<ServedName> wanted, TraefikConfig now, Path file) throws InterruptedException {
+    Map<ServedName, StepFault> look(List<ServedName> wanted, Set<String> passedOn, TraefikConfig now, Path file)
+            throws InterruptedException {
         long modified = file.toFile().lastModified();
         if (modified != fileModified) {
             fileModified = modified;
             fileLoaded = Deadline.after(LASTING);
             readSinceFileLoaded = false;
         }
-        boolean changed = !wanted.equals(names) || traefik == null || now.http() != traefik.http();
+        boolean changed =
+                !passedOn.equals(toPass) || !wanted.equals(names) || traefik == null || now.http() != traefik.http();
         boolean due = changed || !readSinceFileLoaded || faultFrom.size() > faults.size() || latestReading.hasPassed();
         if (due && earliestReading.hasPassed()) {
+            toPass = passedOn;
             read(wanted, now, file);
         }
         return faults;
     }
 
     private void read(List<ServedName> wanted, TraefikConfig now, Path file) throws InterruptedException {
-        Optional<AllRouters.Reading> reading = wanted.isEmpty() ? Optional.empty() : source.read();
+        boolean needless = wanted.isEmpty() && toPass.isEmpty();
+        Optional<AllRouters.Reading> reading = needless ? Optional.empty() : source.read();
         readings++;
         readSinceFileLoaded = fileLoaded.hasPassed();
         Duration share = reading.map(one -> one.took().multipliedBy(SHARE)).orElse(Duration.ZERO);
         earliestReading =
                 Deadline.after(Collections.max(List.of(SHORTEST_PAUSE, share, budget.spend(EdgeBudget.Cost.LIGHT))));
         names = wanted;
-        traefik = reading.isPresent() || wanted.isEmpty() ? now : null;
+        traefik = reading.isPresent() || needless ? now : null;
         Map<ServedName, Fate> found = new LinkedHashMap<>();
         reading.map(one -> new RouterTable(one.routers(), now))
                 .ifPresent(table -> wanted.forEach(name -> found.put(name, table.fate(name))));
         fates = found;
+        passed = reading.map(one -> PassedRouters.passingOn(one.tcp()))
+                .map(had -> toPass.stream().collect(Collectors.toMap(name -> name, had::contains)))
+                .orElse(Map.of());
         judge(now, file);
-        latestReading = Deadline.after(faults.isEmpty() ? LONGEST_PAUSE : BETWEEN_OLD_FAULTS);
+        latestReading =
+                Deadline.after(faults.isEmpty() && !passed.containsValue(false) ? LONGEST_PAUSE : BETWEEN_OLD_FAULTS);
     }
 
     private void judge(TraefikConfig now, Path file) {
@@ -156,5 +168,10 @@ final class RoutingWatch {
     /** Returns what Traefik did with each name at the last reading. */
     Map<ServedName, Fate> fates() {
         return fates;
+    }
+
+    /** Returns whether Traefik had the router of each name that is passed on, at the last reading. */
+    Map<String, Boolean> passed() {
+        return passed;
     }
 }

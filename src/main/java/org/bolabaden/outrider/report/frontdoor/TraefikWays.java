@@ -45,6 +45,7 @@ final class TraefikWays {
     private final TraefikConfig traefik;
     private final ChainResolver chains;
     private final List<Long> templates;
+    private final Map<String, Boolean> passedOn;
     private final Map<List<String>, Fate> fates = new HashMap<>();
     private final Map<String, List<Router>> byShortName;
 
@@ -52,9 +53,16 @@ final class TraefikWays {
      * Indexes what Traefik has.
      *
      * @param traefik its configuration apart from Outrider's
+     * @param passedOn whether it has the router of each name that is passed to another node
      * @param templates the versions of the user's templates, whose services are not read back
      */
-    TraefikWays(Configuration running, TraefikConfig traefik, Map<ServedName, Fate> read, List<Long> templates) {
+    TraefikWays(
+            Configuration running,
+            TraefikConfig traefik,
+            Map<ServedName, Fate> read,
+            Map<String, Boolean> passedOn,
+            List<Long> templates) {
+        this.passedOn = passedOn;
         this.running = running;
         this.traefik = traefik;
         this.chains = new ChainResolver(traefik);
@@ -220,6 +228,13 @@ final class TraefikWays {
     private Way passed(PassedService passed, List<WantedName> rows) {
         String name = passed.service().name().value();
         String host = passed.copies().name().host();
+        if (passed.isPassedOn()) {
+            return Optional.ofNullable(passedOn.get(passed.copies().name().toString()))
+                    .map(loaded -> loaded
+                            ? Way.spared(Facts.TRAEFIK, name, host)
+                            : withoutRouter(name, host, "Traefik has no router that passes " + host + " on"))
+                    .orElseGet(() -> Way.pending(Facts.TRAEFIK, name, host));
+        }
         boolean here = passed.byBackend().entrySet().stream()
                 .anyMatch(copy -> copy.getKey().local() && copy.getValue().serves());
         if (!here) {

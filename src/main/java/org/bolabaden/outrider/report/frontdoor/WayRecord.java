@@ -135,9 +135,22 @@ final class WayRecord {
         clients.carry(total, now);
     }
 
+    boolean isDue(Instant now) {
+        return !underWay && !now.isBefore(due);
+    }
+
+    /** Returns true if the failure is in the verdict, and nothing on the way has changed since the last request. */
+    boolean isKnownToFail() {
+        return failures > 0 && shown.result().fails() && answeredAt.isAfter(changed);
+    }
+
+    Instant answeredAt() {
+        return answeredAt;
+    }
+
     /** Returns the request that is due, whose answer must be given to {@link #take}. */
     Optional<OwnVisit> next(Instant now) {
-        if (underWay || now.isBefore(due)) {
+        if (!isDue(now)) {
             return Optional.empty();
         }
         due = Instant.MAX;

@@ -36,6 +36,7 @@ public final class WayWatch {
 
     private final Inputs inputs;
     private final VisitQueue queue;
+    private final RetryPace pace = new RetryPace();
     private final Queue<VisitQueue.Sent> answers = new ConcurrentLinkedQueue<>();
     private final LastResult<List<Way>> made = new LastResult<>();
     private final LastResult<Map<String, VisitorCounts>> traefikCounts = new LastResult<>();
@@ -70,7 +71,11 @@ public final class WayWatch {
     }
 
     /** Sends the requests that are due, and weighs the answers that have come. It waits for none. */
-    void look(PlanUpdate update, Optional<TraefikConfig> traefik, Map<ServedName, RouterTable.Fate> fates) {
+    void look(
+            PlanUpdate update,
+            Optional<TraefikConfig> traefik,
+            Map<ServedName, RouterTable.Fate> fates,
+            Map<String, Boolean> passed) {
         Instant now = Instant.EPOCH.plusNanos(System.nanoTime());
         Optional<HaproxyFrontends.Reading> haproxy = inputs.haproxy().flatMap(HaproxyFrontends::read);
         List<Long> templates = update.running().settings().templates().stream()
@@ -78,10 +83,10 @@ public final class WayWatch {
                 .map(template -> new File(template.input()).lastModified())
                 .toList();
         List<Way> ways = made.of(
-                List.of(update.plan().sequence(), traefik, fates, haproxy, templates),
+                List.of(update.plan().sequence(), traefik, fates, passed, haproxy, templates),
                 () -> Ways.of(
                         update,
-                        traefik.map(config -> new TraefikWays(update.running(), config, fates, templates)),
+                        traefik.map(config -> new TraefikWays(update.running(), config, fates, passed, templates)),
                         haproxy));
         boolean changed = follow(ways, now);
         boolean counted = count(changed, now);
@@ -92,7 +97,8 @@ public final class WayWatch {
                     record.take(sent.visit(), sent.answer(), now);
                 }
             }
-            records.values().forEach(record -> record.next(now).ifPresent(visit -> queue.add(record.way(), visit)));
+            pace.admit(records.values(), now)
+                    .forEach(record -> record.next(now).ifPresent(visit -> queue.add(record.way(), visit)));
             publish(now);
             atRest = records.values().stream().allMatch(WayRecord::isAtRest);
         }

@@ -79,7 +79,14 @@ public final class SimulatedWays {
         Map<ServedName, RouterTable.Fate> fates = new HashMap<>();
         ServedName.of(update.plan(), update.running().settings().traefik())
                 .forEach(name -> fates.put(name, table.fate(name)));
-        return new TraefikWays(update.running(), labels, fates, List.of());
+        return new TraefikWays(
+                update.running(),
+                labels,
+                fates,
+                update.plan().routing().passed().stream()
+                        .collect(Collectors.toMap(
+                                passed -> passed.copies().name().toString(), _ -> true)),
+                List.of());
     }
 
     private static Optional<HaproxyFrontends.Reading> haproxy(PlanUpdate update) {

@@ -6,6 +6,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.bolabaden.outrider.apply.haproxy.HaproxyFrontends;
 import org.bolabaden.outrider.report.frontdoor.VisitAnswer.Kind;
 import org.bolabaden.outrider.report.frontdoor.Way.Trait;
@@ -208,5 +209,33 @@ class WayRecordTest {
                 .doesNotContain("hunter2", "tulip", "<", "{", "\n", "\u001b");
         assertThat(WayWords.of(List.of(), List.of("http://ann:hunter2@db:80/x?key=1")))
                 .isEqualTo("The way leads to http://db:80");
+    }
+
+    @Test
+    void waysThatFailTogetherTakeTurnsAndRecoverTogether() {
+        List<WayRecord> all =
+                Stream.generate(() -> new WayRecord(SHOP, now)).limit(200).toList();
+        RetryPace pace = new RetryPace();
+        assertThat(runAll(all, pace, 10, BAD_GATEWAY)).containsOnly(Result.FAILED);
+        requests = 0;
+
+        runAll(all, pace, 60, BAD_GATEWAY);
+
+        assertThat(requests).isBetween(60, 120);
+        assertThat(runAll(all, pace, 4, SERVED)).containsOnly(Result.ANSWERED);
+    }
+
+    private List<Result> runAll(List<WayRecord> all, RetryPace pace, int seconds, VisitAnswer answer) {
+        List<Result> results = List.of();
+        for (int second = 0; second < seconds; second++) {
+            pace.admit(all, now)
+                    .forEach(way -> way.next(now).ifPresent(visit -> {
+                        requests++;
+                        way.take(visit, answer, now);
+                    }));
+            results = all.stream().map(way -> way.evidence(now).result()).toList();
+            now = now.plusSeconds(1);
+        }
+        return results;
     }
 }
