@@ -204,7 +204,7 @@ public final class HistoryStage implements Stage {
         services = sample.overview().services();
         down.keySet().retainAll(sample.unproven().keySet());
         sample.unproven().forEach((backend, since) -> since.ifPresent(at -> down.putIfAbsent(backend, at)));
-        unwritten.addAll(open.see(sample.overview().causes(), now));
+        unwritten.addAll(open.see(sample.overview().causes(), sample.overview().grace(), now));
         unwritten.subList(0, Math.max(0, unwritten.size() - MOST_UNWRITTEN)).clear();
     }
 

@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.report.overview.CrashLoops;
 import org.bolabaden.outrider.report.overview.NotReadyCauses;
+import org.bolabaden.outrider.report.overview.UpdateGrace;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.cause.Condition;
 
@@ -31,12 +32,9 @@ final class OpenIncidents {
      * @param noticed when it was first seen
      * @param seen when it was last seen
      * @param earlier true if only an earlier process has seen it
+     * @param counts true once it has lasted long enough to be an incident
      */
-    private record Entry(Incident incident, Instant noticed, Instant seen, boolean earlier) {
-        boolean counts() {
-            return !seen.isBefore(noticed.plus(SHORTEST));
-        }
-    }
+    private record Entry(Incident incident, Instant noticed, Instant seen, boolean earlier, boolean counts) {}
 
     /**
      * Continues the incidents that an earlier process left open.
@@ -45,14 +43,14 @@ final class OpenIncidents {
      */
     OpenIncidents(List<Incident> earlier, Instant seen, Instant started) {
         this.started = started;
-        earlier.forEach(incident -> open.put(incident.key(), new Entry(incident, Instant.MIN, seen, true)));
+        earlier.forEach(incident -> open.put(incident.key(), new Entry(incident, Instant.MIN, seen, true, true)));
     }
 
     /**
      * Records the present causes, and returns the incidents that have ended. A cause whose condition is well is only a
      * note, and no incident. A cause for something that is merely not ready is none either.
      */
-    List<Incident> see(List<Cause> causes, Instant now) {
+    List<Incident> see(List<Cause> causes, UpdateGrace grace, Instant now) {
         Map<String, Entry> gone = new LinkedHashMap<>(open);
         Set<String> looping = causes.stream()
                 .filter(cause -> cause.kind().equals(CrashLoops.KIND))
@@ -68,12 +66,15 @@ final class OpenIncidents {
             open.put(
                     cause.key(),
                     before == null
-                            ? new Entry(Incident.of(cause), now, now, false)
+                            ? new Entry(Incident.of(cause), now, now, false, false)
                             : new Entry(
                                     before.counts() ? before.incident.goesOn(cause) : Incident.of(dated(cause)),
                                     before.noticed,
                                     now,
-                                    false));
+                                    false,
+                                    before.counts()
+                                            || !now.isBefore(before.noticed.plus(
+                                                    grace.covers(cause) ? UpdateGrace.LONGEST : SHORTEST))));
         }
         gone.values().removeIf(entry -> entry.earlier && now.isBefore(started.plus(SETTLING)));
         open.keySet().removeAll(gone.keySet());

@@ -22,7 +22,7 @@ import org.bolabaden.outrider.support.observe.PrintableText;
  */
 public record Alarm(AlarmType type, String subject, Cause cause) {
     // The backends of a dying node fall one after the other, and a container that is replaced is away for a moment.
-    private static final Duration PATIENCE = Duration.ofSeconds(5);
+    static final Duration PATIENCE = Duration.ofSeconds(5);
     private static final Duration FOR_A_RESTART = Duration.ofSeconds(20);
     private static final Duration FOR_AN_ORDER = Duration.ofSeconds(30);
     private static final int LONGEST_TEXT = 600;

@@ -1,5 +1,6 @@
 package org.bolabaden.outrider.report.notify;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.HashSet;
@@ -12,6 +13,7 @@ import java.util.function.Predicate;
 import org.bolabaden.outrider.report.overview.CrashLoops;
 import org.bolabaden.outrider.report.overview.NotReadyCauses;
 import org.bolabaden.outrider.report.overview.Overview;
+import org.bolabaden.outrider.report.overview.UpdateGrace;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.cause.Condition;
 import org.bolabaden.outrider.support.observe.AlarmType;
@@ -84,6 +86,15 @@ public final class Alarms {
 
     private void raise(Alarm alarm) {
         raised.putIfAbsent(alarm.key(), alarm);
+    }
+
+    UpdateGrace grace() {
+        return verdict.grace();
+    }
+
+    /** Returns how long the verdict must have had the alarm before any receiver is told. */
+    Duration patience(Alarm alarm) {
+        return grace().covers(alarm.cause()) ? UpdateGrace.LONGEST : alarm.patience();
     }
 
     Map<ProblemKey, Alarm> raised() {

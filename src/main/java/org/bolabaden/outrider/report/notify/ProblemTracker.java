@@ -43,6 +43,7 @@ public final class ProblemTracker {
     private final Map<ProblemKey, Counted> news = new LinkedHashMap<>();
     private final Map<ProblemKey, Counted> briefs = new LinkedHashMap<>();
     private final WaitingAlarms waiting = new WaitingAlarms();
+    private final WaitingEvents ofUpdates = new WaitingEvents();
     private ReceiverRules rules;
     private MessageRateLimit allowance;
     private Optional<Instant> waitingSince = Optional.empty();
@@ -84,16 +85,23 @@ public final class ProblemTracker {
         if (!rules.concerns(event)) {
             return;
         }
+        ofUpdates.endBy(event);
         switch (ProblemKey.role(event)) {
-            case OPENS -> opens(event, at);
+            case OPENS -> {
+                // A receiver that names its events gets them as they come.
+                if (!rules.selection().events().isEmpty()
+                        || problems.containsKey(ProblemKey.of(event))
+                        || !ofUpdates.holds(event, at)) {
+                    opens(event, at);
+                }
+            }
             case CLOSES -> closes(ProblemKey.of(event), at, event.reason());
-            case CLOSES_WITH_NEWS -> {
+            case CLOSES_WITH_NEWS, NEWS -> {
                 if (!closes(ProblemKey.of(event), at, event.reason()) && rules.isTold(event)) {
                     news(event, at);
                 }
             }
             case FORGETS -> forgets(event, at);
-            case NEWS -> news(event, at);
         }
         waitFrom(at);
     }
@@ -105,6 +113,7 @@ public final class ProblemTracker {
      */
     public Optional<Instant> judged(Alarms alarms, Instant now) {
         waiting.lasting(alarms, now).forEach(this::raise);
+        ofUpdates.lasting(alarms.grace(), now).forEach(problem -> opens(problem.event(), problem.since()));
         waiting
                 .notFoundAgain(
                         key -> problems.containsKey(key)
@@ -127,7 +136,7 @@ public final class ProblemTracker {
             });
         }
         waitFrom(now);
-        return waiting.nextReady(now);
+        return Stream.concat(waiting.nextReady(now).stream(), ofUpdates.ends()).min(Instant::compareTo);
     }
 
     /** Takes the causes that the previous process left open. Those that do not come again are reported as over. */
@@ -143,7 +152,9 @@ public final class ProblemTracker {
             problems.put(alarm.key(), known.goesOn(event).of(alarm));
         } else if (rules.isTold(event)) {
             problems.put(alarm.key(), Problem.open(event, seen.since()).of(alarm));
-            waitingSince = waitingSince.filter(seen.since()::isAfter).or(() -> Optional.of(seen.since()));
+            // The alarm's own wait counts as grouping, but not as a delay of the message.
+            Instant since = later(seen.since(), seen.ready().minus(alarm.patience()));
+            waitingSince = waitingSince.filter(since::isAfter).or(() -> Optional.of(since));
         }
     }
 
@@ -192,10 +203,13 @@ public final class ProblemTracker {
      * @param listed tests whether a service, one of its backends, a rendered file or a receiver is still configured
      */
     public void retain(Predicate<Listed> listed, Instant at) {
+        Predicate<ProblemKey> unlisted =
+                subject -> subject.isListed() && !listed.test(new Listed(subject.service(), subject.backend()));
+        ofUpdates.drop(unlisted);
         List<ProblemKey> gone = problems.entrySet().stream()
                 .filter(one -> one.getValue().alarm().isEmpty())
                 .map(Map.Entry::getKey)
-                .filter(subject -> subject.isListed() && !listed.test(new Listed(subject.service(), subject.backend())))
+                .filter(unlisted)
                 .toList();
         gone.forEach(subject -> closes(subject, at, Optional.of("no longer listed")));
         waitFrom(at);

@@ -25,7 +25,7 @@ public record ReceiverRules(String receiver, Selection selection, Receiver.Pace 
         }
         return switch (ProblemKey.role(event)) {
             case CLOSES, CLOSES_WITH_NEWS, FORGETS -> true;
-            case OPENS, NEWS -> isTold(event);
+            case OPENS, NEWS -> isTold(event) || WaitingEvents.endsACopy(event);
         };
     }
 

@@ -22,9 +22,9 @@ final class WaitingAlarms {
     private Map<ProblemKey, Seen> seen = Map.of();
 
     /** An alarm, and since when the verdict has had it without a break. */
-    record Seen(Alarm alarm, Instant since) {
+    record Seen(Alarm alarm, Instant since, Duration patience) {
         Instant ready() {
-            return since.plus(alarm.patience());
+            return since.plus(patience);
         }
     }
 
@@ -33,7 +33,12 @@ final class WaitingAlarms {
         Map<ProblemKey, Seen> next = new LinkedHashMap<>();
         alarms.raised().forEach((key, alarm) -> {
             Seen before = seen.get(key);
-            next.put(key, new Seen(alarm, before == null || before.since().isAfter(now) ? now : before.since()));
+            next.put(
+                    key,
+                    new Seen(
+                            alarm,
+                            before == null || before.since().isAfter(now) ? now : before.since(),
+                            alarms.patience(alarm)));
         });
         seen = next;
         return next.values().stream().filter(one -> !one.ready().isAfter(now)).toList();

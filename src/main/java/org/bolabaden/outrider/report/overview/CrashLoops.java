@@ -119,7 +119,8 @@ public final class CrashLoops {
                         .toList(),
                 services,
                 verdict.nodes(),
-                verdict.unverified());
+                verdict.unverified(),
+                verdict.grace());
     }
 
     private static Condition atBestTrouble(Condition condition) {

@@ -12,6 +12,7 @@ import org.bolabaden.outrider.fleet.discovery.hops.NodeHop;
  * @param ofOwners the requests that other nodes have sent to their own containers in vain
  * @param routed the services whose routers were read back from Traefik
  * @param certificates describes the certificate that the proxy shows for each host
+ * @param labelled the services that come from Outrider's own labels
  */
 public record EdgeEvidence(
         List<WayEvidence> ways,
@@ -19,10 +20,11 @@ public record EdgeEvidence(
         List<Facts.OfName> ofOwners,
         Set<String> routed,
         Map<String, String> certificates,
-        List<NodeHop> hops) {
+        List<NodeHop> hops,
+        Set<String> labelled) {
 
     /** Returns the evidence of a node that has seen these ways, and nothing else. */
     public static EdgeEvidence of(List<WayEvidence> ways) {
-        return new EdgeEvidence(ways, List.of(), List.of(), Set.of(), Map.of(), List.of());
+        return new EdgeEvidence(ways, List.of(), List.of(), Set.of(), Map.of(), List.of(), Set.of());
     }
 }

@@ -148,6 +148,10 @@ final class NameCauses {
                 : List.of();
     }
 
+    static String subject(StepFault fault) {
+        return fault.kind() + " " + Integer.toHexString(fault.why().hashCode());
+    }
+
     /** The names that have one fault. */
     private static final class Group {
 
@@ -168,7 +172,7 @@ final class NameCauses {
             boolean atThisEdge = fault.step() == VisitorStep.CERTIFICATE || fault.step() == VisitorStep.ROUTER;
             return new Cause(
                     atThisEdge ? "front_door" : "name",
-                    fault.kind() + " " + Integer.toHexString(fault.why().hashCode()),
+                    subject(fault),
                     down.isEmpty() ? Condition.TROUBLE : Condition.DOWN,
                     fault.titleFor(all),
                     "",

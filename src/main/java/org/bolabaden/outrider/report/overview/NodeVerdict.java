@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.ServiceName;
@@ -50,8 +51,22 @@ final class NodeVerdict {
                 .filter(way -> way.result().fails() && !isOut(way.name(), explained))
                 .map(this::cause)
                 .toList();
-        return verified(seen.isEmpty() ? explained : Overview.of(facts(seen)), facts)
+        Overview verdict = verified(seen.isEmpty() ? explained : Overview.of(facts(seen)), facts)
                 .with(this::withItsWay);
+        return verdict.allowing(UpdateGrace.of(facts, verdict, ofContainers()));
+    }
+
+    private Set<String> ofContainers() {
+        return Stream.of(
+                        state.edge().labelled().stream(),
+                        state.plan().services().values().stream()
+                                .map(ServicePlan::service)
+                                .filter(service -> service.route().isPresent())
+                                .map(service -> service.name().value()),
+                        state.plan().routing().passed().stream()
+                                .map(passed -> passed.service().name().value()))
+                .flatMap(Function.identity())
+                .collect(Collectors.toSet());
     }
 
     private Facts facts(List<Cause> seen) {
@@ -177,7 +192,8 @@ final class NodeVerdict {
                 Stream.concat(checked.causes().stream(), notes.stream()).toList(),
                 conditions,
                 checked.nodes(),
-                names);
+                names,
+                checked.grace());
     }
 
     /** Returns the services against which a cause, a handshake or Docker speaks, although their checks may pass. */

@@ -22,7 +22,8 @@ public record Overview(
         List<Cause> causes,
         Map<String, Condition> services,
         Map<String, Condition> nodes,
-        List<String> unverified) {
+        List<String> unverified,
+        UpdateGrace grace) {
 
     /** The kind of the notes that say what would verify a name. */
     public static final String UNVERIFIED = "unverified";
@@ -38,7 +39,7 @@ public record Overview(
             List<Cause> causes,
             Map<String, Condition> services,
             Map<String, Condition> nodes) {
-        this(condition, headline, causes, services, nodes, List.of());
+        this(condition, headline, causes, services, nodes, List.of(), UpdateGrace.NONE);
     }
 
     /** Returns the verdict on every name that anything asks for. Pure. */
@@ -90,7 +91,12 @@ public record Overview(
 
     /** Returns the overview with the change applied to each cause. */
     public Overview with(UnaryOperator<Cause> change) {
-        return new Overview(condition, headline, causes.stream().map(change).toList(), services, nodes, unverified);
+        return new Overview(
+                condition, headline, causes.stream().map(change).toList(), services, nodes, unverified, grace);
+    }
+
+    public Overview allowing(UpdateGrace other) {
+        return new Overview(condition, headline, causes, services, nodes, unverified, other);
     }
 
     /** Returns the overview without its notes, and with the services as well that only lack evidence. */
@@ -98,12 +104,13 @@ public record Overview(
         Map<String, Condition> checked = new LinkedHashMap<>(services);
         unverified.forEach(name -> checked.replace(name, Condition.UNKNOWN, Condition.WELL));
         return new Overview(
-                condition,
-                headline,
-                causes.stream()
-                        .filter(cause -> cause.condition() != Condition.WELL)
-                        .toList(),
-                checked,
-                nodes);
+                        condition,
+                        headline,
+                        causes.stream()
+                                .filter(cause -> cause.condition() != Condition.WELL)
+                                .toList(),
+                        checked,
+                        nodes)
+                .allowing(grace);
     }
 }

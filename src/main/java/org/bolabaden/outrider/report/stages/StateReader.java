@@ -81,7 +81,8 @@ final class StateReader {
                 names.failedAtOwners(),
                 stages.frontDoor().routed(),
                 stages.edgeCertificates().described(),
-                stages.discovery().view().status().hops());
+                stages.discovery().view().status().hops(),
+                stages.discovery().view().labelledServices());
         return new NodeState(
                 now,
                 plan,

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import org.bolabaden.outrider.report.overview.CrashLoops;
 import org.bolabaden.outrider.report.overview.Overview;
+import org.bolabaden.outrider.report.overview.UpdateGrace;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.cause.Condition;
 import org.junit.jupiter.api.Test;
@@ -29,7 +30,7 @@ class CrashLoopIncidentTest {
             Overview verdict =
                     new Overview(condition, "", down ? List.of(crash) : List.of(), Map.of("wiki", condition), Map.of());
             loops = loops.after(verdict, now);
-            ended.addAll(open.see(loops.addedTo(verdict).causes(), now));
+            ended.addAll(open.see(loops.addedTo(verdict).causes(), UpdateGrace.NONE, now));
         }
 
         assertThat(Incident.withoutCrashesOfLoops(ended))

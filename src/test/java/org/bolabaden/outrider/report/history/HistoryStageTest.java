@@ -16,9 +16,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import java.util.stream.IntStream;
 import org.bolabaden.outrider.report.overview.NotReadyCauses;
 import org.bolabaden.outrider.report.overview.Overview;
+import org.bolabaden.outrider.report.overview.UpdateGrace;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.cause.Condition;
 import org.bolabaden.outrider.support.files.DirectoryListing;
@@ -140,8 +142,8 @@ class HistoryStageTest {
                 NotReadyCauses.waiting("http.cfg", "http.cfg is being checked", "why", now),
                 Cause.ofConfiguration("dns", "", "the records are not right", "why", "next", now));
 
-        open.see(causes, now);
-        open.see(causes, now.plusSeconds(60));
+        open.see(causes, UpdateGrace.NONE, now);
+        open.see(causes, UpdateGrace.NONE, now.plusSeconds(60));
 
         assertThat(open.lasting()).extracting(Incident::kind).containsExactly("dns");
     }
@@ -254,5 +256,20 @@ class HistoryStageTest {
         runs(Duration.ofMinutes(1));
 
         assertThat(history.ofService("www").day().orElseThrow()).isBetween(89.0, 91.0);
+    }
+
+    @Test
+    void aFaultThatAnUpdateWouldCauseIsAnIncidentOnlyIfItLasts() {
+        Instant began = Instant.EPOCH;
+        List<Cause> copy = List.of(Cause.ofService("backend", "shop", "a copy is down", "", "", began));
+        UpdateGrace grace = new UpdateGrace(Set.of("shop"), Set.of("shop"), Set.of("backend shop"));
+        OpenIncidents open = new OpenIncidents(List.of(), began, began);
+
+        open.see(copy, grace, began);
+        open.see(copy, grace, began.plusSeconds(100));
+        assertThat(open.lasting()).isEmpty();
+
+        open.see(copy, grace, began.plusSeconds(120));
+        assertThat(open.lasting()).extracting(Incident::began).containsExactly(began);
     }
 }

@@ -13,6 +13,7 @@ import org.bolabaden.outrider.health.verdicts.Verdict;
 import org.bolabaden.outrider.report.overview.CrashLoops;
 import org.bolabaden.outrider.report.overview.Facts;
 import org.bolabaden.outrider.report.overview.Overview;
+import org.bolabaden.outrider.report.overview.UpdateGrace;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.observe.Event;
 import org.junit.jupiter.api.Test;
@@ -39,7 +40,11 @@ class VerdictMessagesTest {
     }
 
     private static Overview verdict(Facts.Contact birch, List<Cause> noted, Facts.OfService... services) {
-        return Overview.of(new Facts(
+        return Overview.of(facts(birch, noted, services));
+    }
+
+    private static Facts facts(Facts.Contact birch, List<Cause> noted, Facts.OfService... services) {
+        return new Facts(
                 Heard.START,
                 List.of(
                         new Facts.OfNode("alder", Facts.Contact.ANSWERS, Heard.START, "", Map.of(), false),
@@ -47,7 +52,7 @@ class VerdictMessagesTest {
                 List.of(services),
                 List.of(),
                 Optional.empty(),
-                noted));
+                noted);
     }
 
     private static Overview wiki(boolean up, Cause... noted) {
@@ -248,5 +253,70 @@ class VerdictMessagesTest {
         assertThat(WebhookBody.of(sent.getFirst())).contains("site_down", "backend_down");
         assertThat(AlertmanagerBody.of(sent.getFirst(), Duration.ZERO))
                 .contains("outrider_site_down", "outrider_backend");
+    }
+
+    /** Shop and wiki have a container on alder, which is up or not, and each one on birch that has the given state. */
+    private static Overview twins(boolean onAlder, boolean shopOnBirch, boolean wikiOnBirch, Facts.Contact birch) {
+        Facts facts = facts(birch, List.of(), twin("shop", onAlder, shopOnBirch), twin("wiki", onAlder, wikiOnBirch));
+        Overview verdict = Overview.of(facts);
+        return verdict.allowing(UpdateGrace.of(facts, verdict, Set.of("shop", "wiki")));
+    }
+
+    private static Facts.OfService twin(String name, boolean onAlder, boolean onBirch) {
+        return new Facts.OfService(
+                name,
+                true,
+                List.of(
+                        site(name, "alder", onAlder).backends().getFirst(),
+                        site(name, "birch", onBirch).backends().getFirst()),
+                List.of(),
+                Optional.empty(),
+                Optional.empty());
+    }
+
+    private void wikiFailsOnBirch(int seconds, boolean shopToo) {
+        lasts(20, twins(true, true, true, Facts.Contact.ANSWERS));
+        heard.hears(Heard.down("wiki", "birch:80"));
+        lasts(seconds, twins(true, !shopToo, false, Facts.Contact.ANSWERS));
+    }
+
+    @Test
+    void slowUpdatesOfATwinOrOfAllContainersOfANodeSendNothing() {
+        heard = new Heard(Heard.rules());
+        for (int update = 0; update < 8; update++) {
+            wikiFailsOnBirch(90, update % 2 == 0);
+            heard.hears(Heard.up("wiki", "birch:80"));
+        }
+        wikiFailsOnBirch(12, false);
+        heard.hears(Event.info("backend_absent").service("wiki").backend("birch:80"));
+        lasts(600, twins(true, true, true, Facts.Contact.ANSWERS));
+
+        assertThat(sent).isEmpty();
+    }
+
+    @Test
+    void aTwinThatDoesNotComeBackIsOneMessage() {
+        heard = new Heard(Heard.rules());
+        wikiFailsOnBirch(130, false);
+
+        assertThat(sent).hasSize(1);
+        assertThat(WebhookBody.of(sent.getFirst()))
+                .contains("backend_down", "fault")
+                .doesNotContain("held_back_s");
+    }
+
+    @Test
+    void anOutageDuringAnUpdateDoesNotWait() {
+        wikiFailsOnBirch(20, false);
+        lasts(11, twins(false, true, false, Facts.Contact.ANSWERS));
+
+        assertThat(titles()).singleElement().asString().startsWith("wiki is down");
+    }
+
+    @Test
+    void aDeadNodeDoesNotWaitAlthoughTwinsServe() {
+        lasts(11, twins(true, false, false, Facts.Contact.SILENT));
+
+        assertThat(titles()).containsExactly("birch is down");
     }
 }
