@@ -45,7 +45,8 @@ record AnswerWait(SidecarClient sidecar, RedeployTarget target, ReplacedContaine
      * Records the checks that each backend has passed in a row, and returns whether all backends have passed enough.
      */
     private boolean passes(Map<String, Set<Instant>> passed, Instant begin) {
-        for (ServiceJson.Backend backend : now()) {
+        List<ServiceJson.Backend> present = now();
+        for (ServiceJson.Backend backend : present) {
             Set<Instant> proofs = passed.computeIfAbsent(RedeployTarget.id(backend), first -> new HashSet<>());
             backend.lastCheck().filter(check -> check.at().isAfter(begin)).ifPresent(check -> {
                 if (!check.passed()) {
@@ -55,10 +56,20 @@ record AnswerWait(SidecarClient sidecar, RedeployTarget target, ReplacedContaine
                 }
             });
         }
-        return target.backends().stream()
-                .allMatch(backend -> passed.getOrDefault(RedeployTarget.id(backend), Set.of())
+        // A container that publishes another port is another backend, so they are counted and not compared.
+        List<ServiceJson.Backend> proven = present.stream()
+                .filter(backend -> passed.getOrDefault(RedeployTarget.id(backend), Set.of())
                                 .size()
-                        >= PROOFS);
+                        >= PROOFS)
+                .toList();
+        return target.services().stream()
+                .allMatch(service -> count(proven, service) >= count(target.backends(), service));
+    }
+
+    private static long count(List<ServiceJson.Backend> backends, ServiceJson.Service service) {
+        return backends.stream()
+                .filter(backend -> backend.service().equals(service.name()))
+                .count();
     }
 
     /**

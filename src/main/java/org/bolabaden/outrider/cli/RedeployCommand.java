@@ -20,7 +20,7 @@ import picocli.CommandLine.Parameters;
         description = {
             "Replaces a container on this node without losing a visitor: has them go to other nodes, runs the command,"
                     + " waits until the new container answers, and has them come back.",
-            "Exit code: that of the command if it fails; 1 if the new container does not answer, and stays out."
+            "Exit code: that of the command if it fails; 1 if visitors have failed, or if the new container does not answer and stays out."
         })
 final class RedeployCommand extends BaseCommand {
     @Parameters(index = "0", paramLabel = "NAME", description = "What the container serves, or its name in Traefik")
@@ -67,15 +67,18 @@ final class RedeployCommand extends BaseCommand {
         }
         boolean throughTraefik =
                 settings.templates().stream().anyMatch(template -> Proxy.of(template) == Proxy.TRAEFIK);
+        // The installer's wrapper runs the user's command on the host, and gives this program one that waits for it.
+        String typed = System.getenv().getOrDefault("BOLABADEN_COMMAND", String.join(" ", command));
         return new Redeployment(
                         terminal,
                         sidecar,
                         new ReplacedContainers(
                                 ReplacedContainers.docker(settings, System.getenv()),
                                 target,
-                                Stream.concat(Stream.of(name), command.stream()).toList()),
+                                Stream.concat(Stream.of(name), Stream.of(typed.split(" ")))
+                                        .toList()),
                         new Redeployment.Manner(anyway || !alone.isEmpty(), throughTraefik, limit))
-                .run(command);
+                .run(command, typed);
     }
 
     private static boolean agreed(Terminal terminal, String services) throws IOException {

@@ -12,6 +12,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.report.api.DrainsJson.Drain;
 import org.bolabaden.outrider.report.api.ServiceJson;
+import org.bolabaden.outrider.report.overview.UpdateGrace;
+import org.bolabaden.outrider.support.observe.Traffic;
 import org.bolabaden.outrider.support.time.Deadline;
 
 /**
@@ -27,6 +29,10 @@ final class Redeployment {
      */
     private static final Duration TRAEFIK_FOLLOWS = Duration.ofSeconds(5);
 
+    /** A few failed requests count only after six seconds, in which they may turn out to be a peer's checks. */
+    private static final Duration TRAEFIK_COUNTS = Duration.ofSeconds(8);
+
+    private static final Duration HAPROXY_COUNTS = Duration.ofSeconds(2);
     private static final Duration POLL = Duration.ofMillis(250);
     private static final Duration COMMAND_ENDS = Duration.ofSeconds(10);
 
@@ -63,11 +69,11 @@ final class Redeployment {
     }
 
     /** Runs the redeployment and returns the exit code. */
-    int run(List<String> command) throws Exception {
+    int run(List<String> command, String typed) throws Exception {
         try (TidyEnd end = new TidyEnd()) {
             try {
                 drain();
-                return replace(command);
+                return replace(command, typed);
             } catch (Exception failed) {
                 // Clear the interrupt, which would close the connections that are still needed to talk to the sidecar.
                 boolean interrupted = Thread.interrupted() || failed instanceof InterruptedException;
@@ -108,7 +114,7 @@ final class Redeployment {
                     path(backend),
                     JsonNodeFactory.instance
                             .objectNode()
-                            .put("reason", "redeploy")
+                            .put("reason", UpdateGrace.REDEPLOY)
                             .put("for", LONGEST_DRAIN)
                             .put("move_primary", true));
             drained.add(backend);
@@ -155,8 +161,9 @@ final class Redeployment {
                 .toList();
     }
 
-    private int replace(List<String> command) throws Exception {
-        terminal.say("$ " + String.join(" ", command));
+    private int replace(List<String> command, String typed) throws Exception {
+        RedeployVisitors visitors = RedeployVisitors.fromNow(sidecar, target);
+        terminal.say("$ " + typed);
         Process process = new ProcessBuilder(command).inheritIO().start();
         begun = true;
         int exit = exit(process);
@@ -169,10 +176,26 @@ final class Redeployment {
         if (failedAfter.isEmpty()) {
             undrain();
             terminal.say(terminal.good(name + " answers" + (drained.isEmpty() ? "" : ", and is back")));
-            return exit;
+            return haveFailed(visitors) && exit == 0 ? BaseCommand.UNHEALTHY : exit;
         }
         printStillDrained(name + " does not answer after " + failedAfter.get().toSeconds() + " s: " + answer.trouble());
         return exit == 0 ? BaseCommand.UNHEALTHY : exit;
+    }
+
+    /** The new container's first visitors count too. */
+    private boolean haveFailed(RedeployVisitors visitors) throws Exception {
+        if (visitors.before().isEmpty()) {
+            terminal.say("no proxy of this node counts the requests for " + name + ", so failed ones would not show");
+            return false;
+        }
+        Optional<Traffic> failed = ProgressMessage.during(terminal, "watching the first visitors", () -> {
+            Thread.sleep(options.throughTraefik() ? TRAEFIK_COUNTS : HAPROXY_COUNTS);
+            return visitors.failed();
+        });
+        failed.ifPresent(traffic ->
+                terminal.say(terminal.bad(traffic.errors() + " of " + traffic.requests() + " requests for " + name
+                        + " failed on this node meanwhile; read the new container's log, and 'outrider events'")));
+        return failed.isPresent();
     }
 
     /**

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.bolabaden.outrider.config.registry.NodeSettings;
 import org.bolabaden.outrider.report.api.StatusJson;
 import org.bolabaden.outrider.support.http.ByteConnection;
@@ -91,6 +92,16 @@ final class SidecarClient {
 
     <T> List<T> list(String path, Class<T> of) throws IOException {
         return Json.list(get(path), of);
+    }
+
+    /** Returns the lines of a text that the filter accepts. */
+    List<String> lines(String path, Predicate<String> wanted) throws IOException {
+        try (HttpExchange answer = answer(new Request(HttpMethod.GET, path, "text/plain", "", TIMEOUT_MS))) {
+            return new String(answer.readAllBytes(), StandardCharsets.UTF_8)
+                    .lines()
+                    .filter(wanted)
+                    .toList();
+        }
     }
 
     /** Asks the sidecar to read its configuration files again. */

@@ -118,6 +118,37 @@ class RedeployIT {
     }
 
     @Test
+    void itPrintsWhatTheUserTypedAndFailsIfVisitorsDid() {
+        Path begun = directory.resolve("hurting");
+        Path done = directory.resolve("hurt");
+        List<String> words = new ArrayList<>(List.of("env", "BOLABADEN_COMMAND=docker compose up -d"));
+        words.addAll(Artefact.command(
+                "--config",
+                directory.toString(),
+                "redeploy",
+                "site",
+                "--",
+                "sh",
+                "-c",
+                "touch " + begun + "; until [ -e " + done + " ]; do sleep 0.05; done"));
+        CompletableFuture<Artefact.Ended> command = CompletableFuture.supplyAsync(() -> Artefact.ended(words));
+        await().atMost(Sidecar.PATIENCE).until(() -> Files.exists(begun));
+        here.kill();
+        there.kill();
+        try (Client.Load load = new Client(haproxy.port("edge")).every(5)) {
+            await().atMost(Sidecar.PATIENCE)
+                    .until(() -> load.failures(Set.of("n1", "n2")).size() > 5);
+        } finally {
+            here.start();
+            there.start();
+            done.toFile().mkdir();
+        }
+
+        assertThat(command.join().err()).contains("$ docker compose up -d", "requests for site failed on this node");
+        assertThat(command.join().exit()).isEqualTo(1);
+    }
+
+    @Test
     void aCommandThatFailsLeavesEverythingAsItWasAndItsExitCode() {
         Artefact.Ended failed = redeploy("site", "sh", "-c", "exit 7");
         Artefact.Ended missing = redeploy("site", "no-such-program");
