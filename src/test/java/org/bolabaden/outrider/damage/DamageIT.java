@@ -19,7 +19,7 @@ class DamageIT {
 
     @ParameterizedTest
     @CsvSource({
-        "SIDECAR, LINE_DROPPED .*listen redis-main.*",
+        "SIDECAR, LINE_DROPPED .*listen redis-main.*|PROGRAM_FROZEN sidecar:cache",
         "INSTALLER, PROGRAM_STOPPED alder:haproxy|PROGRAM_FROZEN alder:(traefik|wiki)"
     })
     void aNameWhoseClientsFailIsNotWellAndThePhoneIsTold(Way way, String changes, @TempDir Path directory)

@@ -98,6 +98,17 @@ class PassThroughIT {
     }
 
     @Test
+    void aPassedNameIsWellOnceItsRouterIsReadBack() {
+        for (FleetNode node : fleet.nodes()) {
+            Reports.eventually(
+                    () -> assertThat(node.outrider().json("/api/v1/page").path("services"))
+                            .filteredOn(row -> row.path("name").asText().matches("raw[123][.]example[.]org"))
+                            .extracting(row -> row.path("condition").asText())
+                            .containsExactly("well", "well", "well"));
+        }
+    }
+
+    @Test
     void aConnectionThatIsReusedForAPassedHostGets421() {
         Sites.publish(birch, "wiki");
         for (FleetNode node : fleet.nodes()) {

@@ -52,7 +52,9 @@ public final class HaproxyStage implements Stage, CauseSource {
         Optional<MasterSocket> master = settings.haproxy()
                 .masterSocket()
                 .map(address -> new MasterSocket(address, RuntimeSocket.DEFAULT_DEADLINE));
-        RuntimeSocket runtime = new RuntimeSocket(socket);
+        RuntimeSocket runtime = master.filter(_ -> !rendered)
+                .map(asked -> AbandonedSocket.noticedBy(asked, socket))
+                .orElseGet(() -> new RuntimeSocket(socket));
         sessionShutdown =
                 new SessionShutdown(runtime, master, events, listeners.switches(), Clock.systemUTC(), Ticker.SYSTEM);
         applier = new RuntimeApplier(
