@@ -118,10 +118,7 @@ final class RoutingWatch {
         faultFrom = wrong;
         String text = wrong.isEmpty() ? "" : text(file);
         RoutingFaults routingFaults = new RoutingFaults(
-                file,
-                host -> text.contains("Host(`" + host + "`)") || text.contains(UnnamedHosts.pattern(host)),
-                now.unreadableFiles(),
-                budget.answersLate());
+                file, host -> UnnamedHosts.hasRuleFor(host, text), now.unreadableFiles(), budget.answersLate());
         Map<ServedName, StepFault> lasting = new LinkedHashMap<>();
         wrong.forEach((name, from) -> {
             if (from.hasPassed()) {

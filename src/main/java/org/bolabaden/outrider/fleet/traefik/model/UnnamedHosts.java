@@ -2,10 +2,12 @@ package org.bolabaden.outrider.fleet.traefik.model;
 
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Rewrites a rule so that it takes the same requests without naming their hosts, and reads such a rule back. Pure.
@@ -18,9 +20,15 @@ public final class UnnamedHosts {
     private static final String DOMAIN = ".outrider.invalid";
     private static final String CONDITION = ") && (Host(`";
     // The other quoted values match too, so that nothing inside them is taken for a matcher.
-    private static final Pattern HOST = Pattern.compile(
-            "(?i)\\bHost\\s*\\(\\s*[`\"]([a-z0-9._-]+?)\\.?[`\"]\\s*\\)|`[^`]*+`|\"(?:[^\"\\\\]++|\\\\.)*+\"");
-    private static final Pattern PATTERN = Pattern.compile("HostRegexp\\(`\\^([a-z0-9_.\\[\\]-]+)\\[\\.]\\?\\$`\\)");
+    private static final String QUOTED = "`[^`]*+`|\"(?:[^\"\\\\]++|\\\\.)*+\"";
+    private static final Pattern HOST =
+            Pattern.compile("(?i)\\bHost\\s*\\(\\s*[`\"]([a-z0-9._-]+?)\\.?[`\"]\\s*\\)|" + QUOTED);
+    // At a thousand names, a pattern for each host costs Traefik twice as much as one for fifty, by request and by
+    // reload.
+    private static final Pattern LONG_LIST =
+            Pattern.compile("\\((Host\\(`[a-z0-9._-]++`\\)(?: \\|\\| Host\\(`[a-z0-9._-]++`\\)){9,}+)\\)|" + QUOTED);
+    private static final Pattern PATTERN = Pattern.compile(
+            "HostRegexp\\(`\\^(?:([a-z0-9_.\\[\\]-]+)|\\(\\?:([a-z0-9_.|\\[\\]-]+)\\))\\[\\.]\\?\\$`\\)");
 
     private UnnamedHosts() {}
 
@@ -40,7 +48,13 @@ public final class UnnamedHosts {
 
     /** Returns the rule with patterns for its hosts. It is in the syntax of Traefik 3. */
     public static String write(String rule, String placeholder) {
-        String patterns = HOST.matcher(rule)
+        String joined = LONG_LIST
+                .matcher(rule)
+                .replaceAll(found -> Matcher.quoteReplacement(
+                        found.group(1) == null
+                                ? found.group()
+                                : "(" + pattern("(?:" + String.join("|", in(found.group(1))) + ")") + ")"));
+        String patterns = HOST.matcher(joined)
                 .replaceAll(found -> Matcher.quoteReplacement(
                         host(found).map(UnnamedHosts::pattern).orElseGet(found::group)));
         return "(" + patterns + CONDITION + placeholder + "`) || !Host(`" + placeholder + "`))";
@@ -51,13 +65,27 @@ public final class UnnamedHosts {
         return "HostRegexp(`^" + host.replace(".", "[.]") + "[.]?$`)";
     }
 
+    /** Returns true if a rule in that text is for the host, by name or by one of these patterns. */
+    public static boolean hasRuleFor(String host, String text) {
+        String spelt = host.replace(".", "[.]");
+        return Stream.of(
+                        "Host(`" + host + "`)",
+                        pattern(host),
+                        "(?:" + spelt + "|",
+                        "|" + spelt + "|",
+                        "|" + spelt + ")")
+                .anyMatch(text::contains);
+    }
+
     /** Undoes {@link #write}, and leaves any other rule as it is. */
     static String read(String rule) {
         int end = rule.startsWith("(") && rule.endsWith(DOMAIN + "`))") ? rule.lastIndexOf(CONDITION) : -1;
-        return end < 0
-                ? rule
-                : PATTERN.matcher(rule.substring(1, end))
-                        .replaceAll(found -> "Host(`" + found.group(1).replace("[.]", ".") + "`)");
+        return end < 0 ? rule : PATTERN.matcher(rule.substring(1, end)).replaceAll(UnnamedHosts::named);
+    }
+
+    private static String named(MatchResult pattern) {
+        String hosts = Objects.requireNonNullElse(pattern.group(1), pattern.group(2));
+        return "Host(`" + hosts.replace("[.]", ".").replace("|", "`) || Host(`") + "`)";
     }
 
     private static Optional<String> host(MatchResult found) {

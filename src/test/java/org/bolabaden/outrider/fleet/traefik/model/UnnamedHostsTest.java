@@ -3,11 +3,33 @@ package org.bolabaden.outrider.fleet.traefik.model;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class UnnamedHostsTest {
     private static final String PLACEHOLDER = UnnamedHosts.placeholder("default");
+
+    @Test
+    void aLongListOfHostsBecomesOnePatternAndIsReadBack() {
+        List<String> hosts = IntStream.range(0, 50)
+                .mapToObj(number -> "a" + number + ".example.org")
+                .toList();
+        String rule = "(Host(`" + String.join("`) || Host(`", hosts) + "`)) && !Path(`/api`)";
+
+        String written = UnnamedHosts.write(rule, PLACEHOLDER);
+
+        assertThat(written).containsOnlyOnce("HostRegexp");
+        assertThat(UnnamedHosts.read(written)).isEqualTo(rule);
+        Rule inTraefik = Rule.asWritten(written);
+        assertThat(hosts)
+                .allMatch(host ->
+                        inTraefik.answer(host, "/") == Rule.Answer.YES && UnnamedHosts.hasRuleFor(host, written));
+        assertThat(List.of("xa49.example.org", "a0.example.org.x", "a1-example.org", "example.org"))
+                .allMatch(host ->
+                        inTraefik.answer(host, "/") == Rule.Answer.NO && !UnnamedHosts.hasRuleFor(host, written));
+    }
 
     @ParameterizedTest
     @ValueSource(
