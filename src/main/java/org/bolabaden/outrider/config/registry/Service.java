@@ -225,6 +225,11 @@ public record Service(
         return primary.isPresent() || (section == Section.TCP && copies.takesTurns());
     }
 
+    /** Returns true if a HAProxy that starts must leave the backend out until Outrider lets it in. */
+    public boolean waitsAtStart(Backend backend) {
+        return backend.local() && turn.filter(Turn::endsAtBoot).isPresent();
+    }
+
     /** Returns the settings of the Redis Sentinels that name the service's primary, if it has any. */
     public Optional<SentinelSettings> sentinel() {
         return primary.filter(PrimarySource.Sentinels.class::isInstance)

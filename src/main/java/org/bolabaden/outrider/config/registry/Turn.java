@@ -7,14 +7,20 @@ import java.util.Optional;
  *
  * @param node the node of that copy; empty if this node must refuse the clients
  * @param whyNone why this node refuses them; empty if it does not
+ * @param endsAtBoot true if a proxy that starts on that node must wait for Outrider: the data may have been restored elsewhere
  */
-public record Turn(Optional<NodeName> node, String whyNone) {
+public record Turn(Optional<NodeName> node, String whyNone, boolean endsAtBoot) {
     public static Turn of(NodeName node) {
-        return new Turn(Optional.of(node), "");
+        return new Turn(Optional.of(node), "", false);
     }
 
     public static Turn none(String why) {
-        return new Turn(Optional.empty(), why);
+        return new Turn(Optional.empty(), why, false);
+    }
+
+    /** Returns the same choice with another name for its node. */
+    public Turn renamed(NodeName name) {
+        return new Turn(Optional.of(name), whyNone, endsAtBoot);
     }
 
     public boolean isAt(NodeName other) {

@@ -47,7 +47,7 @@ record FirstHolders(FleetView fleet, Contenders contenders, HolderLedger.Knowled
 
     private Holder recorded(Contender first, Map<Place, Holder> known) {
         Place place = first.place();
-        if (knowledge == HolderLedger.Knowledge.INFORMED
+        if ((knowledge == HolderLedger.Knowledge.INFORMED || knowledge == HolderLedger.Knowledge.RETURNED)
                 && fleet.hasAskedAll()
                 && !fleet.isOutnumbered()
                 && fleet.speaksFor(first.node())

@@ -4,13 +4,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.NodeName;
 
 /**
  * The fleet as this node sees it now, which limits what it may decide.
  *
  * @param addresses the nodes' addresses in services.yaml
- * @param drained the nodes that an operator has drained
+ * @param drained the drained nodes, each with the nodes on which an operator has typed that
  * @param recovering true if the proxies' files show that this node has lost its state
  */
 public record FleetView(
@@ -18,7 +19,7 @@ public record FleetView(
         Set<NodeName> peers,
         Map<NodeName, String> addresses,
         HeardHolders heard,
-        Set<NodeName> drained,
+        Map<NodeName, Set<NodeName>> drained,
         boolean recovering) {
     boolean isMember(NodeName node) {
         return node.equals(self) || peers.contains(node);
@@ -46,6 +47,32 @@ public record FleetView(
         return isMajority(peers.stream()
                 .filter(peer -> !hears(peer) && !heard.pending().contains(peer))
                 .count());
+    }
+
+    /** Returns true if this node hears most of the nodes that may run. */
+    boolean hasCaughtUp() {
+        return hasAskedAll() && peers.stream().filter(this::hears).count() >= silent().count();
+    }
+
+    /** Returns the peers that do not answer, and may run all the same. */
+    Stream<NodeName> silent() {
+        return peers.stream()
+                .filter(peer -> !hears(peer) && !isDrainedHere(peer))
+                .sorted();
+    }
+
+    boolean isDrained(NodeName node) {
+        return drained.containsKey(node);
+    }
+
+    /** Such a drain is the operator's word that the node is off if it does not answer. A node's own drain says nothing of that. */
+    boolean isDrainedByAnother(NodeName node) {
+        return drained.getOrDefault(node, Set.of()).stream().anyMatch(by -> !by.equals(node));
+    }
+
+    /** A drain that was typed elsewhere may have ended where this node does not hear of it. */
+    boolean isDrainedHere(NodeName node) {
+        return drained.getOrDefault(node, Set.of()).contains(self);
     }
 
     boolean runsEarlierRelease(NodeName node) {

@@ -56,7 +56,7 @@ public record HolderDecision(
         }
         if (fleet.hasAskedAll()) {
             Takeovers takeovers = new Takeovers(fleet, contenders, before.contenders(), removedHere, before.names());
-            Turns turns = new Turns(fleet, contenders, checked);
+            Turns turns = new Turns(fleet, contenders, checked, heard.hasReturned());
             all.replaceAll((_, holder) -> holder.isAgreed() ? takeovers.after(holder) : holder);
             all.replaceAll((_, holder) -> turns.applyTo(holder) ? turns.after(holder) : holder);
         }
@@ -71,7 +71,7 @@ public record HolderDecision(
     }
 
     Turns turns() {
-        return new Turns(fleet, contenders, checked);
+        return new Turns(fleet, contenders, checked, ledger.hasReturned());
     }
 
     Stream<Holder> holders() {
@@ -124,10 +124,16 @@ public record HolderDecision(
 
     /** Nodes of an earlier release go by their own checks, so all nodes do while the fleet has one. */
     private Optional<Turn> turn(Holder holder, Copies word) {
+        if (mayBeReplaced(holder)) {
+            return Optional.of(Turn.none(HolderWords.RETURNED));
+        }
         if (word.isSingle()) {
             return Optional.of(
                     holder.standing() == Holder.Standing.HOLDS
-                            ? Turn.of(holder.node())
+                            ? new Turn(
+                                    Optional.of(holder.node()),
+                                    "",
+                                    !fleet.peers().isEmpty())
                             : Turn.none(new HolderWords(this, holder).state()));
         }
         if (!turns().applyTo(holder) || !fleet.ofEarlierRelease().isEmpty()) {
@@ -137,6 +143,14 @@ public record HolderDecision(
                 turns().mayBeOutvoted(holder)
                         ? Turn.none(HolderWords.OUTVOTED)
                         : Turn.of(holder.turn().node()));
+    }
+
+    /** Returns true for a {@code single} holder of this node whose data may have been restored elsewhere while the node was off. */
+    boolean mayBeReplaced(Holder holder) {
+        return ledger.hasReturned()
+                && holder.node().equals(fleet.self())
+                && holder.standing() == Holder.Standing.HOLDS
+                && contenders.word(holder).isSingle();
     }
 
     /** Returns true if a stopped container has to stay among its node's offers, because it must not count as new when it starts again. */

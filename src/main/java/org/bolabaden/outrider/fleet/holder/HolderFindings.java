@@ -18,7 +18,7 @@ public record HolderFindings(HolderDecision decision) {
         return decision
                 .holders()
                 .flatMap(holder -> decision.contenders().word(holder).isSingle()
-                        ? secondCopies(holder, since)
+                        ? Stream.concat(secondCopies(holder, since), unconfirmed(holder, since).stream())
                         : Stream.concat(stuckTurn(holder, since).stream(), standIn(holder, since).stream()))
                 .collect(Collectors.toMap(Cause::key, cause -> cause, (first, _) -> first, TreeMap::new))
                 .values()
@@ -54,7 +54,7 @@ public record HolderFindings(HolderDecision decision) {
         FleetView fleet = decision.fleet();
         if (!turns.applyTo(holder)
                 || !fleet.hasAskedAll()
-                || fleet.hearsMajority()
+                || (fleet.hearsMajority() && !turns.mayBeOutvoted(holder))
                 || !fleet.ofEarlierRelease().isEmpty()
                 || turns.order(holder).noneMatch(fleet::hears)) {
             return Optional.empty();
@@ -65,22 +65,31 @@ public record HolderFindings(HolderDecision decision) {
         if (!away && !turns.mayBeOutvoted(holder)) {
             return Optional.empty();
         }
+        String why = away
+                ? "the copy on " + inTurn
+                        + " has the turn, and without a majority this node cannot tell a dead node from a cut link"
+                : HolderWords.OUTVOTED;
+        return Optional.of(refusal(holder, why, unreached.stream(), since));
+    }
+
+    private Optional<Cause> unconfirmed(Holder holder, Instant since) {
+        return decision.mayBeReplaced(holder) && decision.fleet().hasAskedAll()
+                ? Optional.of(
+                        refusal(holder, HolderWords.RETURNED, decision.fleet().silent(), since))
+                : Optional.empty();
+    }
+
+    private Cause refusal(Holder holder, String why, Stream<NodeName> unheard, Instant since) {
         String name = new HolderWords(decision, holder).name();
-        return Optional.of(Cause.ofOutage(
+        String drains = unheard.map(node -> "'outrider drain " + node + "'").collect(Collectors.joining(" and "));
+        return Cause.ofOutage(
                 "turn",
                 name,
                 name + " is refused at this node",
-                away
-                        ? "the copy on " + inTurn
-                                + " has the turn, and without a majority this node cannot tell a dead node from a cut link"
-                        : HolderWords.OUTVOTED,
-                "Fix the link. If the other side is really off, type "
-                        + unreached.stream()
-                                .map(node -> "'outrider drain " + node + "'")
-                                .collect(Collectors.joining(" and "))
-                        + " here.",
+                why,
+                "Fix the link. If the other side is really off, type " + drains + " here.",
                 since,
-                List.of(name)));
+                List.of(name));
     }
 
     private Optional<Cause> standIn(Holder holder, Instant since) {
@@ -97,7 +106,10 @@ public record HolderFindings(HolderDecision decision) {
                 name + " has a copy that stands in",
                 "",
                 "with one-at-a-time, the copy on " + nodes.get(1) + " takes the writes while that on "
-                        + nodes.getFirst() + " is down or drained, and Outrider copies no data between them",
+                        + nodes.getFirst() + " is down or drained, and Outrider copies no data between them"
+                        + (holder.place().isPort()
+                                ? ""
+                                : "; Traefik leaves open connections with the former copy, while a port of outrider.tcp ends them"),
                 "If each copy has its own data, as databases do, write outrider.copies: single. Then no other copy ever stands in.",
                 since,
                 Cause.About.CONFIGURATION,

@@ -30,6 +30,8 @@ public record HolderLedger(Knowledge knowledge, Map<Place, Holder> holders, Map<
         NEW,
         /** The node has lost its records, and has heard no peer since. */
         LOST,
+        /** The host was off, and has not heard most nodes since. Its copies may have been replaced meanwhile. */
+        RETURNED,
         INFORMED
     }
 
@@ -66,15 +68,27 @@ public record HolderLedger(Knowledge knowledge, Map<Place, Holder> holders, Map<
     }
 
     private Knowledge knowledgeIn(FleetView fleet) {
+        if (knowledge == Knowledge.RETURNED && !fleet.hasCaughtUp()) {
+            return knowledge;
+        }
         if (fleet.peers().isEmpty()
                 || (fleet.hasAskedAll() && fleet.peers().stream().anyMatch(fleet::hears))) {
             return Knowledge.INFORMED;
         }
         return switch (knowledge) {
             case UNSAVED -> fleet.recovering() ? Knowledge.LOST : Knowledge.NEW;
-            case INHERITED -> Knowledge.INFORMED;
+            case INHERITED, RETURNED -> Knowledge.INFORMED;
             case NEW, LOST, INFORMED -> knowledge;
         };
+    }
+
+    /** Returns the stored ledger as it counts after the host has booted. */
+    public HolderLedger afterBoot() {
+        return knowledge == Knowledge.INFORMED ? new HolderLedger(Knowledge.RETURNED, holders, addresses) : this;
+    }
+
+    boolean hasReturned() {
+        return knowledge == Knowledge.RETURNED;
     }
 
     /** Returns the ledger after {@code outrider forget} for these places. */

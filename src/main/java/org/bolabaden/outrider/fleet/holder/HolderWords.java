@@ -2,8 +2,9 @@ package org.bolabaden.outrider.fleet.holder;
 
 /** Describes one holder for the operator. */
 record HolderWords(HolderDecision decision, Holder holder) {
-    static final String OUTVOTED =
-            "this node hears fewer than half of the nodes, and the others may have given the turn to another copy";
+    static final String OUTVOTED = "the nodes that this one does not hear may have given the turn to another copy";
+    static final String RETURNED =
+            "this node has booted and hears too few nodes to know whether its copy was replaced meanwhile";
 
     /** Returns the name of the service, or of the host. */
     String name() {

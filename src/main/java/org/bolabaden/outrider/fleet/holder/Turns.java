@@ -13,12 +13,13 @@ import org.bolabaden.outrider.config.registry.NodeName;
  * Passes the turn among the copies of a {@code one-at-a-time} application.
  *
  * <p>The node that has the turn hands it to the first copy that is fit, which is the holder whenever that is. Another node takes it only
- * from a node that it does not hear, and only if most nodes find that copy down or an operator has drained it. Of two nodes that are
- * cut apart neither is a majority, so the turn stays. A node that may have been outvoted refuses its clients.
+ * from a node that it does not hear, and only if most nodes find that copy down or an operator has drained it from another node.
+ * Of two nodes that are cut apart neither is a majority, so the turn stays. A node that may have been outvoted refuses its clients.
  *
  * @param checked the results of this node's checks
+ * @param returned true if this node was off, and has not heard most nodes since
  */
-record Turns(FleetView fleet, Contenders contenders, Map<CopyState.Of, CopyState> checked) {
+record Turns(FleetView fleet, Contenders contenders, Map<CopyState.Of, CopyState> checked, boolean returned) {
     boolean applyTo(Holder holder) {
         return holder.isAgreed() && contenders.word(holder).standsIn();
     }
@@ -32,8 +33,7 @@ record Turns(FleetView fleet, Contenders contenders, Map<CopyState.Of, CopyState
         }
         Stream<NodeName> among = fleet.runsEarlierRelease(present)
                 ? order(holder)
-                : order(holder)
-                        .filter(node -> fleet.hears(node) && !fleet.drained().contains(node) && isAbandoned(holder));
+                : order(holder).filter(node -> fleet.hears(node) && !fleet.isDrained(node) && isAbandoned(holder));
         return best(holder, among)
                 .filter(fleet.self()::equals)
                 .map(holder::passingTurnTo)
@@ -44,13 +44,14 @@ record Turns(FleetView fleet, Contenders contenders, Map<CopyState.Of, CopyState
     private boolean isAbandoned(Holder holder) {
         NodeName present = holder.turn().node();
         return !fleet.hears(present)
-                && (!fleet.isMember(present) || fleet.drained().contains(present) || isDownForMost(holder, present));
+                && (!fleet.isMember(present) || fleet.isDrainedByAnother(present) || isDownForMost(holder, present));
     }
 
     /** Returns true if the nodes that this one does not hear could have given the turn to a copy that it does not reach. */
     boolean mayBeOutvoted(Holder holder) {
-        return fleet.isOutnumbered()
-                && unreached(holder).anyMatch(node -> !node.equals(holder.turn().node()));
+        NodeName present = holder.turn().node();
+        return (fleet.isOutnumbered() || returned || fleet.isDrainedByAnother(present))
+                && unreached(holder).anyMatch(node -> !node.equals(present));
     }
 
     /** Returns the undrained nodes whose Outrider and whose copy both do not answer here. */
@@ -59,7 +60,7 @@ record Turns(FleetView fleet, Contenders contenders, Map<CopyState.Of, CopyState
                         Stream.of(holder.turn().node()),
                         contenders.copiesOf(holder).filter(Contender::exists).map(Contender::node))
                 .distinct()
-                .filter(node -> !fleet.hears(node) && !fleet.drained().contains(node) && isDown(seen(holder, node)));
+                .filter(node -> !fleet.hears(node) && !fleet.isDrainedHere(node) && isDown(seen(holder, node)));
     }
 
     /** Returns the nodes with a running copy: in the order of services.yaml, or else the holder's first. */
@@ -93,7 +94,7 @@ record Turns(FleetView fleet, Contenders contenders, Map<CopyState.Of, CopyState
                     .orElse(
                             !node.equals(present)
                                     ? CopyState.DOWN
-                                    : fleet.drained().contains(node) ? CopyState.DRAINED : CopyState.UP);
+                                    : fleet.isDrained(node) ? CopyState.DRAINED : CopyState.UP);
         }
         if (fleet.hears(node)) {
             return told(node, holder, node).orElse(CopyState.DOWN);

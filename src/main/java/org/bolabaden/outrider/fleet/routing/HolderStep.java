@@ -1,6 +1,7 @@
 package org.bolabaden.outrider.fleet.routing;
 
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -18,6 +19,8 @@ import org.bolabaden.outrider.fleet.holder.HolderLedger;
 import org.bolabaden.outrider.fleet.holder.HolderReport;
 import org.bolabaden.outrider.fleet.holder.Holdings;
 import org.bolabaden.outrider.fleet.holder.Place;
+import org.bolabaden.outrider.health.drain.Drain;
+import org.bolabaden.outrider.health.drain.DrainTarget;
 
 /**
  * The result of the step that decides the holders, which the next decision starts from. Immutable and pure.
@@ -89,9 +92,13 @@ record HolderStep(
     private static FleetView view(FleetFacts facts, Members members) {
         Map<NodeName, String> addresses = new HashMap<>();
         members.nodes().forEach((name, node) -> node.address().ifPresent(address -> addresses.put(name, address)));
-        Set<NodeName> drained = Stream.concat(Stream.of(members.self()), members.peers().stream())
-                .filter(node -> facts.drains().ofNode(node::equals))
-                .collect(Collectors.toSet());
+        Map<NodeName, Set<NodeName>> drained = new HashMap<>();
+        for (Drain drain : facts.drains().all()) {
+            if (drain.target() instanceof DrainTarget.OfNode(NodeName node)) {
+                drained.computeIfAbsent(node, _ -> new HashSet<>())
+                        .add(facts.files().registry().nameOf(drain.by()));
+            }
+        }
         return new FleetView(
                 members.self(), members.peers(), addresses, facts.peers().holders(), drained, facts.recovering());
     }

@@ -3,12 +3,14 @@ package org.bolabaden.outrider.fleet.routing;
 import io.quarkus.runtime.annotations.RegisterForReflection;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Optional;
 import org.bolabaden.outrider.fleet.holder.HolderLedger;
 import org.bolabaden.outrider.support.files.StateFile;
 import org.bolabaden.outrider.support.json.JsonRecord;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
 import org.bolabaden.outrider.support.observe.Worded;
+import org.bolabaden.outrider.support.process.BootId;
 
 /** The file {@code holders.json} in the state directory, which holds a {@link HolderLedger}. */
 final class HoldersFile {
@@ -18,11 +20,12 @@ final class HoldersFile {
     private HoldersFile() {}
 
     @RegisterForReflection
-    private record Stored(String knowledge, HolderReportJson holders) implements JsonRecord {
+    private record Stored(String knowledge, HolderReportJson holders, Optional<String> boot) implements JsonRecord {
         HolderLedger toLedger() {
-            return HolderLedger.of(
+            HolderLedger stored = HolderLedger.of(
                     Worded.of(HolderLedger.Knowledge.values(), knowledge).orElse(HolderLedger.Knowledge.LOST),
                     holders.toReport());
+            return boot.map(BootId.read()::equals).orElse(true) ? stored : stored.afterBoot();
         }
     }
 
@@ -41,6 +44,7 @@ final class HoldersFile {
     static void write(Path stateDirectory, HolderLedger ledger) throws IOException {
         FILE.write(
                 stateDirectory.resolve(NAME),
-                new Stored(ledger.knowledge().word(), HolderReportJson.of(ledger.stored())));
+                new Stored(
+                        ledger.knowledge().word(), HolderReportJson.of(ledger.stored()), Optional.of(BootId.read())));
     }
 }

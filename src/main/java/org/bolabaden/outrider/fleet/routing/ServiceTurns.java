@@ -84,7 +84,7 @@ record ServiceTurns(Holdings holdings, NodeStates nodes) {
                 .map(Backend::node)
                 .filter(node -> turn.isAt(nodes.present(node)))
                 .findFirst()
-                .map(Turn::of)
+                .map(turn::renamed)
                 .or(() -> relayed ? Optional.empty() : Optional.of(turn));
     }
 }

@@ -8,6 +8,8 @@ import java.util.Set;
 /** A container with data of its own, which asks for two ports unless its label says otherwise. */
 final class Database {
     static final List<Integer> PORTS = List.of(5432, 9187);
+    /** Stands for the container's site in a list of ports. */
+    static final int SITE = 443;
 
     final DatabaseHost host;
     final String project;
@@ -16,6 +18,7 @@ final class Database {
     String ports = "5432,9187";
     boolean runs = true;
     boolean oneOff;
+    boolean hasSite;
     /** The ports at which the running container does not answer. */
     Set<Integer> closed = Set.of();
 
@@ -46,6 +49,9 @@ final class Database {
                 .put("com.docker.compose.oneoff", oneOff ? "True" : "False");
         if (!ports.isEmpty()) {
             labels.put("outrider.tcp", ports).put("outrider.copies", copies);
+        }
+        if (hasSite) {
+            labels.put("outrider.http", "shop.example.org:9187");
         }
         for (int at = 0; runs && at < PORTS.size(); at++) {
             entry.withArrayProperty("Ports")

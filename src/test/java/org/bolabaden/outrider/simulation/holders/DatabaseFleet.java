@@ -14,9 +14,6 @@ import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
-import org.bolabaden.outrider.health.drain.Drain;
-import org.bolabaden.outrider.health.drain.DrainTarget;
-import org.bolabaden.outrider.health.drain.Drains;
 import org.bolabaden.outrider.support.names.Endpoint;
 
 /** Nodes with databases, the links between them, and the time. A seed chooses the order of all their steps. */
@@ -27,7 +24,6 @@ final class DatabaseFleet {
     final HolderFault planted;
     final Set<Set<DatabaseHost>> cuts = new HashSet<>();
     Instant now = Instant.parse("2030-01-01T00:00:00Z");
-    Drains drains = Drains.NONE;
 
     private final Random random;
     private final Consumer<DatabaseFleet> afterEachStep;
@@ -68,8 +64,7 @@ final class DatabaseFleet {
     }
 
     void drain(DatabaseHost host, boolean forced) {
-        drains = drains.with(new Drain(
-                new DrainTarget.OfNode(host.name), Optional.empty(), now, Optional.empty(), forced, host.name));
+        host.drain(host, forced);
     }
 
     boolean reaches(DatabaseHost from, DatabaseHost to) {

@@ -19,6 +19,9 @@ import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
 import org.bolabaden.outrider.fleet.routing.Routing;
 import org.bolabaden.outrider.fleet.routing.SavedRouting;
 import org.bolabaden.outrider.fleet.routing.SimulatedDecisions;
+import org.bolabaden.outrider.health.drain.Drain;
+import org.bolabaden.outrider.health.drain.DrainTarget;
+import org.bolabaden.outrider.health.drain.Drains;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.plan.ServerPlan;
 import org.bolabaden.outrider.plan.ServicePlan;
@@ -38,12 +41,16 @@ final class DatabaseHost {
     Duration clockError = Duration.ZERO;
     SavedRouting saved = SavedRouting.NONE;
     boolean lostState;
+    /** The drains that were typed on each node, as far as this one has heard. */
+    final Map<DatabaseHost, Drains> drainsBy = new HashMap<>();
+
     Optional<HostOutrider> outrider = Optional.empty();
     final List<Event> events = new ArrayList<>();
 
     private final DatabaseFleet fleet;
     private final Map<Integer, Endpoint> sessions = new HashMap<>();
     private List<ServicePlan> inHaproxy = List.of();
+    private boolean haproxyHasBooted;
 
     DatabaseHost(DatabaseFleet fleet, int number) {
         this.fleet = fleet;
@@ -92,6 +99,25 @@ final class DatabaseHost {
         on = false;
         outrider = Optional.empty();
         sessions.clear();
+        haproxyHasBooted = fleet.planted != HolderFault.BOOTS_WITH_THE_OLD_COPY;
+        if (fleet.planted != HolderFault.TAKES_A_BOOT_FOR_A_RESTART) {
+            saved = HostOutrider.withHolders(saved, saved.holders().afterBoot());
+        }
+    }
+
+    /** Types {@code outrider drain} for that node here. */
+    void drain(DatabaseHost target, boolean forced) {
+        Drain drain =
+                new Drain(new DrainTarget.OfNode(target.name), Optional.empty(), now(), Optional.empty(), forced, name);
+        drainsBy.put(this, ownDrains().with(drain));
+    }
+
+    Drains ownDrains() {
+        return drainsBy.getOrDefault(this, Drains.NONE);
+    }
+
+    Drains drains() {
+        return drainsBy.values().stream().reduce(Drains.NONE, Drains::and);
     }
 
     void powerOn() {
@@ -101,6 +127,7 @@ final class DatabaseHost {
 
     /** HAProxy ends the sessions of a server in maintenance, and in an exclusive service also those of a server that has left it. */
     void apply(Plan plan) {
+        haproxyHasBooted = false;
         inHaproxy = List.copyOf(plan.services().values());
         if (fleet.planted != HolderFault.CUTS_NO_SESSIONS) {
             sessions.entrySet()
@@ -114,18 +141,22 @@ final class DatabaseHost {
     }
 
     private Stream<ServicePlan> at(int port) {
-        return inHaproxy.stream().filter(service -> service.service().port().orElseThrow() == port);
+        return inHaproxy.stream().filter(service -> service.service().port().orElse(Database.SITE) == port);
     }
 
     /** Returns the containers that take a write of this node's client, over its kept connection and over new ones. */
     Set<Database> write(int port) {
-        List<Endpoint> servers = at(port).flatMap(service -> service.servers().stream())
+        List<Endpoint> servers = at(port).flatMap(service -> service.servers().stream()
+                        .filter(server ->
+                                !(haproxyHasBooted && service.service().waitsAtStart(server.backend()))))
                 .filter(ServerPlan::serving)
                 .map(server -> server.backend().address())
                 .filter(server -> fleet.answering(this, server).isPresent())
                 .toList();
         sessions.values().removeIf(server -> fleet.answering(this, server).isEmpty());
-        servers.forEach(server -> sessions.putIfAbsent(port, server));
+        if (port != Database.SITE) {
+            servers.forEach(server -> sessions.putIfAbsent(port, server));
+        }
         return Stream.concat(Stream.ofNullable(sessions.get(port)), servers.stream())
                 .flatMap(server -> fleet.answering(this, server).stream())
                 .collect(Collectors.toSet());

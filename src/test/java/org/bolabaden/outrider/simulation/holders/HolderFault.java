@@ -12,5 +12,9 @@ enum HolderFault {
     /** A node chooses the copy by its own checks. */
     IGNORES_THE_TURN,
     /** A copy that has lost the turn keeps its sessions. */
-    CUTS_NO_SESSIONS
+    CUTS_NO_SESSIONS,
+    /** HAProxy starts with its own node's copy in service. */
+    BOOTS_WITH_THE_OLD_COPY,
+    /** Outrider trusts its stored holders after a boot. */
+    TAKES_A_BOOT_FOR_A_RESTART
 }

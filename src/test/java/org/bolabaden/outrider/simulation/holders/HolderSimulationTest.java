@@ -35,6 +35,8 @@ class HolderSimulationTest {
         "FORGETS_HOLDERS_AT_A_RESTART, a write reaches",
         "DOES_NOT_REPEAT_THE_PEERS, a write reaches",
         "TAKES_A_CRASH_FOR_A_REMOVAL, a write reaches",
+        "BOOTS_WITH_THE_OLD_COPY, a write reaches a second copy",
+        "TAKES_A_BOOT_FOR_A_RESTART, a write reaches a second copy",
         "IGNORES_THE_TURN, two copies",
         "CUTS_NO_SESSIONS, two copies"
     })

@@ -18,6 +18,7 @@ import org.bolabaden.outrider.support.cause.Condition;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Who takes the writes of each node's client, in the situations that the manual describes. */
@@ -106,8 +107,57 @@ class HoldersTest {
         assertThat(node(2).causes()).anyMatch(cause -> cause.next().contains("'outrider drain node1'"));
 
         node(1).powerOff();
-        fleet.drain(node(1), false);
+        node(2).drain(node(1), false);
         assertThat(writes()).containsExactly("", "shop@node2");
+
+        node(1).powerOn();
+        assertThat(writes()).containsExactly("", "shop@node2");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, shop@node1, ''", "2, '', shop@node2"})
+    void aDrainBeforeACutLeavesOneCopyServing(int typedOn, String atNode1, String atNode2) {
+        fleet = fleetOf(2);
+        up(1, "shop", IN_TURN);
+        Database standby = up(2, "shop", IN_TURN);
+        standby.runs = false;
+        fleet.settle();
+        node(typedOn).drain(node(1), false);
+        fleet.settle();
+
+        fleet.cutOff(node(1));
+        standby.runs = true;
+
+        assertThat(writes()).containsExactly(atNode1, atNode2);
+    }
+
+    @Test
+    void aSingleDatabaseServesAloneThroughARestartOfOutriderAndAfterABootOnlyOnTheOperatorsWord() {
+        fleet = fleetOf(2);
+        Database shop = up(1, "shop", SINGLE);
+        node(2).powerOff();
+        node(1).startOutrider();
+        assertThat(node(1).write(5432)).containsExactly(shop);
+
+        node(1).powerOff();
+        node(1).powerOn();
+        assertThat(writes()).containsOnly("");
+        assertThat(node(1).causes()).anyMatch(cause -> cause.next().contains("'outrider drain node2'"));
+
+        node(1).drain(node(2), false);
+        assertThat(writes()).containsExactly("shop@node1", "");
+    }
+
+    @Test
+    void aNodeWithoutPeersServesItsSingleDatabaseFromItsBoot() {
+        fleet = fleetOf(1);
+        Database shop = up(1, "shop", SINGLE);
+        node(1).powerOff();
+
+        node(1).on = true;
+        assertThat(node(1).write(5432)).containsExactly(shop);
+        node(1).startOutrider();
+        assertThat(node(1).write(5432)).containsExactly(shop);
     }
 
     @Test

@@ -83,8 +83,12 @@ final class HostOutrider {
 
     /** Returns the state as a release without holders has it. */
     static SavedRouting withoutHolders(SavedRouting saved) {
+        return withHolders(saved, HolderLedger.UNSAVED);
+    }
+
+    static SavedRouting withHolders(SavedRouting saved, HolderLedger holders) {
         return new SavedRouting(
-                saved.routes(), saved.containers(), saved.owners(), saved.gone(), saved.labels(), HolderLedger.UNSAVED);
+                saved.routes(), saved.containers(), saved.owners(), saved.gone(), saved.labels(), holders);
     }
 
     List<BooleanSupplier> steps() {
@@ -141,19 +145,20 @@ final class HostOutrider {
                 .findFirst()
                 .orElseThrow()
                 .name();
-        List<Object> before = Arrays.asList(heard.get(name), answers.get(name), dead.get(name));
+        List<Object> before = Arrays.asList(heard.get(name), answers.get(name), dead.get(name), host.drains());
         Optional<NodeReport> answer = peer.outrider
                 .map(other -> other.report)
                 .filter(told -> fleet.reaches(host, peer) && told.node().equals(name));
         answer.ifPresent(told -> heard.put(name, told));
+        answer.ifPresent(_ -> host.drainsBy.put(peer, peer.ownDrains()));
         answers.put(name, answer.isPresent());
         dead.compute(
                 name, (_, since) -> fleet.reaches(host, peer) ? null : Objects.requireNonNullElse(since, host.now()));
-        return !before.equals(Arrays.asList(heard.get(name), answers.get(name), dead.get(name)));
+        return !before.equals(Arrays.asList(heard.get(name), answers.get(name), dead.get(name), host.drains()));
     }
 
     private Map<CopyState.Of, CopyState> checked() {
-        return CheckedCopies.of(last, id -> Optional.ofNullable(verdicts.get(id)), fleet.drains, host.now());
+        return CheckedCopies.of(last, id -> Optional.ofNullable(verdicts.get(id)), host.drains(), host.now());
     }
 
     private boolean decide() {
@@ -174,7 +179,7 @@ final class HostOutrider {
                         peers(),
                         new FleetFacts.LinkFacts(KnownHops.NOTHING, Links.WHOLE, Map.copyOf(dead)),
                         PassFacts.NONE,
-                        fleet.drains,
+                        host.drains(),
                         host.now(),
                         host.lostState,
                         checked),
@@ -190,7 +195,7 @@ final class HostOutrider {
             host.events.addAll(SimulatedDecisions.events(before, last));
         }
         host.apply(Planner.plan(
-                        0, PlanInput.judged(registry(), PoolRules.NONE, verdicts, Map.of(), fleet.drains, host.now()))
+                        0, PlanInput.judged(registry(), PoolRules.NONE, verdicts, Map.of(), host.drains(), host.now()))
                 .plan());
     }
 

@@ -12,8 +12,8 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.NodeName;
-import org.bolabaden.outrider.health.drain.Drains;
 
 /**
  * One generated history of the shop's database, while a client on each node writes after every step. The rules know only what the
@@ -31,8 +31,6 @@ final class WritingClients {
     private final List<String> story = new ArrayList<>();
     private Database withData;
     private boolean stateWasLost;
-    /** A node that was dead while its database was restored. Its HAProxy boots with its old file. */
-    private Optional<DatabaseHost> uninformed = Optional.empty();
 
     private enum Disturbance {
         CRASH_OR_START,
@@ -48,7 +46,9 @@ final class WritingClients {
         LINK_CUT,
         CUT_OFF,
         WRONG_CLOCK,
-        DRAIN
+        DRAIN,
+        UNDRAIN,
+        DECLARED_OFF
     }
 
     private enum Operation {
@@ -65,7 +65,7 @@ final class WritingClients {
         word = List.of("single", "one-at-a-time", "single", "one-at-a-time", "pool")
                 .get((int) (seed % 5));
         fleet = new DatabaseFleet(2 + random.nextInt(3), seed, planted, _ -> write());
-        withData = fleet.up(any(fleet.hosts), "shop", word);
+        withData = up(any(fleet.hosts), "shop");
         story.add("seed %d: %d nodes, and %s is %s".formatted(seed, fleet.hosts.size(), withData, word));
     }
 
@@ -116,7 +116,7 @@ final class WritingClients {
             case DATABASE_CRASHES -> withData.runs = false;
             case SECOND_COPY -> secondCopy(host);
             case SECOND_PROJECT -> startOnce(host, "blog");
-            case ONE_OFF -> fleet.up(host, withData.project, word).oneOff = true;
+            case ONE_OFF -> up(host, withData.project).oneOff = true;
             case OUTRIDER_STOPS -> host.outrider = Optional.empty();
             case OUTRIDER_RESTARTS -> host.startOutrider();
             case STATE_LOST -> loseState(host);
@@ -129,7 +129,35 @@ final class WritingClients {
             case CUT_OFF -> fleet.cutOff(host);
             case WRONG_CLOCK -> host.clockError = Duration.ofHours(random.nextInt(-2_000, 2_000));
             case DRAIN -> fleet.drain(host, false);
+            case UNDRAIN -> host.drainsBy.remove(host);
+            case DECLARED_OFF -> declareOff(host);
         }
+    }
+
+    /** The node dies, and the operator says so on the others. It may boot again behind a cut link. */
+    private void declareOff(DatabaseHost host) {
+        host.powerOff();
+        fleet.hosts.stream().filter(other -> other != host).forEach(other -> other.drain(host, false));
+        fleet.settle();
+        if (random.nextBoolean()) {
+            story.add("it boots, cut off");
+            fleet.cutOff(host);
+            host.powerOn();
+        }
+    }
+
+    private Database up(DatabaseHost host, String project) {
+        Database container = fleet.up(host, project, word);
+        container.hasSite = project.startsWith("shop") && doors().contains(Database.SITE);
+        return container;
+    }
+
+    /** Returns the ports, and the site unless its copies are a pool, which has no holder. */
+    private List<Integer> doors() {
+        return word.equals("pool")
+                ? Database.PORTS
+                : Stream.concat(Database.PORTS.stream(), Stream.of(Database.SITE))
+                        .toList();
     }
 
     /** A node that is cut off cannot know of a standby that is started meanwhile, so one is started only in a whole fleet. */
@@ -144,7 +172,7 @@ final class WritingClients {
 
     private void startOnce(DatabaseHost host, String project) {
         if (host.containers.stream().noneMatch(one -> one.project.equals(project) && !one.oneOff)) {
-            fleet.up(host, project, word);
+            up(host, project);
         }
     }
 
@@ -199,7 +227,7 @@ final class WritingClients {
         removeCopies(one -> one.host == host || !one.project.equals(project));
         boolean byItself = isWhole();
         takeDown();
-        withData = fleet.up(host, project, word);
+        withData = up(host, project);
         fleet.rounds(random.nextInt(8));
         mend();
         if (!byItself && !host.write(5432).contains(withData)) {
@@ -239,14 +267,17 @@ final class WritingClients {
         removeCopies(_ -> true);
         rest();
         dead.powerOff();
-        withData = fleet.up(host, withData.project, word);
+        withData = up(host, withData.project);
         fleet.settle();
         host.forget("5432");
         fleet.settle();
         assertThat(host.write(5432)).as("the restored database serves").containsExactly(withData);
-        uninformed = Optional.of(dead);
+        fleet.cutOff(dead);
+        dead.on = true;
+        write();
+        dead.startOutrider();
+        fleet.settle();
         mend();
-        uninformed = Optional.empty();
     }
 
     private void renameNode(DatabaseHost host) {
@@ -262,7 +293,7 @@ final class WritingClients {
 
     private void mend() {
         fleet.cuts.clear();
-        fleet.drains = Drains.NONE;
+        fleet.hosts.forEach(host -> host.drainsBy.clear());
         fleet.hosts.stream().filter(host -> host.outrider.isEmpty()).forEach(DatabaseHost::powerOn);
         fleet.settle();
     }
@@ -273,7 +304,7 @@ final class WritingClients {
         mend();
         stateWasLost = false;
         for (DatabaseHost host : fleet.hosts) {
-            for (int port : Database.PORTS) {
+            for (int port : doors()) {
                 Set<Database> takers = host.write(port);
                 if (word.equals("pool") ? takers.isEmpty() : !takers.equals(Set.of(withData))) {
                     throw new AssertionError("%s: %s writes at %d to %s, not to %s"
@@ -290,26 +321,26 @@ final class WritingClients {
 
     private void write() {
         for (DatabaseHost host : fleet.hosts) {
-            Database.PORTS.stream().flatMap(port -> host.write(port).stream()).forEach(taker -> {
+            doors().stream().flatMap(port -> host.write(port).stream()).forEach(taker -> {
                 if (!taker.project.startsWith("shop") || taker.oneOff) {
                     throw new AssertionError(OTHER_APPLICATION + ": " + host.name + " to " + taker);
                 }
-                if (isSingle() && taker != withData && !uninformed.equals(Optional.of(host))) {
+                if (isSingle() && taker != withData) {
                     throw new AssertionError(SECOND_COPY + ": " + host.name + " to " + taker);
                 }
             });
         }
     }
 
-    /** A HAProxy without its Outrider stays as it was, and a drain is the operator's word that a node which is not heard is off. */
+    /** A HAProxy without its Outrider stays as it was. */
     private void requireOneTurn() {
         fleet.settle();
-        if (word.equals("pool") || (!fleet.drains.isEmpty() && !isWhole())) {
+        if (word.equals("pool")) {
             return;
         }
         Set<Database> takers = fleet.hosts.stream()
                 .filter(host -> host.outrider.isPresent())
-                .flatMap(host -> Database.PORTS.stream().flatMap(port -> host.write(port).stream()))
+                .flatMap(host -> doors().stream().flatMap(port -> host.write(port).stream()))
                 .collect(Collectors.toSet());
         if (takers.size() > 1) {
             throw new AssertionError(SPLIT + ": " + takers);

@@ -11,6 +11,7 @@ import org.bolabaden.outrider.support.json.JsonRecord;
 import org.bolabaden.outrider.support.observe.AlarmType;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
+import org.bolabaden.outrider.support.process.BootId;
 
 /**
  * Tells the receivers that the previous process ended without being stopped. After a power cut of a single host, or of all nodes, no
@@ -18,7 +19,6 @@ import org.bolabaden.outrider.support.observe.EventSink;
  */
 public final class UncleanStop implements Stage {
     private static final StateFile<Running> FILE = StateFile.of(Running.class, "the id of a boot");
-    private static final Path BOOT_ID = Path.of("/proc/sys/kernel/random/boot_id");
 
     private final Path file;
     private final EventSink receivers;
@@ -39,7 +39,7 @@ public final class UncleanStop implements Stage {
                         before -> receivers.emit(
                                 Event.error(AlarmType.UNCLEAN_STOP.word())
                                         .reason(
-                                                before.equals(boot())
+                                                before.equals(BootId.read())
                                                         ? "Outrider was killed or has crashed, and runs again"
                                                         : "this host went down without a shutdown, as in a power cut, and runs again")));
     }
@@ -48,19 +48,11 @@ public final class UncleanStop implements Stage {
     public void configure(Configuration running) {
         if (!marked && !running.settings().receivers().isEmpty()) {
             try {
-                FILE.write(file, new Running(1, boot()));
+                FILE.write(file, new Running(1, BootId.read()));
                 marked = true;
             } catch (IOException refused) {
                 // The stages that need the state directory report that it cannot be written.
             }
-        }
-    }
-
-    private static String boot() {
-        try {
-            return String.join("", Files.readAllLines(BOOT_ID));
-        } catch (IOException hidden) {
-            return "";
         }
     }
 
