@@ -113,7 +113,9 @@ class GoneSitesIT {
 
         for (FleetNode node : List.of(owner, other)) {
             eventually(() -> {
-                assertThat(Reports.headline(node)).isEqualTo("1 site is down: shop.example.org");
+                assertThat(Reports.headline(node))
+                        .as(() -> node + ": " + Reports.overview(node).path("causes"))
+                        .isEqualTo("1 site is down: shop.example.org");
                 assertThat(Reports.overview(node).at("/causes/0/why").asText())
                         .contains("Docker says that shop exited with code 137, killed for lack of memory");
                 assertThat(metrics(node))
