@@ -78,8 +78,9 @@ public record ServiceModel(
         return second != null && second.up() ? second.and(held()) : first.up() ? first.and(held()) : null;
     }
 
+    /** No other copy is a last resort for a primary, or for a copy that has the turn. */
     private List<ServerModel> held() {
-        return first.name().equals("primary")
+        return first.name().equals("primary") || (first.name().equals("local") && !localFirst)
                 ? List.of()
                 : servers.stream().filter(ServerModel::held).toList();
     }

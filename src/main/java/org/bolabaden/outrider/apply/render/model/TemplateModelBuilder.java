@@ -203,7 +203,10 @@ public final class TemplateModelBuilder {
 
     private ServiceModel service(ServicePlan plan) {
         Service service = plan.service();
-        String directHost = isLocalFirst(service) && service.section() == Section.HTTP && mayBeAskedDirectly(service)
+        String directHost = service.hasLocal()
+                        && !service.isExclusive()
+                        && service.section() == Section.HTTP
+                        && mayBeAskedDirectly(service)
                 ? directHost(service)
                 : "";
         SiteModel site = last.sites().of(service.name(), service, () -> SiteModel.of(service, settings, logins));
