@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.net.URI;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -11,6 +12,7 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.blackbox.Artefact;
 import org.bolabaden.outrider.blackbox.Pki;
 import org.bolabaden.outrider.released.ReleasedProgram;
+import org.bolabaden.outrider.support.process.BootId;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
@@ -137,6 +139,13 @@ class HoldersIT {
 
         firstLedger.close();
         awaitAnswers(LEDGER, "alder");
+        for (FleetNode node : fleet.nodes()) {
+            Visit direct =
+                    Visit.of(Sites.url("ledger-site")).with("Host", "ledger-site." + node.name() + ".example.org");
+            Reports.eventually(
+                    () -> assertThat(fleet.visitor(Source.LAN).ask(node, direct).seen("node"))
+                            .isEqualTo("alder"));
+        }
 
         birch.serveContainers(LEDGER.published());
         awaitAnswers(LEDGER, "birch");
@@ -179,5 +188,29 @@ class HoldersIT {
         awaitWords("/api/v1/overview", "a second copy of vault.example.org on birch");
         awaitAnswers(VAULT, "alder");
         fleet.nodes().forEach(node -> assertThat(node.outrider().log()).doesNotContain("output_rejected", "_fault\""));
+    }
+
+    @Test
+    @Order(5)
+    void afterABootTheHoldersNodeRefusesItsClientsUntilItHearsTheOtherNode() throws IOException {
+        fleet.nodes().forEach(node -> node.outrider().stop());
+        Path holders = alder.installed().path("/var/lib/bolabaden/outrider/holders.json");
+        Files.writeString(holders, Files.readString(holders).replace(BootId.read(), "an earlier boot"));
+        alder.haproxy().restart();
+        assertThat(isServed(alder, VAULT.atPort())).isFalse();
+
+        alder.outrider().start();
+        Reports.eventually(() -> {
+            assertThat(Reports.overview(alder).toString())
+                    .contains("vault is refused at this node", "'outrider drain birch'");
+            assertThat(VAULT.urls()).noneMatch(url -> isServed(alder, url));
+        });
+
+        birch.outrider().start();
+        awaitAnswers(VAULT, "alder");
+    }
+
+    private static boolean isServed(FleetNode node, String url) {
+        return PassedSites.ask(fleet, Source.LAN, node, Visit.of(url)).reachedContainer();
     }
 }

@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
  */
 record ConfiguredServers(List<Line> servers, List<String> defaults, boolean conditional) {
 
-    // The built-in templates write a server twice if its address was looked up. The lines differ in nothing else.
+    // The built-in templates write a server twice if a start of HAProxy needs another line than a reload.
     private static final Pattern AT_A_RELOAD =
             Pattern.compile("\\.if .*\\(OUTRIDER_CHECK\\)\n(.*\n)\\.else\n.*\n.*\n\\.endif\n");
     /**

@@ -27,6 +27,7 @@ import org.bolabaden.outrider.support.names.HostName;
  * @param tls whether it is reached by TLS
  * @param serverName the name to ask for and to verify by TLS; empty: no TLS
  * @param reason why it is in this state, one line of text
+ * @param waitsAtStart whether a HAProxy that starts must leave it out until Outrider lets it in
  */
 @RegisterForReflection
 public record ServerModel(
@@ -47,7 +48,8 @@ public record ServerModel(
         String url,
         boolean tls,
         String serverName,
-        String reason)
+        String reason,
+        boolean waitsAtStart)
         implements ModelPart {
 
     private static final List<String> HANDED_OUT = List.of("10.0.0.0/8", "172.16.0.0/12", "192.168.0.0/16", "fc00::/7");
@@ -79,10 +81,12 @@ public record ServerModel(
             "",
             false,
             "",
-            "no container may serve");
+            "no container may serve",
+            false);
 
     static final ServerModel ANY = new ServerModel(
-            "any:1", "any", "any", false, false, 1, "any", false, false, true, false, "ready", 1, 1, "", false, "", "");
+            "any:1", "any", "any", false, false, 1, "any", false, false, true, false, "ready", 1, 1, "", false, "", "",
+            false);
 
     /**
      * The {@code Host} header for a request through the server's node's edge. As in a browser, the usual port is left
@@ -128,6 +132,7 @@ public record ServerModel(
                 url,
                 tls,
                 serverName,
-                "");
+                "",
+                false);
     }
 }

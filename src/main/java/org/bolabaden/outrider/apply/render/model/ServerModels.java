@@ -27,8 +27,9 @@ final class ServerModels {
             List<ServerModel> serving = servers.stream()
                     .filter(server -> server.up() && server.weight() > 0)
                     .toList();
-            return List.of(new PoolModel(
-                    "primary", !serving.isEmpty(), serving.isEmpty() ? List.of(ServerModel.NONE) : serving));
+            String name = serving.stream().anyMatch(ServerModel::local) ? "local" : "primary";
+            return List.of(
+                    new PoolModel(name, !serving.isEmpty(), serving.isEmpty() ? List.of(ServerModel.NONE) : serving));
         }
         if (service.site().sticky()) {
             return List.of(pool(PoolModel.ALL, servers));
@@ -57,7 +58,7 @@ final class ServerModels {
         return plan.servers().isEmpty() && plan.service().section() == Section.HTTP
                 ? List.of(ServerModel.NONE)
                 : plan.servers().stream()
-                        .map(server -> server(server, localFirst))
+                        .map(server -> server(server, localFirst, plan.service().waitsAtStart(server.backend())))
                         .toList();
     }
 
@@ -79,7 +80,7 @@ final class ServerModels {
         return new PoolModel(name, false, sharing.isEmpty() ? servers : sharing);
     }
 
-    static ServerModel server(ServerPlan plan, boolean localFirst) {
+    private static ServerModel server(ServerPlan plan, boolean localFirst, boolean waitsAtStart) {
         Backend backend = plan.backend();
         boolean forbidden = plan.caveats().contains(Caveat.FORBIDDEN);
         String host = forbidden ? NOWHERE : backend.address().host();
@@ -112,7 +113,8 @@ final class ServerModels {
                                                 : backend.address())
                                         .host())
                         : "",
-                plan.reason());
+                plan.reason(),
+                waitsAtStart);
     }
 
     private static String literal(InetAddress address) {

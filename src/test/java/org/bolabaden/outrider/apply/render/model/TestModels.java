@@ -12,7 +12,7 @@ public final class TestModels {
         return model(
                 new ServerModel(
                         "n1:80", "n1", "n1", false, false, 80, "n1", false, false, true, false, "ready", weight, 100,
-                        "", false, "", "test"),
+                        "", false, "", "test", false),
                 services);
     }
 

@@ -11,16 +11,19 @@ import org.bolabaden.outrider.apply.render.engine.Renderer;
 import org.bolabaden.outrider.apply.render.engine.TemplateException;
 import org.bolabaden.outrider.apply.render.model.ServerModel;
 import org.bolabaden.outrider.apply.render.model.TestModels;
+import org.bolabaden.outrider.plan.ServerPlan;
+import org.bolabaden.outrider.support.process.FreePorts;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** The file was rendered while a backend's name had another address. The server is disabled, so HAProxy connects to neither. */
+/** The built-in template gives some servers another line at a start of HAProxy than at a reload. */
 @Tag("slow")
-class LookedUpAddressTest {
+class ServersAtStartTest {
     private static final String EARLIER = "172.18.0.9";
 
+    /** The file was rendered while the name had another address. The server is disabled, so HAProxy connects to neither. */
     private static String backend() throws TemplateException {
         ServerModel server = new ServerModel(
                 "app",
@@ -40,7 +43,12 @@ class LookedUpAddressTest {
                 "",
                 false,
                 "",
-                "test");
+                "test",
+                false);
+        return backend(server);
+    }
+
+    private static String backend(ServerModel server) throws TemplateException {
         String text = new Renderer().render("builtin:haproxy-tcp", TestModels.model(server, "db"));
         return text.substring(text.indexOf("defaults outrider:tcp"), text.indexOf("frontend fe:db"))
                 + text.substring(text.indexOf("backend db from"));
@@ -67,6 +75,48 @@ class LookedUpAddressTest {
                             haproxy.reload();
                         }
                         assertThat(address).hasValue(InetAddress.ofLiteral(EARLIER));
+                    });
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource(HaproxyVersion.class)
+    void aSingleCopyOfThisNodeIsOutAfterAStartAndInAfterAReload(HaproxyVersion version) throws Exception {
+        ServerModel server = new ServerModel(
+                "app",
+                "127.0.0.1",
+                "127.0.0.1",
+                true,
+                false,
+                FreePorts.next(),
+                "n1",
+                true,
+                false,
+                true,
+                false,
+                "ready",
+                100,
+                100,
+                "",
+                false,
+                "",
+                "test",
+                true);
+        try (HaproxyProcess haproxy = HaproxyProcess.of(version)
+                .masterWorker()
+                .section(backend(server), List.of())
+                .start()) {
+            assertThat(haproxy.server("db", "app").admin()).isEqualTo(ServerPlan.Admin.MAINT);
+
+            await().atMost(Duration.ofMinutes(1))
+                    .pollInterval(Duration.ofMillis(500))
+                    .ignoreExceptions()
+                    .until(() -> {
+                        boolean ready = haproxy.server("db", "app").admin() == ServerPlan.Admin.READY;
+                        if (!ready) {
+                            haproxy.reload();
+                        }
+                        return ready;
                     });
         }
     }
