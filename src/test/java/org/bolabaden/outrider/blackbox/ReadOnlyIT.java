@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 import org.assertj.core.api.SoftAssertions;
 import org.bolabaden.outrider.apply.dns.update.NamedServer;
 import org.bolabaden.outrider.cli.OutriderCommand;
-import org.bolabaden.outrider.fleet.docker.DockerStandIn;
+import org.bolabaden.outrider.fleet.StandInDocker;
 import org.bolabaden.outrider.health.probe.TestingHttpServer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -98,7 +98,7 @@ class ReadOnlyIT {
         try (TestingHttpServer one = TestingHttpServer.on("127.0.0.1", TestingHttpServer.status(200, "ok"));
                 TestingHttpServer two = TestingHttpServer.on("127.0.0.2", TestingHttpServer.status(200, "ok"));
                 NamedServer names = new NamedServer(directory);
-                DockerStandIn docker = new DockerStandIn(directory);
+                StandInDocker docker = new StandInDocker(directory);
                 Sidecar sidecar = new Sidecar(directory)) {
             String services = """
                     nodes:

@@ -13,7 +13,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.apply.haproxy.HaproxyProcess;
 import org.bolabaden.outrider.apply.haproxy.HaproxyVersion;
-import org.bolabaden.outrider.fleet.docker.DockerStandIn;
+import org.bolabaden.outrider.fleet.StandInDocker;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -183,7 +183,7 @@ class RedeployIT {
                 """.formatted(health, here.port());
     }
 
-    private static CompletableFuture<Artefact.Ended> redeployBeside(DockerStandIn docker, String... options) {
+    private static CompletableFuture<Artefact.Ended> redeployBeside(StandInDocker docker, String... options) {
         List<String> words = new ArrayList<>(List.of("env", "DOCKER_HOST=unix://" + docker.socket()));
         words.addAll(Artefact.command("--config", directory.toString(), "redeploy"));
         words.addAll(List.of(options));
@@ -193,7 +193,7 @@ class RedeployIT {
 
     @Test
     void aContainerComesBackOnlyOnceDockerCallsItHealthy() throws IOException {
-        try (DockerStandIn docker = new DockerStandIn(directory).runs(listed("health: starting"))) {
+        try (StandInDocker docker = new StandInDocker(directory).runs(listed("health: starting"))) {
             CompletableFuture<Artefact.Ended> command = redeployBeside(docker);
             // Twelve rounds, in which Outrider's own check passes several times.
             await().atMost(Sidecar.PATIENCE).until(() -> docker.asked().size() >= 24 || command.isDone());
@@ -208,7 +208,7 @@ class RedeployIT {
 
     @Test
     void aContainerThatDockerCallsUnhealthyStaysOutThoughItAnswers() throws IOException {
-        try (DockerStandIn docker = new DockerStandIn(directory).runs(listed("unhealthy"))) {
+        try (StandInDocker docker = new StandInDocker(directory).runs(listed("unhealthy"))) {
             Artefact.Ended ended = redeployBeside(docker, "--timeout", "2s").join();
 
             assertThat(ended.exit()).isEqualTo(1);

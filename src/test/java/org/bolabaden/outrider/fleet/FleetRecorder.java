@@ -15,7 +15,6 @@ import org.bolabaden.outrider.acceptance.Authority;
 import org.bolabaden.outrider.acceptance.PublicDns;
 import org.bolabaden.outrider.apply.certificates.TestAuthority;
 import org.bolabaden.outrider.blackbox.Pki;
-import org.bolabaden.outrider.fleet.docker.DockerStandIn;
 import org.bolabaden.outrider.released.RecordedFleet;
 import org.bolabaden.outrider.released.Released;
 import org.bolabaden.outrider.released.ReleasedProgram;
@@ -49,7 +48,7 @@ class FleetRecorder {
     void record() throws IOException {
         assertThat(RecordedFleet.ROOT).as("mount a tmpfs there first").isEmptyDirectory();
         try (Fleet running = new Fleet(RecordedFleet.ROOT, 4);
-                DockerStandIn docker = new DockerStandIn(RecordedFleet.ROOT)) {
+                StandInDocker docker = new StandInDocker(RecordedFleet.ROOT)) {
             fleet = running;
             FleetNode alder = fleet.node(1);
             FleetNode birch = fleet.node(2);
@@ -71,7 +70,7 @@ class FleetRecorder {
         }
     }
 
-    private void configure(DockerStandIn docker) throws IOException {
+    private void configure(StandInDocker docker) throws IOException {
         Path root = RecordedFleet.ROOT;
         fleet.network().host("internet", 53);
         new PublicDns(

@@ -8,7 +8,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.fleet.docker.DockerStandIn;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
@@ -35,7 +34,7 @@ class OwnersIT {
     private static FleetNode alder;
     private static FleetNode birch;
     private static FleetNode cedar;
-    private static DockerStandIn docker;
+    private static StandInDocker docker;
     private static WebServer ledger;
 
     @BeforeAll
@@ -45,7 +44,7 @@ class OwnersIT {
         birch = fleet.node(2);
         cedar = fleet.node(3);
         fleet.services("discovery: {}\nhttp: {bound.example.org: {nodes: [cedar]}}");
-        docker = new DockerStandIn(directory);
+        docker = new StandInDocker(directory);
         birch.outrider()
                 .set(
                         "discovery",
@@ -105,7 +104,7 @@ class OwnersIT {
     @Test
     void outridersOwnLabelsTakeNoNameThatTraefiksLabelsHadFirst() throws IOException {
         birch.serveContainers(9302);
-        docker.runs(ON_BIRCH).restart();
+        docker.runs(ON_BIRCH).endEventStreams();
 
         eventually(() ->
                 assertThat(told(alder, "route_contested", "shop.example.org")).isOne());

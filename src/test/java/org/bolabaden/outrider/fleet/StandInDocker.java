@@ -1,70 +1,89 @@
 package org.bolabaden.outrider.fleet;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
-import java.io.BufferedInputStream;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.OutputStream;
-import java.io.UncheckedIOException;
-import java.net.StandardProtocolFamily;
 import java.net.URI;
-import java.net.UnixDomainSocketAddress;
-import java.nio.channels.Channels;
-import java.nio.channels.ServerSocketChannel;
-import java.nio.channels.SocketChannel;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 
-/** As much of Docker's API as Traefik and Outrider ask for, at an installed node's socket. Both read it through the bundle's filter. */
-public final class StandInDocker {
-    private static final String API_VERSION = "1.47";
+/**
+ * As much of Docker's API as Traefik and Outrider ask for. A test starts and stops containers in it, or dictates answers, also ones that
+ * no real Docker gives.
+ */
+public final class StandInDocker implements AutoCloseable {
     private static final Map<String, Object> KILLED =
             Map.of("Running", false, "Status", "exited", "ExitCode", 137, "OOMKilled", true);
 
-    private final FleetNode node;
-    private final Path socket;
+    private final UnaryOperator<String> addresses;
+    private final DockerSocket socket;
     private final Map<String, Container> containers = new TreeMap<>();
     private final Set<String> stopped = new HashSet<>();
     private final Set<String> outOfMemory = new HashSet<>();
-    private final List<OutputStream> eventReaders = new ArrayList<>();
-    private ServerSocketChannel listener;
+    private Optional<String> dictatedList = Optional.empty();
+    private String version = "1.47";
 
+    /** Listens at {@code docker.sock} in that directory. Its containers are on loopback. */
+    public StandInDocker(Path directory) {
+        this(directory.resolve("docker.sock"), _ -> LoopbackNetwork.ADDRESS);
+    }
+
+    /** Listens at an installed node's socket, which Traefik and Outrider read through the bundle's filter. */
     StandInDocker(FleetNode node, Path socket) {
-        this.node = node;
-        this.socket = socket;
-        listen();
+        this(socket, name -> URI.create(node.container(name)).getHost());
+    }
+
+    private StandInDocker(Path file, UnaryOperator<String> addresses) {
+        this.addresses = addresses;
+        this.socket = new DockerSocket(file, this::answer);
+        socket.listen();
+    }
+
+    public Path socket() {
+        return socket.file();
+    }
+
+    /** Returns the method and path of each request so far. */
+    public List<String> asked() {
+        return socket.asked();
     }
 
     /** Listens at a new socket and keeps its containers, as a Docker does that restarts with live-restore. */
     synchronized void restart() throws IOException {
-        close();
-        for (OutputStream reader : eventReaders) {
-            reader.close();
-        }
-        Files.delete(socket);
-        listen();
+        socket.close();
+        socket.listen();
     }
 
-    private void listen() {
-        try {
-            Files.createDirectories(socket.getParent());
-            listener = ServerSocketChannel.open(StandardProtocolFamily.UNIX).bind(UnixDomainSocketAddress.of(socket));
-            Files.setPosixFilePermissions(socket, PosixFilePermissions.fromString("rw-rw----"));
-        } catch (IOException failed) {
-            throw new UncheckedIOException(failed);
-        }
-        ServerSocketChannel bound = listener;
-        Thread.startVirtualThread(() -> accept(bound));
+    /** Makes the clients subscribe and list anew. */
+    public void endEventStreams() throws IOException {
+        socket.endEventStreams();
+    }
+
+    public synchronized StandInDocker version(String offered) {
+        version = offered;
+        return this;
+    }
+
+    /** Lists this JSON in place of its containers from now on, without an event. */
+    public synchronized StandInDocker runs(String json) {
+        dictatedList = Optional.of(json);
+        return this;
+    }
+
+    /** Answers each request but that for events with these bytes from now on, and closes the connection. */
+    public void answerRaw(String text) {
+        socket.answerRaw(text);
+    }
+
+    /** Sends that event to the present subscribers. */
+    public void tell(String json) {
+        socket.tell(json);
     }
 
     /** Starts a container of the node's echo application, with {@code traefik.enable=true} and those labels, each KEY=VALUE. */
@@ -74,7 +93,7 @@ public final class StandInDocker {
             String[] parts = label.split("=", 2);
             all.put(parts[0], parts[1]);
         }
-        run(new Container(name, URI.create(node.container(name)).getHost(), all));
+        run(new Container(name, addresses.apply(name), all));
     }
 
     /** Starts the container, in place of one with the same name. */
@@ -126,68 +145,26 @@ public final class StandInDocker {
                 .ifPresent(this::announce);
     }
 
+    /** Traefik lists the containers before it subscribes. A stream's first event makes it see a change in between. */
     private void announce(Map<String, Object> event) {
-        eventReaders.removeIf(reader -> !send(reader, event));
-    }
-
-    private static boolean send(OutputStream reader, Map<String, Object> event) {
-        String line = YamlFile.tree(event) + "\n";
-        try {
-            reader.write(
-                    "%x\r\n%s\r\n".formatted(line.getBytes(UTF_8).length, line).getBytes(UTF_8));
-            return true;
-        } catch (IOException closed) {
-            return false;
-        }
-    }
-
-    private void accept(ServerSocketChannel bound) {
-        try {
-            while (true) {
-                SocketChannel connection = bound.accept();
-                Thread.startVirtualThread(() -> serve(connection));
-            }
-        } catch (IOException closed) {
-            // The node was closed.
-        }
-    }
-
-    private void serve(SocketChannel connection) {
-        try (connection) {
-            InputStream in = new BufferedInputStream(Channels.newInputStream(connection));
-            OutputStream out = Channels.newOutputStream(connection);
-            while (true) {
-                HttpMessage request = HttpMessage.readFrom(in, false);
-                String path = request.path().replaceAll("^/v[0-9.]+|\\?.*", "");
-                if (path.equals("/events")) {
-                    subscribe(out);
-                } else {
-                    answer(request, path).writeTo(out);
-                }
-            }
-        } catch (IOException gone) {
-            // The filter closed its connection.
-        }
-    }
-
-    /** Traefik lists the containers before it subscribes. The first event makes it see one that started in between. */
-    private synchronized void subscribe(OutputStream reader) throws IOException {
-        reader.write("HTTP/1.1 200 OK\r\nContent-Type: application/json\r\nTransfer-Encoding: chunked\r\n\r\n"
-                .getBytes(UTF_8));
-        eventReaders.add(reader);
-        send(reader, Container.inHostNetwork("none", Map.of()).event("start"));
+        socket.beginNewStreamsWith(
+                YamlFile.tree(Container.inHostNetwork("none", Map.of()).event("start"))
+                        .toString());
+        tell(YamlFile.tree(event).toString());
     }
 
     private synchronized HttpMessage answer(HttpMessage request, String path) {
         if (path.equals("/_ping")) {
             return HttpMessage.answer(
-                    200, Map.of("Api-Version", API_VERSION), request.method().equals("HEAD") ? "" : "OK");
+                    200, Map.of("Api-Version", version), request.method().equals("HEAD") ? "" : "OK");
         }
         if (path.equals("/version")) {
-            return json(200, Map.of("ApiVersion", API_VERSION, "Version", "27.5.1"));
+            return json(200, Map.of("ApiVersion", version, "Version", "27.5.1"));
         }
         if (path.equals("/containers/json")) {
-            return json(200, list(request.path().matches(".*[?&]all=(1|true).*")));
+            return dictatedList
+                    .map(list -> jsonText(200, list))
+                    .orElseGet(() -> json(200, list(request.path().matches(".*[?&]all=(1|true).*"))));
         }
         Container container = containers.get(path.replaceAll("^/containers/|/json$", ""));
         return container == null
@@ -216,18 +193,16 @@ public final class StandInDocker {
         return !stopped.contains(container.name());
     }
 
-    private static HttpMessage json(int status, Object value) {
-        return HttpMessage.answer(
-                status,
-                Map.of("Content-Type", "application/json", "Api-Version", API_VERSION),
-                YamlFile.tree(value).toString());
+    private HttpMessage json(int status, Object value) {
+        return jsonText(status, YamlFile.tree(value).toString());
     }
 
-    void close() {
-        try {
-            listener.close();
-        } catch (IOException failed) {
-            throw new UncheckedIOException(failed);
-        }
+    private HttpMessage jsonText(int status, String text) {
+        return HttpMessage.answer(status, Map.of("Content-Type", "application/json", "Api-Version", version), text);
+    }
+
+    @Override
+    public void close() {
+        socket.close();
     }
 }

@@ -13,6 +13,10 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.fleet.Container;
+import org.bolabaden.outrider.fleet.LoopbackNetwork;
+import org.bolabaden.outrider.fleet.StandInDocker;
 import org.bolabaden.outrider.fleet.traefik.TraefikProcess;
 
 /** A real Traefik with one static configuration, which runs one original after the other from its labels and its dynamic file. */
@@ -22,7 +26,7 @@ final class OriginalTraefik implements AutoCloseable {
 
     private static final Duration PATIENCE = Duration.ofSeconds(60);
 
-    private final ListedContainers docker = new ListedContainers();
+    private final StandInDocker docker;
     private final Map<String, String> entryPoints = new HashMap<>();
     private final TraefikProcess traefik;
     private final Path log;
@@ -30,6 +34,7 @@ final class OriginalTraefik implements AutoCloseable {
 
     /** Each entry point gets a free port of loopback in place of its own. */
     OriginalTraefik(Path directory, ObjectNode settings) throws IOException {
+        docker = new StandInDocker(Files.createTempDirectory(directory, ""));
         log = Files.createTempFile(directory, "access", ".log");
         TraefikProcess.Builder builder = TraefikProcess.traefik().oftenChanged().throttle(Duration.ofMillis(10));
         settings.path("entrypoints").deepCopy().forEachEntry((name, keys) -> {
@@ -44,7 +49,7 @@ final class OriginalTraefik implements AutoCloseable {
         traefik = builder.settings("""
                   docker: %s
                 accessLog: {filePath: '%s', format: json, addInternals: true, fields: {headers: {names: {%s: keep}}}}
-                """.formatted(provider.put("endpoint", docker.endpoint()), log, PROBE)
+                """.formatted(provider.put("endpoint", "unix://" + docker.socket()), log, PROBE)
                         + (settings.has("core") ? "core: " + settings.path("core") : ""))
                 .start();
     }
@@ -58,7 +63,9 @@ final class OriginalTraefik implements AutoCloseable {
                 .put("traefik.http.routers." + mark + ".rule", "Host(`mark.invalid`)")
                 .put("traefik.http.routers." + mark + ".entrypoints", "traefik")
                 .put("traefik.http.services." + mark + ".loadbalancer.server.port", "1");
-        docker.run(services);
+        docker.replaceAll(services.propertyStream()
+                .map(one -> container(one.getKey(), one.getValue()))
+                .toList());
         traefik.write("dynamic.yml", original.files().getOrDefault("dynamic.yml", ""));
         traefik.write(
                 "mark.yml",
@@ -67,16 +74,17 @@ final class OriginalTraefik implements AutoCloseable {
         await("Traefik reads the labels")
                 .atMost(PATIENCE)
                 .pollDelay(Duration.ZERO)
-                .until(() -> {
-                    boolean there =
-                            traefik.api("http/routers/" + mark + "@docker").has("name");
-                    if (!there) {
-                        docker.announce();
-                    }
-                    return there;
-                });
+                .until(() -> traefik.api("http/routers/" + mark + "@docker").has("name"));
         traefik.awaitRouter(mark);
         Files.write(log, new byte[0], StandardOpenOption.TRUNCATE_EXISTING);
+    }
+
+    private static Container container(String name, JsonNode service) {
+        Map<Integer, Integer> exposed = new HashMap<>();
+        Stream.of("ports", "expose")
+                .flatMap(key -> service.path(key).valueStream())
+                .forEach(port -> exposed.put(Integer.valueOf(port.asText().replaceAll(".*:|/.*", "")), 0));
+        return new Container(name, LoopbackNetwork.ADDRESS, TraefikOriginal.labels(service), exposed, "", Map.of());
     }
 
     /** The port that stands for an address of the original, such as {@code :443}; 0 if it has no such entry point. */

@@ -10,6 +10,7 @@ import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.bolabaden.outrider.blackbox.Sidecar;
+import org.bolabaden.outrider.fleet.StandInDocker;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -40,7 +41,7 @@ class ContainersIT {
         application.start();
         int published = application.getAddress().getPort();
         int clients = Sidecar.freePort();
-        try (DockerStandIn docker = new DockerStandIn(directory);
+        try (StandInDocker docker = new StandInDocker(directory);
                 Sidecar one = node(
                         directory.resolve("1"), "node1", new Sidecar[0], "docker: \"unix://" + docker.socket() + "\"");
                 Sidecar two = node(directory.resolve("2"), "node2", new Sidecar[] {one}, "docker: /no-docker.sock")) {

@@ -16,6 +16,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.Section;
 import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
+import org.bolabaden.outrider.fleet.StandInDocker;
 import org.bolabaden.outrider.support.observe.Event;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -33,12 +34,12 @@ class DockerStageTest {
     Path directory;
 
     private final List<String> events = new CopyOnWriteArrayList<>();
-    private DockerStandIn docker;
+    private StandInDocker docker;
     private DockerStage stage;
 
     @BeforeEach
     void follow() throws Exception {
-        docker = new DockerStandIn(directory);
+        docker = new StandInDocker(directory).version("1.51");
         stage = new DockerStage(() -> {}, List::of, event -> events.add(name(event)), Clock.systemUTC());
         Files.writeString(directory.resolve("services.yaml"), "version: 1\n");
         Files.writeString(
@@ -127,7 +128,7 @@ class DockerStageTest {
 
     /** To be tried until it met a connection. */
     private boolean restarted() throws IOException {
-        docker.restart();
+        docker.endEventStreams();
         return false;
     }
 
@@ -142,8 +143,8 @@ class DockerStageTest {
                 "HTTP/1.1 400 Bad Request\r\nContent-Length: 21\r\n\r\n{\"message\":\"too old\"}",
                 "",
                 "nonsense")) {
-            docker.answers(body -> answer);
-            docker.restart();
+            docker.answerRaw(answer);
+            docker.endEventStreams();
             assertThatThrownBy(() -> new DockerApi(docker.socket()).containers())
                     .isInstanceOf(IOException.class);
         }

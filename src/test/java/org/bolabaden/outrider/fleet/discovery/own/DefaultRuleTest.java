@@ -4,40 +4,41 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.bolabaden.outrider.cli.importing.ListedContainers;
 import org.bolabaden.outrider.config.registry.Copies;
 import org.bolabaden.outrider.config.registry.DiscoveryRules;
+import org.bolabaden.outrider.fleet.StandInDocker;
 import org.bolabaden.outrider.fleet.traefik.TraefikProcess;
 import org.bolabaden.outrider.fleet.traefik.model.ApiAdapter;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** A real Traefik reads the labels of containers that have no rule of their own. */
 @Tag("slow")
 class DefaultRuleTest {
-    private static final String CONTAINERS = """
-            {"ledger": {"expose": [80], "labels": {
-               "traefik.http.middlewares.one.headers.customRequestHeaders.X-Outrider-Copies": "one-at-a-time",
-               "traefik.http.routers.books.middlewares": "one"}},
-             "logs": {"expose": [80], "labels": {
-               "com.docker.compose.project": "my_stack", "com.docker.compose.service": "logs", "outrider.enable": "false"}}}
-            """;
-
     @Test
-    void theWordAndTheDisabledRouterAreFoundUnderTheHostsOfTheDefaultRule() throws IOException {
-        try (ListedContainers docker = new ListedContainers()) {
-            docker.run(new ObjectMapper().readTree(CONTAINERS));
+    void theWordAndTheDisabledRouterAreFoundUnderTheHostsOfTheDefaultRule(@TempDir Path directory) throws IOException {
+        try (StandInDocker docker = new StandInDocker(directory)) {
+            docker.run(
+                    "ledger",
+                    "traefik.http.middlewares.one.headers.customRequestHeaders.X-Outrider-Copies=one-at-a-time",
+                    "traefik.http.routers.books.middlewares=one");
+            docker.run(
+                    "logs",
+                    "com.docker.compose.project=my_stack",
+                    "com.docker.compose.service=logs",
+                    "outrider.enable=false");
             String provider = "  docker: {endpoint: '%s', defaultRule: 'Host(`{{ normalize .Name }}.example.org`)'}\n";
             try (TraefikProcess traefik = TraefikProcess.traefik()
                     .entryPoint("web")
-                    .settings(provider.formatted(docker.endpoint()))
+                    .settings(provider.formatted("unix://" + docker.socket()))
                     .start()) {
                 await().atMost(Duration.ofMinutes(1))
                         .until(() -> traefik.api("http/routers/books@docker").has("name"));
