@@ -35,7 +35,7 @@ abstract class BaseCommand implements Callable<Integer> {
 
     /** Returns the value of {@code --config}. */
     Path configOption() {
-        return ((OutriderCommand) spec().root().userObject()).config();
+        return spec().root().findOption("--config").getValue();
     }
 
     /** Returns the configuration directory. {@code --config} may also name one of the files that Outrider looks for in it. */

@@ -2,11 +2,8 @@ package org.bolabaden.outrider.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.PrintWriter;
-import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
-import org.bolabaden.outrider.config.registry.RouteGuard;
 import org.bolabaden.outrider.report.api.DiscoveredJson;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -49,8 +46,8 @@ final class DiscoveredCommand extends JsonCommand {
     private static void print(Terminal terminal, DiscoveredJson.Discovered all) {
         PrintWriter out = terminal.out();
         all.routes()
-                .forEach(route ->
-                        out.printf("%s  %s%n", terminal.strong("%-36s".formatted(route.service())), origin(route)));
+                .forEach(route -> out.printf(
+                        "%s  %s%n", terminal.strong("%-36s".formatted(route.service())), RouteText.origin(route)));
         // A sidecar of an earlier release reports neither passthrough routes nor ports.
         List<DiscoveredJson.Passed> passed = Objects.requireNonNullElse(all.passed(), List.of());
         List<DiscoveredJson.Port> ports = Objects.requireNonNullElse(all.ports(), List.of());
@@ -133,27 +130,5 @@ final class DiscoveredCommand extends JsonCommand {
                 terminal.say("  " + hop.reason());
             }
         });
-    }
-
-    /**
-     * Describes a route: the nodes that offer it, since when, its rule, and the nodes that run a different application
-     * under the same name.
-     */
-    static String origin(DiscoveredJson.Route route) {
-        return "from " + String.join(", ", route.nodes()) + " since "
-                + route.since().truncatedTo(ChronoUnit.SECONDS)
-                + " by " + route.rule()
-                + route.copies().map(word -> ", " + word).orElse("")
-                + guard(route)
-                + (route.apart().isEmpty()
-                        ? ""
-                        : "; " + String.join(", ", route.apart()) + " has another application there");
-    }
-
-    private static String guard(DiscoveredJson.Route route) {
-        if (route.guard().equals(Optional.of(RouteGuard.LOGIN.word()))) {
-            return ", behind a login";
-        }
-        return route.login() ? ", behind a plugin or another access check" : "";
     }
 }

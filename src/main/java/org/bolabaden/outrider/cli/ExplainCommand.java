@@ -104,7 +104,7 @@ final class ExplainCommand extends JsonCommand {
         out.println(terminal.strong(service.name())
                 + (service.serving().isEmpty() ? terminal.bad(StatusTable.down(service)) : " is served by"));
         StatusTable.printNotes(terminal, service.panic(), service.muted());
-        service.discovered().ifPresent(route -> out.println(terminal.faint("  " + DiscoveredCommand.origin(route))));
+        service.discovered().ifPresent(route -> out.println(terminal.faint("  " + RouteText.origin(route))));
         for (ServiceJson.Backend backend : service.backends()) {
             String line = "%s %-40s %-6s weight %3d  on %s: %s"
                     .formatted(

@@ -155,7 +155,7 @@ final class StatusTable {
         terminal.say((service.serving().isEmpty() ? terminal.bad(name + down(service)) : terminal.strong(name))
                 + traffic(service));
         printNotes(terminal, service.panic(), service.muted());
-        service.discovered().ifPresent(route -> terminal.say(terminal.faint("  " + DiscoveredCommand.origin(route))));
+        service.discovered().ifPresent(route -> terminal.say(terminal.faint("  " + RouteText.origin(route))));
         PrimaryText.summary(terminal, service);
         service.backends().forEach(backend -> {
             boolean unseen = status.isolation().isPresent() && !backend.local();
