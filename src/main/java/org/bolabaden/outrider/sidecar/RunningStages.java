@@ -50,6 +50,7 @@ final class RunningStages {
 
     /** Starts the stages, and has the first plan made. */
     synchronized void start(PlanLoop planning) {
+        stages().events().witness(_ -> all.forEach(Stage::endRest));
         planning.start();
         Configuration running = stages().running();
         followed = Optional.of(running);
@@ -101,6 +102,7 @@ final class RunningStages {
         if (!followed.equals(Optional.of(running))) {
             followed = Optional.of(running);
             all.forEach(stage -> stage.configure(running));
+            all.forEach(Stage::endRest);
             stages().peers().publishSoon();
         }
         stages().planner().replan();

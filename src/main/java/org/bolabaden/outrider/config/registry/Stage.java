@@ -20,6 +20,11 @@ public interface Stage extends AutoCloseable {
     /** Gives the stage the configuration in force, right after the start and after each change. Calls never overlap. */
     default void configure(Configuration running) {}
 
+    /** Ends the rest of the stage's threads. It is called after each event and each new configuration, and must not block. */
+    default void endRest() {
+        workers().forEach(Worker::endRest);
+    }
+
     /** Returns the heartbeats that show whether the stage's threads are alive. */
     default Stream<Heartbeat> heartbeats() {
         return workers().stream().map(Worker::heartbeat);

@@ -34,6 +34,8 @@ public final class EventLog implements EventSink, AutoCloseable {
 
     private static final Duration TICK = Duration.ofSeconds(1);
 
+    // A summary that this pause delays still comes within a minute.
+    private static final Duration IDLE = Duration.ofSeconds(10);
     private static final RecordedEvent WAKE_UP = new RecordedEvent(-1, Instant.EPOCH, Event.info("stopping"));
 
     private final InstantSource clock;
@@ -166,9 +168,13 @@ public final class EventLog implements EventSink, AutoCloseable {
 
     private void write() {
         Instant tickAt = Instant.MIN;
+        Duration pause = TICK;
         try {
             while (!closed || !toWrite.isEmpty()) {
-                RecordedEvent next = toWrite.poll(TICK.toMillis(), TimeUnit.MILLISECONDS);
+                RecordedEvent next = toWrite.poll(pause.toMillis(), TimeUnit.MILLISECONDS);
+                synchronized (recent) {
+                    pause = next != null || suppression.hasUntold() ? TICK : IDLE;
+                }
                 if (next != null && !next.equals(WAKE_UP)) {
                     write(next);
                     reportDropped();

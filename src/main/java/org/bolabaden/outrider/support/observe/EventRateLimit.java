@@ -142,6 +142,11 @@ final class EventRateLimit {
         return rest;
     }
 
+    /** Returns true if a summary will become due. */
+    boolean hasUntold() {
+        return buckets.values().stream().anyMatch(bucket -> bucket.untold().isPresent());
+    }
+
     /** Returns how many token buckets the rate limit holds in memory. */
     int size() {
         return buckets.size();

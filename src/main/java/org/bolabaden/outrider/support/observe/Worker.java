@@ -1,15 +1,22 @@
 package org.bolabaden.outrider.support.observe;
 
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
+import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import org.bolabaden.outrider.support.time.Deadline;
 
 /**
  * A thread that repeats a task, with pauses, until it is closed. One run of the task is a turn. Its heartbeat shows if
  * it is stuck. It survives a bug in a turn, and reports the bug once until a turn succeeds. Other threads can wake it
  * before its pause is over.
+ *
+ * <p>A turn that has nothing under way calls {@link #mayRest}. The pause is then followed by a {@link Rest}, which ends when a
+ * {@link Published} input changes. A change never shortens the pause itself, so a stream of changes causes no further turns.
  */
 public final class Worker implements AutoCloseable {
     /** One turn of a worker's loop. */
@@ -19,6 +26,8 @@ public final class Worker implements AutoCloseable {
         Duration run() throws InterruptedException;
     }
 
+    private static final ThreadLocal<Worker> CURRENT = new ThreadLocal<>();
+
     private final Turn turn;
     private final Consumer<Throwable> fault;
     private final Duration afterFault;
@@ -27,6 +36,11 @@ public final class Worker implements AutoCloseable {
     private final Heartbeat heartbeat;
     private final long beatNanos;
     private final Semaphore news = new Semaphore(0);
+    private final AtomicBoolean woken = new AtomicBoolean();
+    private final AtomicBoolean changed = new AtomicBoolean(true);
+    private final UnaryOperator<Duration> rest;
+    private long changedAt;
+    private Deadline restUntil = Deadline.now();
     private boolean faultTold;
     private volatile boolean closed;
 
@@ -45,6 +59,18 @@ public final class Worker implements AutoCloseable {
             Duration patience,
             Turn turn,
             Consumer<Throwable> fault) {
+        this(name, longestTurn, afterFault, patience, turn, fault, Rest::after);
+    }
+
+    Worker(
+            String name,
+            Duration longestTurn,
+            Duration afterFault,
+            Duration patience,
+            Turn turn,
+            Consumer<Throwable> fault,
+            UnaryOperator<Duration> rest) {
+        this.rest = rest;
         this.turn = turn;
         this.fault = fault;
         this.afterFault = afterFault;
@@ -63,7 +89,29 @@ public final class Worker implements AutoCloseable {
      * Makes the next turn begin at once, or right after the current one. It never blocks, and any thread may call it.
      */
     public void wake() {
+        woken.set(true);
         news.release();
+    }
+
+    /** Tells the worker that something has changed, so that it turns at its usual pace for a while. Any thread may call it. */
+    public void endRest() {
+        if (!changed.getAndSet(true)) {
+            news.release();
+        }
+    }
+
+    /** Lets the worker rest after this turn's pause. Only a turn may call it. */
+    public void mayRest() {
+        mayRest(ChronoUnit.FOREVER.getDuration());
+    }
+
+    /** Lets the worker rest after this turn's pause, until some work is due in that time. Only a turn may call it. */
+    public void mayRest(Duration untilDue) {
+        restUntil = Deadline.after(untilDue);
+    }
+
+    static Optional<Worker> current() {
+        return Optional.ofNullable(CURRENT.get());
     }
 
     /** Returns the heartbeat that shows whether the worker's thread is alive. */
@@ -72,9 +120,13 @@ public final class Worker implements AutoCloseable {
     }
 
     private void work() {
+        CURRENT.set(this);
         try {
             while (!closed) {
                 heartbeat.beat();
+                woken.set(false);
+                changedAt = changed.getAndSet(false) ? System.nanoTime() : changedAt;
+                restUntil = Deadline.now();
                 pause(attempt());
             }
         } catch (InterruptedException stop) {
@@ -94,19 +146,28 @@ public final class Worker implements AutoCloseable {
                 fault.accept(bug);
             }
             heartbeat.ended(true);
+            restUntil = Deadline.now();
             return afterFault;
         }
     }
 
     private void pause(Duration wanted) throws InterruptedException {
-        Deadline end = Deadline.after(wanted);
-        while (!end.hasPassed() && !closed) {
-            if (news.tryAcquire(Math.min(end.remaining().toNanos(), beatNanos), TimeUnit.NANOSECONDS)) {
-                break;
+        Deadline usual = Deadline.after(wanted);
+        Deadline rested = usual.plus(rest.apply(Duration.ofNanos(System.nanoTime() - changedAt)));
+        while (true) {
+            // The flags are set before a permit is given, so they are read after the permits are dropped.
+            news.drainPermits();
+            long resting = changed.get()
+                    ? 0
+                    : Math.min(
+                            rested.remaining().toNanos(), restUntil.remaining().toNanos());
+            long left = Math.max(usual.remaining().toNanos(), resting);
+            if (left == 0 || woken.get() || closed) {
+                return;
             }
+            var _ = news.tryAcquire(Math.min(left, beatNanos), TimeUnit.NANOSECONDS);
             heartbeat.beat();
         }
-        news.drainPermits();
     }
 
     /**

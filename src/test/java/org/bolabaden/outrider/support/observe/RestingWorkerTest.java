@@ -1,0 +1,82 @@
+package org.bolabaden.outrider.support.observe;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.time.Duration;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+/** These workers rest for an hour, so a change that they miss fails the test. */
+class RestingWorkerTest {
+    private static final Duration HOUR = Duration.ofHours(1);
+
+    private final Published<Integer> input = new Published<>(0);
+    private final BlockingQueue<Integer> seen = new LinkedBlockingQueue<>();
+
+    private Worker started(Duration pause, Consumer<Worker> end) {
+        Worker.Turn turn = () -> {
+            seen.add(input.get());
+            end.accept(Worker.current().orElseThrow());
+            return pause;
+        };
+        Worker worker = new Worker("resting", HOUR, pause, Duration.ZERO, turn, _ -> {}, _ -> HOUR);
+        worker.start();
+        return worker;
+    }
+
+    @Test
+    void noChangeOfAValueThatWasReadIsMissed() throws InterruptedException {
+        try (var _ = started(Duration.ZERO, Worker::mayRest)) {
+            for (int value = 0; value < 500; value++) {
+                input.set(value);
+                assertThat(seen.poll(1, TimeUnit.MINUTES)).isEqualTo(value);
+            }
+        }
+    }
+
+    @Test
+    void anEqualValueEndsNoRest() throws InterruptedException {
+        assertNoSecondTurn(Duration.ZERO, 0);
+    }
+
+    @Test
+    void aChangeDoesNotShortenTheUsualPause() throws InterruptedException {
+        assertNoSecondTurn(HOUR, 1);
+    }
+
+    private void assertNoSecondTurn(Duration pause, int value) throws InterruptedException {
+        try (var _ = started(pause, Worker::mayRest)) {
+            assertThat(seen.poll(1, TimeUnit.MINUTES)).isZero();
+            input.set(value);
+            assertThat(seen.poll(100, TimeUnit.MILLISECONDS)).isNull();
+        }
+    }
+
+    @Test
+    void aRestEndsWhenWorkIsDue() {
+        try (var _ = started(Duration.ZERO, worker -> worker.mayRest(Duration.ofMillis(5)))) {
+            await().until(() -> seen.size() > 2);
+        }
+    }
+
+    @Test
+    void aTurnWithWorkUnderWayIsFollowedByNoRest() {
+        try (var _ = started(Duration.ofMillis(5), _ -> {})) {
+            await().until(() -> seen.size() > 2);
+        }
+    }
+
+    @Test
+    void aRestIsAtMostATenthOfTheTimeSinceTheLastChange() {
+        assertThat(IntStream.range(0, 600).mapToObj(Duration::ofSeconds))
+                .allSatisfy(
+                        unchanged -> assertThat(Rest.after(unchanged)).isLessThanOrEqualTo(unchanged.dividedBy(10)));
+        assertThat(Rest.after(Duration.ofSeconds(19))).isZero();
+        assertThat(Rest.after(HOUR)).isEqualTo(Rest.LONGEST);
+    }
+}
