@@ -28,8 +28,7 @@ record FleetStages(PrimaryStage primaries, PeerStage peers, DrainStage drains, P
         EventLog events = context.events();
         Clock clock = context.clock();
         NodeName self = context.settings().node();
-        PrimaryStage primaries = new PrimaryStage(sentinels, state, events, clock);
-        primaries.connect(checks.addresses(), replan);
+        PrimaryStage primaries = new PrimaryStage(sentinels, state, checks.addresses(), replan, events, clock);
         PeerStage peers = configuration.peers();
         checks.watch().connect(checks.engine(), () -> peers.fleet().healthyRoutes(), peers::publishSoon);
         DrainStage drains = configuration.drains();

@@ -2,7 +2,10 @@ package org.bolabaden.outrider.health.sentinel;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import org.bolabaden.outrider.support.names.Endpoint;
 
 /**
  * Notices that this node is cut off together with the primary, before the other nodes can elect a new one. Pure.
@@ -46,6 +49,31 @@ record CutOffWatch(ReplicaAcks acks, MajorityContact sentinels, boolean healthy,
     CutOffWatch resumed(Instant now) {
         return new CutOffWatch(
                 ReplicaAcks.NONE, MajorityContact.at(now), false, cut.map(old -> new Cut(now, old.written())));
+    }
+
+    /**
+     * Returns false if no cut can leave this node with the primary, and the other side with a majority. That is so if the two are
+     * different hosts with a Sentinel each, and there are at most four Sentinels, which all answer.
+     */
+    static boolean isPossible(FailoverInput input, Set<String> ownHosts) {
+        String primary = input.standing().primary().map(Endpoint::host).orElse("");
+        if (ownHosts.isEmpty() || ownHosts.contains(primary)) {
+            return true;
+        }
+        List<Sentinel> voices = input.voices();
+        boolean here = false;
+        boolean there = false;
+        for (Sentinel sentinel : voices) {
+            here |= ownHosts.contains(sentinel.address().host());
+            there |= primary.equals(sentinel.address().host());
+        }
+        SentinelQuorum all = input.roster();
+        return !here || !there || voices.size() < all.size() || all.size() - 2 >= all.majority();
+    }
+
+    /** Forgets the acknowledgements, which answers that are a second apart cannot time. */
+    CutOffWatch withoutAcks() {
+        return new CutOffWatch(ReplicaAcks.NONE, sentinels, healthy, cut);
     }
 
     CutOffWatch after(SentinelUpdate signal, FailoverInput input) {

@@ -30,6 +30,11 @@ final class FailoverWatch {
         causes = List.copyOf(lasting);
     }
 
+    /** Returns true if the last look found no risk, however new. */
+    boolean isEmpty() {
+        return since.isEmpty();
+    }
+
     List<Cause> causes() {
         return causes;
     }

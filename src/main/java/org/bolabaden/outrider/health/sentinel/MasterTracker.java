@@ -141,6 +141,11 @@ record MasterTracker(
                         || timeline.awaits());
     }
 
+    @Override
+    public boolean needsCloseWatch() {
+        return CutOffWatch.isPossible(input(reports), followed.ownHosts());
+    }
+
     /** Returns the Sentinels that are connected. */
     Map<SentinelId, Sentinel> heard() {
         return reports.sentinels();
@@ -181,6 +186,9 @@ record MasterTracker(
         }
         boolean resumed = input.roles().listening().equals(now);
         CutOffWatch watch = (resumed ? cutOff.resumed(now) : cutOff).after(signal, input);
+        if (watch.cut().isEmpty() && !CutOffWatch.isPossible(input, followed.ownHosts())) {
+            return watch.withoutAcks();
+        }
         return watch.cut().isPresent() && proven(input, next) && !input.failing() ? watch.upheld() : watch;
     }
 

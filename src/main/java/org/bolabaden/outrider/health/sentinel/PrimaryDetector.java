@@ -31,6 +31,11 @@ sealed interface PrimaryDetector permits MasterTracker, RolePrimaryDetector, Con
         return false;
     }
 
+    /** Returns true if the offered primary must be asked five times a second. */
+    default boolean needsCloseWatch() {
+        return true;
+    }
+
     /** Returns the decision that must survive a restart. */
     default CurrentPrimary standing() {
         return CurrentPrimary.NONE;

@@ -16,7 +16,7 @@ final class PrimaryQuestions {
     private static final Duration ANSWER = Duration.ofMillis(500);
     private static final Duration SETTINGS_EVERY = Duration.ofMinutes(1);
     // INFO is asked this often, so that a recent count of keys is at hand to detect data loss after a restart.
-    private static final Duration INFO_EVERY = Duration.ofSeconds(2);
+    private static final Duration INFO_EVERY = Duration.ofMillis(1_900);
 
     private final RedisConnection link;
     private final Consumer<UnaryOperator<PrimaryFacts>> listener;

@@ -41,6 +41,8 @@ import org.bolabaden.outrider.support.time.Deadline;
  */
 public final class PrimaryStage implements Stage, CauseSource {
     private static final Duration CALM = Duration.ofSeconds(1);
+    // Longer than the second between two rounds of answers, so that no tick meets one of them.
+    private static final Duration QUIET = Duration.ofMillis(1_300);
     private static final Duration URGENT = Duration.ofMillis(100);
     private static final Duration LONGEST_TURN = Duration.ofMinutes(1);
     private static final Duration PATIENCE = Duration.ofSeconds(1);
@@ -60,8 +62,8 @@ public final class PrimaryStage implements Stage, CauseSource {
     private final FailoverWatch failovers = new FailoverWatch();
     private volatile List<WatchedService> watches = List.of();
     private volatile PrimaryTracker.Snapshot inForce = new PrimaryTracker.Snapshot(Map.of());
-    private volatile AddressRule addresses = AddressRule.ANY;
-    private volatile Runnable whenChanged = () -> {};
+    private final AddressRule addresses;
+    private final Runnable whenChanged;
 
     // This lock guards the publishing of decisions, which several threads do.
     private final Object publishing = new Object();
@@ -69,13 +71,27 @@ public final class PrimaryStage implements Stage, CauseSource {
     private volatile PrimaryStateFile written;
     private Instant writtenAt = Instant.EPOCH;
     private final StateWriter stateWriter;
-    private Attention attention = new Attention(List.of(), Set.of(), Set.of());
+    private Attention attention = new Attention(List.of(), Set.of(), Map.of());
 
     /** The services whose servers the connector asks, and which of them it asks more often. */
-    private record Attention(Collection<WatchedService> watches, Set<ServiceName> urgent, Set<Endpoint> offered) {}
+    private record Attention(
+            Collection<WatchedService> watches, Set<ServiceName> urgent, Map<Endpoint, Boolean> offered) {}
 
-    /** Creates the stage and loads the saved decisions; {@link #start} begins the work. */
-    public PrimaryStage(SentinelConnector connector, Path stateDirectory, EventSink events, InstantSource clock) {
+    /**
+     * Creates the stage and loads the saved decisions; {@link #start} begins the work.
+     *
+     * @param addresses which addresses of a host name may be connected to
+     * @param whenChanged is called when another primary comes into force
+     */
+    public PrimaryStage(
+            SentinelConnector connector,
+            Path stateDirectory,
+            AddressRule addresses,
+            Runnable whenChanged,
+            EventSink events,
+            InstantSource clock) {
+        this.addresses = addresses;
+        this.whenChanged = whenChanged;
         this.connector = connector;
         this.file = PrimaryStateFile.in(stateDirectory);
         this.events = events;
@@ -102,17 +118,6 @@ public final class PrimaryStage implements Stage, CauseSource {
                     .reason(unreadable.getMessage() + "; what was decided before is forgotten"));
             return PrimaryStateFile.NONE;
         }
-    }
-
-    /**
-     * Wires the stage; call this before it starts.
-     *
-     * @param allowed which addresses of a host name may be connected to
-     * @param planner is called when another primary comes into force
-     */
-    public void connect(AddressRule allowed, Runnable planner) {
-        addresses = allowed;
-        whenChanged = planner;
     }
 
     @Override
@@ -165,7 +170,10 @@ public final class PrimaryStage implements Stage, CauseSource {
 
     /** Processes one signal of a Sentinel or Redis server. Never blocks; any thread may call it. */
     public void heard(ServiceUpdate signal) {
-        quietFrom.put(signal.service(), Deadline.after(CALM));
+        quietFrom.put(signal.service(), Deadline.after(QUIET));
+        if (!(signal.signal() instanceof SentinelUpdate.Viewed || signal.signal() instanceof SentinelUpdate.Answered)) {
+            worker.endRest();
+        }
         accept(signal);
     }
 
@@ -174,6 +182,7 @@ public final class PrimaryStage implements Stage, CauseSource {
             PrimaryEvents.seen(step).forEach(events::emit);
             PrimaryEvents.abandoned(step).ifPresent(why -> metrics.count(signal.service(), SentinelMetrics.ABANDONED));
             if (step.matters()) {
+                worker.endRest();
                 worker.wake();
             }
         });
@@ -316,7 +325,20 @@ public final class PrimaryStage implements Stage, CauseSource {
         warnings.look(inForce, connector.minReplicas(), now).forEach(events::emit);
         dataLoss.look(inForce, connector.facts(), now).forEach(events::emit);
         failovers.look(inForce.readiness(connector), now);
+        if (isAtRest()) {
+            worker.mayRest();
+        }
         return inForce.urgent().isEmpty() ? Cadence.pause(CALM) : URGENT;
+    }
+
+    /** Returns true if answers keep all timeouts running, and no warning waits for its time. */
+    private boolean isAtRest() {
+        return inForce.urgent().isEmpty()
+                && warnings.isEmpty()
+                && failovers.isEmpty()
+                && primaries().values().stream().allMatch(Primary.Offered.class::isInstance)
+                && Stream.concat(connector.servers().stream(), connector.sentinels().stream())
+                        .allMatch(ConnectionStatus::up);
     }
 
     /** Puts the latest decisions into force, and then has them saved in the background. */

@@ -123,6 +123,7 @@ public final class PrimaryTracker {
         public boolean matters() {
             return !before.standing().equals(after.standing())
                     || before.urgent() != after.urgent()
+                    || before.needsCloseWatch() != after.needsCloseWatch()
                     || !before.primary().equals(after.primary());
         }
     }
@@ -159,11 +160,13 @@ public final class PrimaryTracker {
                     .collect(Collectors.toUnmodifiableSet());
         }
 
-        /** Returns the addresses of the offered primaries. */
-        public Set<Endpoint> offered() {
-            return finders.values().stream()
-                    .flatMap(detector -> detector.offeredAt().stream())
-                    .collect(Collectors.toUnmodifiableSet());
+        /** Returns the address of each offered primary, and whether it must be asked five times a second. */
+        public Map<Endpoint, Boolean> offered() {
+            Map<Endpoint, Boolean> all = new HashMap<>();
+            finders.values()
+                    .forEach(detector -> detector.offeredAt()
+                            .ifPresent(primary -> all.merge(primary, detector.needsCloseWatch(), Boolean::logicalOr)));
+            return all;
         }
 
         /**

@@ -66,6 +66,11 @@ public final class PrimaryWarnings {
         return events;
     }
 
+    /** Returns true if the last look found no problem, however new. */
+    boolean isEmpty() {
+        return since.isEmpty();
+    }
+
     private static Event notFollowed(ServiceName service, FailoverDecision.Keep keep) {
         return Event.error("primary_not_followed")
                 .service(service)

@@ -18,7 +18,7 @@ import org.bolabaden.outrider.support.time.Deadline;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks one Redis server for its ROLE: every second, every 200 ms if it is the offered primary, and every 25 ms when the
+ * Asks one Redis server for its ROLE: every second, every 200 ms if this node could be cut off with it, and every 25 ms when the
  * primary may change soon. It asks one question at a time. A question without an answer in half a second ends the
  * connection, because a stopped process keeps its connections open. Confined to its event loop.
  *
@@ -48,6 +48,7 @@ final class RoleSession {
     private int failedAttempts;
     private boolean urgent;
     private boolean offered;
+    private boolean watchedClosely;
     private @Nullable RedisConnection link;
     private long timer = -1;
     private int generation;
@@ -73,9 +74,11 @@ final class RoleSession {
      *
      * @param soon whether the primary may change soon
      * @param primary whether this server is the offered primary
+     * @param closely whether this node could be cut off with it
      */
-    void setPace(boolean soon, boolean primary) {
-        boolean sooner = soon && !urgent;
+    void setPace(boolean soon, boolean primary, boolean closely) {
+        boolean sooner = (soon && !urgent) || (closely && offered && !watchedClosely);
+        watchedClosely = closely;
         urgent = soon;
         if (primary && !offered) {
             questions = null;
@@ -171,7 +174,7 @@ final class RoleSession {
         askForFacts();
         // Requests to the primary are not aligned with the other timers, because ReplicaAcks relies on at least 200 ms
         // between them.
-        wake(urgent ? URGENT : offered ? OFFERED : Duration.ofMillis(Cadence.millisToNext(CALM)));
+        wake(urgent ? URGENT : watchedClosely ? OFFERED : Duration.ofMillis(Cadence.millisToNext(CALM)));
     }
 
     private void askForFacts() {

@@ -16,6 +16,7 @@ import org.bolabaden.outrider.config.registry.PrimarySource;
 import org.bolabaden.outrider.config.registry.ServiceName;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.names.HostResolver;
+import org.bolabaden.outrider.support.observe.Published;
 import org.bolabaden.outrider.support.redis.ConnectionTarget;
 import org.bolabaden.outrider.support.redis.ConnectionTarget.LoginUse;
 import org.bolabaden.outrider.support.redis.RedisConnector;
@@ -32,8 +33,8 @@ final class RoleSet {
     private final InstantSource clock;
     private final Map<ConnectionTarget, Member> members = new HashMap<>();
     private final Set<Endpoint> unpromotable = ConcurrentHashMap.newKeySet();
-    private volatile List<ConnectionStatus> reached = List.of();
-    private volatile Map<Endpoint, PrimaryFacts> facts = Map.of();
+    private final Published<List<ConnectionStatus>> reached = new Published<>(List.of());
+    private final Published<Map<Endpoint, PrimaryFacts>> facts = new Published<>(Map.of());
 
     /** One Redis server, reached with one login and TLS setting. */
     private static final class Member {
@@ -60,9 +61,9 @@ final class RoleSet {
      * Asks the backends of these services from now on.
      *
      * @param urgent the services whose backends are asked often
-     * @param offered the addresses of the offered primaries
+     * @param offered the addresses of the offered primaries, each with whether it is asked five times a second
      */
-    void follow(Collection<WatchedService> watches, Set<ServiceName> urgent, Set<Endpoint> offered) {
+    void follow(Collection<WatchedService> watches, Set<ServiceName> urgent, Map<Endpoint, Boolean> offered) {
         Instant now = clock.instant();
         Map<ConnectionTarget, Map<ServiceName, WatchedService>> wanted = wanted(watches);
         wanted.forEach((place, services) -> {
@@ -75,7 +76,9 @@ final class RoleSet {
             member.watches.clear();
             member.watches.putAll(services);
             member.session.setPace(
-                    services.keySet().stream().anyMatch(urgent::contains), offered.contains(place.address()));
+                    services.keySet().stream().anyMatch(urgent::contains),
+                    offered.containsKey(place.address()),
+                    offered.getOrDefault(place.address(), false));
         });
         for (Member member : List.copyOf(members.values())) {
             if (!wanted.containsKey(member.session.place())) {
@@ -84,9 +87,9 @@ final class RoleSet {
                 member.session.close();
             }
         }
-        Map<Endpoint, PrimaryFacts> kept = new HashMap<>(facts);
-        kept.keySet().retainAll(offered);
-        facts = Map.copyOf(kept);
+        Map<Endpoint, PrimaryFacts> kept = new HashMap<>(facts.get());
+        kept.keySet().retainAll(offered.keySet());
+        facts.set(Map.copyOf(kept));
         publishStatus();
     }
 
@@ -141,16 +144,16 @@ final class RoleSet {
     /** Records new facts that an offered primary has reported about itself. */
     void learned(RoleSession session, UnaryOperator<PrimaryFacts> change) {
         Endpoint primary = session.place().address();
-        Map<Endpoint, PrimaryFacts> next = new HashMap<>(facts);
+        Map<Endpoint, PrimaryFacts> next = new HashMap<>(facts.get());
         List<Endpoint> listed = of(session).stream()
                 .flatMap(member -> member.watches.values().stream())
                 .flatMap(watch -> watch.listed().keySet().stream())
                 .toList();
         next.put(
                 primary,
-                change.apply(facts.getOrDefault(primary, PrimaryFacts.NONE))
+                change.apply(facts.get().getOrDefault(primary, PrimaryFacts.NONE))
                         .spelled(replica -> names.canonical(replica, listed)));
-        facts = Map.copyOf(next);
+        facts.set(Map.copyOf(next));
     }
 
     /** Records whether the Sentinels may promote the replica. */
@@ -197,17 +200,17 @@ final class RoleSet {
                         member.since,
                         Optional.empty(),
                         Optional.ofNullable(member.reason))));
-        reached = List.copyOf(all);
+        reached.set(List.copyOf(all));
     }
 
     /** Returns the state of the connection to each Redis server. Any thread may call it. */
     List<ConnectionStatus> reached() {
-        return reached;
+        return reached.get();
     }
 
     /** What the offered primaries have said about themselves. Any thread. */
     Map<Endpoint, PrimaryFacts> facts() {
-        return facts;
+        return facts.get();
     }
 
     void close() {

@@ -98,9 +98,9 @@ public class SentinelConnector implements InboundConnector {
      * call it.
      *
      * @param urgent the services whose primary may change soon
-     * @param offered the addresses of the offered primaries
+     * @param offered the addresses of the offered primaries, each with whether it is asked five times a second
      */
-    public void follow(Collection<WatchedService> watches, Set<ServiceName> urgent, Set<Endpoint> offered) {
+    public void follow(Collection<WatchedService> watches, Set<ServiceName> urgent, Map<Endpoint, Boolean> offered) {
         Sessions all = sessions;
         if (all != null) {
             List<WatchedService> wanted = List.copyOf(watches);

@@ -23,6 +23,7 @@ import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.names.HostResolver;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
+import org.bolabaden.outrider.support.observe.Published;
 import org.bolabaden.outrider.support.redis.ConnectionTarget;
 import org.bolabaden.outrider.support.redis.ConnectionTarget.LoginUse;
 import org.bolabaden.outrider.support.redis.RedisConnector;
@@ -50,8 +51,8 @@ final class SentinelSet {
     private Map<ServiceName, SentinelSettings> settings = Map.of();
     private Set<ServiceName> urgent = Set.of();
     private boolean looksAgain;
-    private volatile List<ConnectionStatus> reached = List.of();
-    private volatile Map<ServiceName, Map<Endpoint, SentinelFacts>> facts = Map.of();
+    private final Published<List<ConnectionStatus>> reached = new Published<>(List.of());
+    private final Published<Map<ServiceName, Map<Endpoint, SentinelFacts>>> facts = new Published<>(Map.of());
 
     /** One Sentinel, reached with one login and TLS setting. */
     private static final class Member {
@@ -388,8 +389,8 @@ final class SentinelSet {
                     member.session.id(),
                     wrong));
         });
-        reached = List.copyOf(all);
-        facts = said;
+        reached.set(List.copyOf(all));
+        facts.set(said);
     }
 
     /**
@@ -411,12 +412,12 @@ final class SentinelSet {
 
     /** Returns the state of the connection to each Sentinel. Any thread may call it. */
     List<ConnectionStatus> reached() {
-        return reached;
+        return reached.get();
     }
 
     /** Returns what each connected Sentinel has said about the service's master. Any thread may call it. */
     Map<Endpoint, SentinelFacts> facts(ServiceName service) {
-        return facts.getOrDefault(service, Map.of());
+        return facts.get().getOrDefault(service, Map.of());
     }
 
     void close() {

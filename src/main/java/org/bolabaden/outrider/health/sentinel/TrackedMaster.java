@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.bolabaden.outrider.config.registry.BackendId;
 import org.bolabaden.outrider.config.registry.SentinelSettings;
 import org.bolabaden.outrider.config.registry.ServiceName;
@@ -17,21 +18,37 @@ import org.bolabaden.outrider.support.names.HostResolver;
  * @param sentinels the Sentinels' addresses, as configured
  * @param listed the service's backends, by their address
  * @param isolation how long the present primary stays while no majority is heard; empty means forever
+ * @param ownHosts the hosts of the backends that run on this node
  */
 record TrackedMaster(
         ServiceName service,
         String master,
         List<Endpoint> sentinels,
         Map<Endpoint, BackendId> listed,
-        Optional<Duration> isolation) {
+        Optional<Duration> isolation,
+        Set<String> ownHosts) {
     TrackedMaster {
         sentinels = List.copyOf(sentinels);
         listed = Map.copyOf(listed);
     }
 
+    TrackedMaster(
+            ServiceName service,
+            String master,
+            List<Endpoint> sentinels,
+            Map<Endpoint, BackendId> listed,
+            Optional<Duration> isolation) {
+        this(service, master, sentinels, listed, isolation, Set.of());
+    }
+
     static TrackedMaster of(WatchedService watch, SentinelSettings settings) {
         return new TrackedMaster(
-                watch.service(), settings.master(), settings.sentinels(), watch.listed(), settings.isolation());
+                watch.service(),
+                settings.master(),
+                settings.sentinels(),
+                watch.listed(),
+                settings.isolation(),
+                watch.ownHosts());
     }
 
     /** Returns true if the event is about this master, or about the Sentinel itself. */

@@ -29,9 +29,14 @@ final class FailoverFixture {
     private Instant now = START;
 
     private FailoverFixture(int count, Optional<Duration> isolation, CurrentPrimary standing) {
-        IntStream.rangeClosed(1, count).forEach(i -> sentinels.put(sentinel(i), place(i)));
+        this(IntStream.rangeClosed(1, count).mapToObj(FailoverFixture::place).toList(), Set.of(), isolation, standing);
+    }
+
+    private FailoverFixture(
+            List<Endpoint> places, Set<String> ownHosts, Optional<Duration> isolation, CurrentPrimary standing) {
+        IntStream.rangeClosed(1, places.size()).forEach(i -> sentinels.put(sentinel(i), places.get(i - 1)));
         follower = MasterTracker.begin(
-                new TrackedMaster(SERVICE, MASTER, List.copyOf(sentinels.values()), listed(), isolation),
+                new TrackedMaster(SERVICE, MASTER, List.copyOf(sentinels.values()), listed(), isolation, ownHosts),
                 standing,
                 FailoverHistory.NONE,
                 now);
@@ -44,6 +49,11 @@ final class FailoverFixture {
 
     static FailoverFixture with(int sentinels) {
         return new FailoverFixture(sentinels, Optional.empty(), CurrentPrimary.NONE);
+    }
+
+    /** The follower runs on that host, and nothing is known. */
+    static FailoverFixture on(String host, List<Endpoint> sentinels) {
+        return new FailoverFixture(sentinels, Set.of(host), Optional.empty(), CurrentPrimary.NONE);
     }
 
     static FailoverFixture restored(CurrentPrimary standing) {

@@ -43,7 +43,12 @@ final class FollowingStage implements AutoCloseable {
 
     private FollowingStage(Path state, Consumer<Map<ServiceName, Primary>> watcher, List<WatchedService> watches) {
         stage = new PrimaryStage(
-                connector, state, event -> told.add(new Told(Instant.now(), event)), Clock.systemUTC());
+                connector,
+                state,
+                AddressRule.ANY,
+                () -> tell(watcher),
+                event -> told.add(new Told(Instant.now(), event)),
+                Clock.systemUTC());
         connector.getPublisher(null).subscribe(new Flow.Subscriber<Message<?>>() {
             @Override
             public void onSubscribe(Flow.Subscription subscription) {
@@ -63,9 +68,12 @@ final class FollowingStage implements AutoCloseable {
             @Override
             public void onComplete() {}
         });
-        stage.connect(AddressRule.ANY, () -> watcher.accept(stage.primaries()));
         stage.start();
         stage.follow(watches);
+    }
+
+    private void tell(Consumer<Map<ServiceName, Primary>> watcher) {
+        watcher.accept(stage.primaries());
     }
 
     static FollowingStage of(Path state, WatchedService... watches) {

@@ -369,7 +369,7 @@ class PrimaryTrackerTest {
         oneMaster();
 
         assertThat(board.snapshot().urgent()).isEmpty();
-        assertThat(board.snapshot().offered()).containsExactly(A);
+        assertThat(board.snapshot().offered()).containsOnlyKeys(A);
     }
 
     @Test
