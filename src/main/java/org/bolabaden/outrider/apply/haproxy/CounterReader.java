@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -21,6 +22,7 @@ final class CounterReader {
     private Map<String, Backend> backends = Map.of();
     private Set<String> servers = Set.of();
     private Map<String, ServerCounters> last = Map.of();
+    private Optional<WorkerInfo> worker = Optional.empty();
 
     private record Backend(long id, ServerCounters sums) {}
 
@@ -44,7 +46,7 @@ final class CounterReader {
                 .map(backend -> "show stat " + backend.getValue().id() + " 4 -1")
                 .toArray(String[]::new);
         if (before.isEmpty() || ofMoved.length > MOST_BACKENDS) {
-            last = ServerCounters.parse(socket.tables(ServerCounters.QUESTION).getFirst());
+            last = ServerCounters.parse(table(ServerCounters.QUESTION));
         } else if (ofMoved.length > 0) {
             Map<String, ServerCounters> all = new HashMap<>(last);
             for (List<String> table : socket.tables(ofMoved)) {
@@ -57,9 +59,20 @@ final class CounterReader {
         return last;
     }
 
+    /** Returns the worker that answered the last reading. */
+    Optional<WorkerInfo> worker() {
+        return worker;
+    }
+
+    private List<String> table(String question) throws IOException {
+        List<List<String>> answers = socket.tables("show info", question);
+        worker = Optional.of(WorkerInfo.parse(String.join("\n", answers.getFirst())));
+        return answers.getLast();
+    }
+
     private Map<String, Backend> readBackends() throws IOException {
         // In "show stat", type 2 selects backends.
-        TableRow row = TableRow.before(socket.tables("show stat -1 2 -1").getFirst(), ',', "pxname", "iid", "stot");
+        TableRow row = TableRow.before(table("show stat -1 2 -1"), ',', "pxname", "iid", "stot");
         Map<String, Backend> now = new HashMap<>();
         while (row.next()) {
             now.put(row.text("pxname"), new Backend(row.number("iid"), ServerCounters.of(row)));

@@ -6,6 +6,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Backend;
+import org.bolabaden.outrider.config.registry.HopNames;
 import org.bolabaden.outrider.config.registry.ServiceName;
 
 /**
@@ -40,6 +41,19 @@ record HaproxyStats(ActualState state, ServerMapping binding, long readAt) {
         }
         return TrafficTotals.sum(
                 rows(servers.stream().map(server -> state.serverStats().get(server))));
+    }
+
+    /** Returns numbers that change with the worker and with the traffic of any service. */
+    List<Long> activity() {
+        long counted = 0;
+        for (String backend : binding.backends().values()) {
+            ProxyStats row = state.backendStats().get(backend);
+            // The backends of the hop count Outrider's own pings.
+            if (row != null && !HopNames.isOne(backend)) {
+                counted += row.traffic().requests() + row.traffic().bytesOut();
+            }
+        }
+        return List.of(state.worker().pid(), counted);
     }
 
     private static List<ProxyStats> rows(Stream<ProxyStats> found) {

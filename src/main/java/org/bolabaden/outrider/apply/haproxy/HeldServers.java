@@ -85,6 +85,10 @@ final class HeldServers {
         }
     }
 
+    boolean any() {
+        return !renewal.isEmpty() || !handBack.isEmpty() || !besidePrimary.isEmpty();
+    }
+
     boolean isDue(long now) {
         return !renewal.isEmpty() && now - renewedAt >= SHORTEST_GAP;
     }

@@ -6,12 +6,15 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import org.bolabaden.outrider.config.registry.BackendId;
 import org.bolabaden.outrider.plan.Proxies;
+import org.bolabaden.outrider.support.observe.Published;
 import org.jspecify.annotations.Nullable;
 
 /** What was last read of HAProxy. The applier's thread writes it, and any thread may ask without delaying that one. */
 final class LastReading {
-    /** The last reading of HAProxy; null if there was none, or HAProxy is gone. */
-    private volatile @Nullable HaproxyStats read;
+    /** The last reading of HAProxy; empty if there was none, or HAProxy is gone. */
+    private final Published<Optional<HaproxyStats>> read = new Published<>(
+            Optional.empty(),
+            (before, next) -> !before.map(HaproxyStats::activity).equals(next.map(HaproxyStats::activity)));
 
     private final AtomicReference<@Nullable HaproxyStats> replaced = new AtomicReference<>();
 
@@ -32,7 +35,7 @@ final class LastReading {
 
     /** Returns HAProxy's last counters, which are at most seconds old; empty if it does not answer. */
     Optional<HaproxyStats> statistics() {
-        return Optional.ofNullable(read);
+        return read.get();
     }
 
     /** Returns, once, the last counters of a worker that was replaced or has ended. */
@@ -50,7 +53,7 @@ final class LastReading {
      * @param alone whether HAProxy is the only proxy for which files are rendered
      */
     Proxies proxies(boolean alone) {
-        HaproxyStats now = read;
+        HaproxyStats now = read.get().orElse(null);
         ServerMapping before = lost;
         if (now != null && compared) {
             return new ServedByHaproxy(Optional.of(now.state()), now.binding(), alone);
@@ -59,15 +62,15 @@ final class LastReading {
     }
 
     boolean isSilent() {
-        return read == null && lost != null;
+        return !exists() && lost != null;
     }
 
     boolean exists() {
-        return read != null;
+        return read.get().isPresent();
     }
 
     void update(HaproxyStats now) {
-        read = now;
+        read.set(Optional.of(now));
     }
 
     /** Notes that a plan was compared with HAProxy, by this mapping. */
@@ -85,7 +88,7 @@ final class LastReading {
     void fellSilent(ServerMapping last) {
         lost = last;
         workerEnded();
-        read = null;
+        read.set(Optional.empty());
         bound = Map.of();
     }
 }

@@ -12,6 +12,7 @@ import org.bolabaden.outrider.config.registry.Stage;
 import org.bolabaden.outrider.support.observe.Cadence;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
+import org.bolabaden.outrider.support.observe.Published;
 import org.bolabaden.outrider.support.observe.ResponseCounts;
 import org.bolabaden.outrider.support.observe.Worker;
 
@@ -22,6 +23,8 @@ import org.bolabaden.outrider.support.observe.Worker;
  * <p>A reading costs HAProxy and us time that grows with the number of servers, so the pause is a hundred times as long
  * as the last reading took, and at least 100 ms. Once no counter has moved for ten readings, it is at least half a
  * second.
+ *
+ * <p>Each reading also tells which worker answers, which spares the {@link RuntimeApplier} its own question.
  */
 public final class PassiveChecks implements Stage {
     private static final long SHORTEST_PAUSE = Duration.ofMillis(100).toNanos();
@@ -37,7 +40,7 @@ public final class PassiveChecks implements Stage {
     private final BiConsumer<BackendId, PassiveCheckSignal> suspected;
     private final PassiveCheckLimit limit = new PassiveCheckLimit();
     private final Worker worker;
-    private volatile Map<String, ServerCounters> before = Map.of();
+    private final Published<Map<String, ServerCounters>> before = new Published<>(Map.of());
     private int unmoved;
 
     /**
@@ -65,28 +68,31 @@ public final class PassiveChecks implements Stage {
 
     private Duration turn() {
         long began = System.nanoTime();
-        Map<String, ServerCounters> earlier = before;
+        Map<String, ServerCounters> earlier = before.get();
+        Optional<WorkerInfo> answering = Optional.empty();
         try {
-            look(began);
+            answering = look(began);
         } catch (IOException gone) {
+            applier.workerWatch().failed(gone);
             // The applier reports the outage. The old counters are dropped, since the next worker starts its own.
-            before = Map.of();
+            before.set(Map.of());
         }
         long took = System.nanoTime() - began;
-        unmoved = before.equals(earlier) ? Math.min(unmoved + 1, IDLE_READINGS) : 0;
+        unmoved = before.get().equals(earlier) ? Math.min(unmoved + 1, IDLE_READINGS) : 0;
         long pause = Math.clamp(took * SHARE, unmoved < IDLE_READINGS ? SHORTEST_PAUSE : IDLE_PAUSE, LONGEST_PAUSE);
+        applier.workerWatch().saw(pause <= IDLE_PAUSE ? answering : Optional.empty());
         return pause == IDLE_PAUSE ? Cadence.pause(Duration.ofNanos(pause)) : Duration.ofNanos(pause);
     }
 
-    private void look(long now) throws IOException {
+    private Optional<WorkerInfo> look(long now) throws IOException {
         Map<String, BackendId> bound = applier.reading().bound();
         if (bound.isEmpty()) {
-            before = Map.of();
-            return;
+            before.set(Map.of());
+            return Optional.empty();
         }
-        Map<String, ServerCounters> earlier = before;
-        before = reader.read(bound.keySet());
-        before.forEach((server, counters) -> {
+        Map<String, ServerCounters> earlier = before.get();
+        before.set(reader.read(bound.keySet()));
+        before.get().forEach((server, counters) -> {
             ServerCounters then = earlier.get(server);
             BackendId backend = bound.get(server);
             if (then != null && backend != null) {
@@ -94,13 +100,14 @@ public final class PassiveChecks implements Stage {
             }
         });
         limit.forget(now);
+        return reader.worker();
     }
 
     /**
      * Returns the last response counts of the backends that have had HTTP requests, if there is a reading. Thread-safe.
      */
     Optional<Map<BackendId, ResponseCounts>> responses() {
-        Map<String, ServerCounters> read = before;
+        Map<String, ServerCounters> read = before.get();
         Map<String, BackendId> bound = applier.reading().bound();
         Map<BackendId, ResponseCounts> responses = new HashMap<>();
         read.forEach((server, counters) -> {

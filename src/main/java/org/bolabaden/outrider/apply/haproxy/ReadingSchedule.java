@@ -32,6 +32,10 @@ final class ReadingSchedule {
         return Math.min(pidCheckAt - from, fullPassAt - from);
     }
 
+    long nanosToFullPass() {
+        return fullPassAt - ticks.nanos();
+    }
+
     boolean isFullPassDue(long now) {
         return now - fullPassAt >= 0;
     }

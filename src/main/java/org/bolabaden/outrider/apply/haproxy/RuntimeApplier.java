@@ -38,6 +38,7 @@ public final class RuntimeApplier implements Stage {
     private final Trouble unreachable;
     private final Worker worker;
     private final LastReading reading = new LastReading();
+    private final WorkerWatch workerWatch = new WorkerWatch(this::wake);
     private final AtomicReference<@Nullable PendingPlan> waiting = new AtomicReference<>();
     private final AtomicBoolean looking = new AtomicBoolean();
     // The worker that a reload waits for; a reading is not repeated for one that follows the plan already.
@@ -153,6 +154,10 @@ public final class RuntimeApplier implements Stage {
         return reading;
     }
 
+    WorkerWatch workerWatch() {
+        return workerWatch;
+    }
+
     Optional<SocketFault> socketFault() {
         return access.fault();
     }
@@ -192,6 +197,7 @@ public final class RuntimeApplier implements Stage {
     /** Runs one turn of the applier: the work that is due, or was requested since the last turn. */
     void turn() {
         try {
+            workerWatch.throwTimeout();
             step(ticks.nanos());
             if (!stateSync.renewHolds()) {
                 fullPass();
@@ -203,7 +209,12 @@ public final class RuntimeApplier implements Stage {
 
     /** Returns the nanoseconds until HAProxy must next be polled: for its pid, for its full state, or as a retry. */
     long timeToNextRun() {
-        return up ? schedule.nanosToNext() : ReadingSchedule.RETRY;
+        if (!up) {
+            return ReadingSchedule.RETRY;
+        }
+        return workerWatch.covers(workerPid) && !stateSync.holdsServers()
+                ? schedule.nanosToFullPass()
+                : schedule.nanosToNext();
     }
 
     /** Returns true if a plan or a reading is waiting. While HAProxy is silent, neither is a reason to retry sooner. */

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Cuts the sessions to all servers of a single-primary pool but the offered one, in the current worker and in old
- * workers. It runs on its own thread, and looks often after a switch or a reload, then every two seconds. Without such
+ * workers. It runs on its own thread, and looks often after a switch or a reload, then every few seconds. Without such
  * a pool it does nothing.
  *
  * <p>The applier shuts a server's sessions in the same line that takes the server out; this class handles the sessions
@@ -145,6 +145,9 @@ public final class SessionShutdown implements SinglePrimaryListener, Stage {
         synchronized (lock) {
             pools = schedule.pools();
             wait = schedule.idle() ? Long.MAX_VALUE : schedule.dueIn(began);
+            if (schedule.isAtRest() && wait > 0) {
+                worker.mayRest();
+            }
         }
         if (wait > 0) {
             return Math.min(wait, LONGEST_REST);

@@ -146,6 +146,11 @@ final class SessionShutdownSchedule {
         nextAt = now;
     }
 
+    /** Returns true if no switch or reload is recent, and the last look found no session to cut. */
+    boolean isAtRest() {
+        return !lively && episodes.isEmpty();
+    }
+
     /** Returns true if there is no single-primary pool, and so nothing to look for. */
     boolean idle() {
         return pools.isEmpty();

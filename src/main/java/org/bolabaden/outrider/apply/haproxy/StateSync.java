@@ -322,6 +322,11 @@ final class StateSync {
         return true;
     }
 
+    /** Returns true while a hand-written server is kept out, which takes renewals and which a reload would end. */
+    boolean holdsServers() {
+        return holds.any();
+    }
+
     /** Parses the tables of states that follow the answer to {@code show info}. */
     private static List<ServerState> rows(List<String> answers) throws UnreadableReplyException {
         List<ServerState> rows = new ArrayList<>();
