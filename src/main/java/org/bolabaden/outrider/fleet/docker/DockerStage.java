@@ -43,6 +43,7 @@ public final class DockerStage implements Stage {
     private volatile Optional<Path> socket = Optional.empty();
     private volatile Optional<NodeContainers> seen = Optional.empty();
     private volatile Runnable eventListener = () -> {};
+    private volatile boolean heard;
     private boolean working;
     // The fields below are used only by the worker's thread.
     private final ContainerChanges changes = new ContainerChanges();
@@ -78,6 +79,11 @@ public final class DockerStage implements Stage {
      */
     public Optional<NodeContainers> seen() {
         return seen;
+    }
+
+    /** Returns true while Docker's events arrive. */
+    public boolean isHeard() {
+        return heard;
     }
 
     /** Sets the listener that is run after each event that may change Traefik's routers. It must not block. */
@@ -118,6 +124,8 @@ public final class DockerStage implements Stage {
                                 + "; what it ran last counts; expected discovery.docker to be its socket"));
             }
             return AFTER_FAULT;
+        } finally {
+            heard = false;
         }
     }
 
@@ -130,6 +138,7 @@ public final class DockerStage implements Stage {
         exits.follow(all, id -> api.state(version, id));
         states = ContainerStates.read(all, exits::of, changes::wasStopped);
         listedAt = now;
+        heard = true;
         if (failures >= REPORTED_AT) {
             events.emit(Event.info("docker_recovered").reason(api.socket() + " answers"));
         }

@@ -10,6 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
 import java.util.zip.GZIPInputStream;
 import javax.net.ssl.HttpsURLConnection;
@@ -24,6 +25,9 @@ final class TraefikHttp {
     // The largest answer holds some 150,000 lines of metrics: more than a thousand services with all their codes and
     // methods.
     private static final int MOST = 32 << 20;
+
+    // Traefik sends its metrics in pieces of 4 KiB while it prints them, and each would wake the reader.
+    private static final Duration PRINTS_METRICS = Duration.ofMillis(5);
 
     private TraefikHttp() {}
 
@@ -58,11 +62,16 @@ final class TraefikHttp {
      * @throws IOException when the page cannot be read; the message says why
      */
     static String fetch(URI url) throws IOException {
-        return fetch(url, "text/plain;version=0.0.4", Map.of()).text();
+        return fetch(url, "text/plain;version=0.0.4", Map.of(), PRINTS_METRICS).text();
     }
 
     /** Fetches a page in the given media type. The JDK keeps the connection for the next request. */
     static Answer fetch(URI url, String accept, Map<String, String> headers) throws IOException {
+        return fetch(url, accept, headers, Duration.ZERO);
+    }
+
+    private static Answer fetch(URI url, String accept, Map<String, String> headers, Duration beforeBody)
+            throws IOException {
         HttpURLConnection connection = (HttpURLConnection) url.toURL().openConnection();
         if (connection instanceof HttpsURLConnection secure) {
             secure.setSSLSocketFactory(HostRoots.sockets());
@@ -73,10 +82,10 @@ final class TraefikHttp {
         headers.forEach(connection::setRequestProperty);
         connection.setRequestProperty("Accept", accept);
         try {
+            int status = connection.getResponseCode();
+            LockSupport.parkNanos(beforeBody.toNanos());
             Answer answer = answer(
-                    connection.getResponseCode(),
-                    connection::getInputStream,
-                    name -> Optional.ofNullable(connection.getHeaderField(name)));
+                    status, connection::getInputStream, name -> Optional.ofNullable(connection.getHeaderField(name)));
             connection.getInputStream().close();
             return answer;
         } catch (IOException | RuntimeException failed) {

@@ -178,6 +178,14 @@ public final class TraefikLists {
         }
     }
 
+    boolean dependOnDockerAlone(JsonNode overview, List<NodeSettings.Template> templates) {
+        Set<String> providers = new TreeSet<>();
+        overview.path("providers").forEach(name -> providers.add(name.asText().toLowerCase(Locale.ROOT)));
+        return providers.equals(Set.of("docker", TraefikApi.FILE))
+                && !ProviderFiles.rendered(templates).isEmpty()
+                && !hasEditedFiles(templates);
+    }
+
     private boolean hasEditedFiles(List<NodeSettings.Template> templates) {
         Map<Path, FileVersion> before = files;
         files = ProviderFiles.ofOthers(templates).stream().collect(Collectors.toMap(file -> file, FileVersion::of));

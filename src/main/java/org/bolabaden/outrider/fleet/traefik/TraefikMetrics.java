@@ -20,6 +20,7 @@ import org.bolabaden.outrider.support.observe.LastResult;
 import org.bolabaden.outrider.support.observe.MetricsWriter;
 import org.bolabaden.outrider.support.observe.MetricsWriter.MetricType;
 import org.bolabaden.outrider.support.observe.ProxyGrowth;
+import org.bolabaden.outrider.support.observe.Published;
 import org.bolabaden.outrider.support.observe.RequestCounts;
 import org.bolabaden.outrider.support.observe.ResponseCounts;
 import org.bolabaden.outrider.support.observe.SampledMeters;
@@ -71,7 +72,8 @@ public final class TraefikMetrics implements MetricsWriter.Source, Stage {
     // The duration of the quickest recent reading, which leaves out the moments in which the machine was busy.
     private long quickest = SHORTEST_PAUSE.toNanos() / SHARE;
     private volatile @Nullable Reading last;
-    private volatile RouterResults results = RouterResults.NONE;
+    private final Published<Optional<Map<String, ResponseCounts>>> responses = new Published<>(Optional.empty());
+    private final Published<RouterResults> results = new Published<>(RouterResults.NONE);
     private final LastResult<Map<TraefikSeries, ResponseCounts>> ofRouters = new LastResult<>();
 
     /**
@@ -147,13 +149,13 @@ public final class TraefikMetrics implements MetricsWriter.Source, Stage {
     void look() {
         Optional<URI> from = url.get();
         if (from.isEmpty()) {
-            last = null;
+            keep(null);
             failures = 0;
             return;
         }
         try {
             String page = TraefikCounters.relevant(TraefikHttp.fetch(from.get()));
-            last = new Reading(parsed.of(List.of(page), () -> read(page)), Deadline.after(OLDEST));
+            keep(new Reading(parsed.of(List.of(page), () -> read(page)), Deadline.after(OLDEST)));
             noteReading();
             if (failures >= REPORTED_AT) {
                 events.emit(Event.info("traefik_metrics_recovered").reason(from.get() + " answers"));
@@ -164,10 +166,15 @@ public final class TraefikMetrics implements MetricsWriter.Source, Stage {
         }
     }
 
+    private void keep(@Nullable Reading reading) {
+        last = reading;
+        responses.set(Optional.ofNullable(reading).map(read -> read.counters().responses()));
+    }
+
     /** Reads a page that differs from the last one. */
     private TraefikCounters read(String page) {
         TraefikRequests requests = TraefikRequests.read(page);
-        results = RouterResults.read(page);
+        results.set(RouterResults.read(page));
         changedAt = System.nanoTime();
         synchronized (this) {
             growth.see(requests.startMillis(), requests.startMillis() > startMillis, requests.counters());
@@ -180,7 +187,7 @@ public final class TraefikMetrics implements MetricsWriter.Source, Stage {
     }
 
     private void failed(String why) {
-        last = null;
+        keep(null);
         if (++failures == REPORTED_AT) {
             events.emit(Event.warn("traefik_metrics_failed").reason("Traefik's metrics cannot be read: " + why));
         }
@@ -235,17 +242,17 @@ public final class TraefikMetrics implements MetricsWriter.Source, Stage {
      * read.
      */
     public Optional<Map<String, ResponseCounts>> responses() {
-        return Optional.ofNullable(last).map(read -> read.counters().responses());
+        return responses.get();
     }
 
     /** Returns the statuses of the last reading; the same object until a counter changes. */
     public RouterResults results() {
-        return results;
+        return results.get();
     }
 
     /** Returns the response counts of each router; empty while the metrics cannot be read. */
     public Optional<Map<TraefikSeries, ResponseCounts>> routerResponses() {
-        RouterResults now = results;
+        RouterResults now = results.get();
         return Optional.ofNullable(last).map(_ -> ofRouters.of(List.of(now), now::ofRouters));
     }
 

@@ -31,6 +31,9 @@ import org.bolabaden.outrider.support.time.Deadline;
  * for the routers in turn, each once a second. It reads everything when one of these has changed, again two seconds later, and every
  * ten seconds. For a second after an event of Docker's it asks for the counts twenty times a second. While Traefik keeps
  * connections waiting, the polls take their turns in its {@link EdgeBudget}.
+ *
+ * <p>If only Docker can change the routers, and its events have told of nothing for a while, the routers are left out. The counts are
+ * still asked for every second, which finds a dead Traefik.
  */
 public final class TraefikPoller implements Stage {
     private static final Duration SLOW = Duration.ofSeconds(5);
@@ -39,6 +42,8 @@ public final class TraefikPoller implements Stage {
     private static final Duration BETWEEN_QUICK_LOOKS = Duration.ofMillis(50);
     // The time that Traefik gets to follow an event of Docker's, with the installer's providersThrottleDuration.
     private static final Duration FOLLOWS_DOCKER = Duration.ofSeconds(1);
+    // A busy Traefik, or one with a long providersThrottleDuration, follows later.
+    private static final Duration FOLLOWS_AT_LAST = Duration.ofSeconds(20);
     private static final Duration BETWEEN_READS = Duration.ofSeconds(10);
 
     // Traefik's own health check of a new service fails just after the router appears, and that changes no count.
@@ -64,6 +69,7 @@ public final class TraefikPoller implements Stage {
     private volatile Optional<Deadline> answerDue = Optional.empty();
     private Optional<Configuration> readBy = Optional.empty();
     private Deadline nextRead = Deadline.after(BETWEEN_READS.minus(PACE));
+    private Deadline settled = Deadline.after(FOLLOWS_AT_LAST);
     private Deadline nextPaced = Deadline.now();
     private Deadline nextTurn = Deadline.now();
 
@@ -94,6 +100,11 @@ public final class TraefikPoller implements Stage {
 
         /** May ask the API for more. It is called every second while the API answers. */
         default void ask(TraefikApi api) {}
+
+        /** Returns true while each event of Docker's leads to {@link TraefikPoller#expectChange}. */
+        default boolean hearsDocker() {
+            return false;
+        }
     }
 
     /**
@@ -234,20 +245,34 @@ public final class TraefikPoller implements Stage {
         Deadline began = Deadline.now();
         long beganNanos = System.nanoTime();
         boolean due = nextPaced.hasPassed();
-        if (reader.isPending() || (due ? mayHaveChanged(now) : hasOtherCounts())) {
+        boolean resting = isAtRest(now);
+        if (reader.isPending()
+                || (due && isOutdated(now))
+                || ((due && !resting) ? reader.mayHaveChanged(now.settings()) : hasOtherCounts())) {
+            settled = nextRead.hasPassed() ? settled : began.plus(FOLLOWS_AT_LAST);
             nextRead = began.plus(nextRead.hasPassed() ? BETWEEN_READS : AFTER_A_CHANGE);
             readBy = Optional.of(now);
             readAndPublish(now);
         }
         if (due) {
-            nextPaced = began.plus(BETWEEN_LOOKS.multipliedBy(3).dividedBy(2));
+            // After a rest, the next look tries a Traefik that has failed again.
+            nextPaced =
+                    resting ? began : began.plus(BETWEEN_LOOKS.multipliedBy(3).dividedBy(2));
             reader.api().ifPresent(discovery::ask);
         }
         if (!changeExpected.hasPassed() && reader.api().isPresent()) {
             // After a long reading the pause is as long, so that many containers cause few readings.
             return Collections.max(List.of(BETWEEN_QUICK_LOOKS, Duration.ofNanos(System.nanoTime() - beganNanos)));
         }
-        return Collections.min(List.of(began.plus(BETWEEN_LOOKS).remaining(), Cadence.pause(BETWEEN_LOOKS)));
+        Duration pause = resting && settled.hasPassed() && reader.api().isPresent() ? PACE : BETWEEN_LOOKS;
+        return Collections.min(List.of(began.plus(pause).remaining(), Cadence.pause(pause)));
+    }
+
+    private boolean isAtRest(Configuration now) {
+        return settled.hasPassed()
+                && changeExpected.plus(FOLLOWS_AT_LAST).hasPassed()
+                && discovery.hearsDocker()
+                && reader.dependsOnDockerAlone(now.settings());
     }
 
     /** Asks for the counts. They cost Traefik nothing, so the time until their answer shows how busy it is. */
@@ -260,8 +285,8 @@ public final class TraefikPoller implements Stage {
         return other;
     }
 
-    private boolean mayHaveChanged(Configuration now) {
-        return nextRead.hasPassed() || !readBy.equals(Optional.of(now)) || reader.mayHaveChanged(now.settings());
+    private boolean isOutdated(Configuration now) {
+        return nextRead.hasPassed() || !readBy.equals(Optional.of(now));
     }
 
     /**

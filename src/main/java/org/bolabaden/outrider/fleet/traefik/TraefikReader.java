@@ -8,6 +8,7 @@ import java.util.Optional;
 import org.bolabaden.outrider.config.registry.NodeSettings;
 import org.bolabaden.outrider.config.registry.TraefikVersion;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
+import org.bolabaden.outrider.support.observe.Published;
 
 /** Reads the user's files and Traefik's API into snapshots. While the API fails, its last answer counts. Not thread-safe. */
 final class TraefikReader {
@@ -15,7 +16,7 @@ final class TraefikReader {
     private final ProviderFiles files = new ProviderFiles();
     private final TraefikLists lists = new TraefikLists();
     private final ApiHealth health;
-    private volatile TraefikSnapshot last = TraefikSnapshot.NOTHING;
+    private final Published<TraefikSnapshot> last = new Published<>(TraefikSnapshot.NOTHING);
     private Optional<JsonNode> counts = Optional.empty();
 
     TraefikReader(ApiHealth health, RouterWriter writer) {
@@ -24,7 +25,7 @@ final class TraefikReader {
     }
 
     TraefikSnapshot snapshot() {
-        return last;
+        return last.get();
     }
 
     List<UserFile> userFiles() {
@@ -50,37 +51,37 @@ final class TraefikReader {
      */
     void read(NodeSettings settings, Optional<URI> edge, boolean required) {
         TraefikConfig provided = files.read(settings.templates(), settings.stateDir());
-        TraefikSnapshot before = last;
+        TraefikSnapshot before = last.get();
         counts = Optional.empty();
         if (edge.isEmpty()
                 && ApiSearch.configured(settings)
                         .or(() -> TraefikApi.address(settings.traefik()))
                         .isEmpty()) {
-            last = new TraefikSnapshot(provided, Optional.empty(), Optional.empty());
+            last.set(new TraefikSnapshot(provided, Optional.empty(), Optional.empty()));
             health.clear();
             return;
         }
         try {
-            last = search.read(
+            last.set(search.read(
                     settings,
                     edge,
                     ApiHeaders.of(provided),
                     api -> read(api, settings, provided),
                     status ->
-                            EntryPointRefusal.explain(status, before.running().orElse(TraefikConfig.EMPTY), provided));
+                            EntryPointRefusal.explain(status, before.running().orElse(TraefikConfig.EMPTY), provided)));
             api().ifPresent(health::succeeded);
             if (edge.isPresent()) {
                 confineOwnRouter(settings);
             }
         } catch (ApiSearch.NotFoundException failed) {
-            last = new TraefikSnapshot(provided, before.running(), before.version());
+            last.set(new TraefikSnapshot(provided, before.running(), before.version()));
             report(failed, edge.isPresent(), required);
         }
     }
 
     private void confineOwnRouter(NodeSettings settings) {
         try {
-            search.confine(settings, last.running().orElseThrow());
+            search.confine(settings, last.get().running().orElseThrow());
         } catch (IOException unwritable) {
             // The next reading tries again. The rendered file lies in the same directory, and its writer reports this.
         }
@@ -127,6 +128,12 @@ final class TraefikReader {
         } catch (IOException failed) {
             return true;
         }
+    }
+
+    /** Returns true if only Docker can have changed the routers: Traefik has no other provider, and its files are as they were. */
+    boolean dependsOnDockerAlone(NodeSettings settings) {
+        return counts.filter(overview -> lists.dependOnDockerAlone(overview, settings.templates()))
+                .isPresent();
     }
 
     /** Returns false if the routers and the user's files are certainly as they were. Costs one request for each provider. */
