@@ -15,8 +15,8 @@ import java.util.stream.Stream;
  * The ownership and mode of a file, a directory or a socket.
  *
  * @param path its path
- * @param owner the owner's name, or the uid if it has no name
- * @param group the group's name, or the gid if it has no name
+ * @param group the group's name, or the gid if it has no name; empty unless that group may write and is not root's
+ * @param owner the owner's name or uid, in the same case
  * @param groupId the group's number
  * @param mode its bits, as {@code chmod} takes them
  */
@@ -33,11 +33,14 @@ public record Permissions(Path path, String owner, String group, int groupId, in
      */
     public static Optional<Permissions> of(Path path) {
         try {
-            Map<String, Object> found = Files.readAttributes(path, "unix:mode,gid,owner,group");
+            Map<String, Object> found = Files.readAttributes(path, "unix:mode,gid");
+            // The search for a name that /etc/group lacks, as for a container's user, takes a hundred system calls.
+            boolean shared = (number(found, "mode") & GROUP_WRITE) != 0 && number(found, "gid") != 0;
+            Map<String, Object> names = shared ? Files.readAttributes(path, "unix:owner,group") : Map.of();
             return Optional.of(new Permissions(
                     path,
-                    String.valueOf(found.get("owner")),
-                    String.valueOf(found.get("group")),
+                    String.valueOf(names.getOrDefault("owner", "")),
+                    String.valueOf(names.getOrDefault("group", "")),
                     number(found, "gid"),
                     number(found, "mode") & 07777));
         } catch (IOException | UnsupportedOperationException unknown) {
