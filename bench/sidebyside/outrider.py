@@ -5,6 +5,7 @@ import os
 import re
 import subprocess
 import urllib.request
+from dataclasses import dataclass
 
 from .farm import Group
 from .processes import await_that, free_port, running
@@ -22,6 +23,20 @@ def command(artefact: str) -> list[str]:
 
 def environment(artefact: str) -> dict[str, str]:
     return {"OUTRIDER_ARTEFACT": artefact}
+
+
+@dataclass(frozen=True)
+class Build:
+    """A build that is measured beside another."""
+
+    name: str
+    command: list[str]
+    artefact: str
+
+
+def builds(artefact: str, earlier: list[str] | None) -> list[Build]:
+    """This build, after the earlier one if its command is given."""
+    return [*([Build("earlier", earlier, artefact)] if earlier else []), Build("this", command(artefact), artefact)]
 
 
 def build_once(artefact: str) -> bool:

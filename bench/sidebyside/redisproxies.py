@@ -53,14 +53,14 @@ class Event:
 class Driven:
     """An Outrider on a host and the HAProxy there, which runs the file that Outrider renders."""
 
-    def __init__(self, stack, directory: str, lan: network.Lan, host: str, artefact: str, redis: fleet.Fleet, program=None):
-        """`program` is the command of another build."""
+    def __init__(self, stack, directory: str, lan: network.Lan, host: str, artefact: str, redis: fleet.Fleet, program=None, services=""):
+        """`program` is the command of another build, and `services` has further entries for the section tcp."""
         sockets = stack.enter_context(tempfile.TemporaryDirectory(prefix="ob"))
         self.runtime, self.master = haproxy.Runtime(f"{sockets}/s"), haproxy.Runtime(f"{sockets}/m")
         self.log = os.path.join(directory, "outrider.log")
         self._read = 0
         self._events: list[Event] = []
-        _configure(directory, sockets, host, redis)
+        _configure(directory, sockets, host, redis, services)
         command = lan.on(host, *(program or outrider.command(artefact)), "run", "--config", directory)
         self.process = stack.enter_context(running(command, self.log, outrider.environment(artefact)))
         file = f"{directory}/haproxy.cfg"
@@ -110,14 +110,14 @@ def _event(line: bytes) -> Event | None:
         return None
 
 
-def _configure(directory: str, sockets: str, host: str, redis: fleet.Fleet) -> None:
+def _configure(directory: str, sockets: str, host: str, redis: fleet.Fleet, services: str) -> None:
     os.makedirs(os.path.join(directory, "state"))
     sentinels = ", ".join(f'"{sentinel}"' for sentinel in redis.sentinels)
     servers = "".join(f"      - {{host: {server.address}, port: {server.port}}}\n" for server in redis.redis)
     with open(f"{directory}/services.yaml", "w") as file:
         file.write(
             f"version: 1\ntcp:\n  {fleet.MASTER}:\n    port: {OWN_PORT}\n"
-            f"    sentinel: {{master: {fleet.MASTER}, sentinels: [{sentinels}]}}\n    backends:\n{servers}"
+            f"    sentinel: {{master: {fleet.MASTER}, sentinels: [{sentinels}]}}\n    backends:\n{servers}{services}"
         )
     with open(f"{directory}/watcher.yaml", "w") as file:
         file.write(

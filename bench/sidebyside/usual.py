@@ -1,22 +1,22 @@
 """The usual node: what Outrider costs, and what it asks of Traefik and the applications, while no visitor comes."""
 
 import contextlib
-import glob
 import os
-import re
+import shutil
 import statistics
 import time
-from collections import Counter
 from collections.abc import Callable
 from dataclasses import dataclass, field
 
-from . import figures, network, outrider
+from . import figures, network, outrider, threads
 from .processes import cpu_seconds, rss_mib
 from .usualfleet import NODES, PROMETHEUS, UsualNode, fleet
 
 SIZES = [60, 1000]
 # The rarest job of an idle node, the reading of all routers, comes once in this time.
 WINDOW = 300
+# The threads reach their longest rest 50 s after the last change.
+WARM_UP = 90
 SCRAPE_INTERVAL = 15
 # The health check of the service outrider in compose.yaml.
 HEALTH_CHECK, HEALTH_INTERVAL = ("status", "--live"), 10
@@ -28,15 +28,15 @@ HOW = (
     f"an address for each container is the applications. Outrider is scraped every {SCRAPE_INTERVAL} s, and Docker's health check runs every "
     f"{HEALTH_INTERVAL} s; its figure is that of the command, without Docker's work to start it. No visitor comes. The measurement begins after a "
     "warm-up that follows the moment when all backends are up. RSS is the mean and the most of one sample a second. Most of it is pages of the "
-    "executable, which Linux maps in large blocks and can drop; the anonymous part is what it cannot. The executable is read from disk, as after a boot."
+    "executable, which Linux maps in large blocks and can drop; the anonymous part is what it cannot. The executable is read from disk, as after a boot. "
+    "An earlier build runs in a second fleet at the same time. The Redis primary is on alder."
 )
 
 
 @dataclass(frozen=True)
 class _Reading:
     cpu: float
-    threads: Counter[str]
-    wake_ups: int
+    by_thread: threads.Threads
     logged: int
     asked: int
     neighbours: dict[str, float]
@@ -45,7 +45,7 @@ class _Reading:
     def of(node: UsualNode) -> "_Reading":
         pid = node.outrider.pid
         neighbours = {name: cpu_seconds(other) for name, other in node.neighbours().items()}
-        return _Reading(cpu_seconds(pid), _threads(pid), _wake_ups(pid), _lines(node.traefik_log), _lines(node.applications_log), neighbours)
+        return _Reading(cpu_seconds(pid), threads.Threads.of(pid), _lines(node.traefik_log), _lines(node.applications_log), neighbours)
 
 
 @dataclass
@@ -58,10 +58,10 @@ class _Samples:
 
 @dataclass(frozen=True)
 class _Measured:
-    """The figures of one fleet: a row for each node, and the details of the first node."""
+    """The figures of one size: a row for each node, and the details of the first node."""
 
     rows: list[list[str]]
-    percent_by_thread: Counter[str]
+    by_thread: dict[str, threads.Rates]
     neighbours: list[list[str]]
     commands: list[list[str]]
 
@@ -71,29 +71,6 @@ def _lines(path: str) -> int:
         return sum(1 for _ in file)
 
 
-def _threads(pid: int) -> Counter[str]:
-    """Seconds on a processor, by the threads' names without their numbers."""
-    seconds: Counter[str] = Counter()
-    for task in glob.glob(f"/proc/{pid}/task/*"):
-        with contextlib.suppress(OSError), open(f"{task}/comm") as name, open(f"{task}/schedstat") as times:
-            seconds[re.sub(r"-?\d+$", "", name.read().strip())] += int(times.read().split()[0]) / 1e9
-    return seconds
-
-
-def _wake_ups(pid: int) -> int:
-    """How often its threads have gone to sleep."""
-    count = 0
-    for task in glob.glob(f"/proc/{pid}/task/*"):
-        with contextlib.suppress(OSError):
-            count += _number(f"{task}/status", "voluntary_ctxt_switches")
-    return count
-
-
-def _number(path: str, name: str) -> int:
-    with open(path) as file:
-        return next(int(line.split()[1]) for line in file if line.startswith(f"{name}:"))
-
-
 def _drop_from_page_cache(path: str) -> None:
     """Linux caches a file that was just written in larger blocks than one that it reads, and RSS counts each block whole."""
     with open(path, "rb") as file:
@@ -101,47 +78,54 @@ def _drop_from_page_cache(path: str) -> None:
         os.posix_fadvise(file.fileno(), 0, 0, os.POSIX_FADV_DONTNEED)
 
 
-def measure(scratch: str, artefact: str, sizes: list[int], warm_up: int, window: int, say: Callable[[str], None]) -> str:
+def measure(scratch: str, builds: list[outrider.Build], sizes: list[int], warm_up: int, window: int, say: Callable[[str], None]) -> str:
     if not network.available(lossy=False):
         return "Left out: it takes root and ip to make network namespaces.\n"
-    if artefact == "native":
-        _drop_from_page_cache(outrider.NATIVE)
-    fleets = [_measure_fleet(os.path.join(scratch, f"usual{size}"), artefact, size, warm_up, window, say) for size in sizes]
-    head = [f"idle for {window} s", "containers", "sidecar, of a core", "health check", "both", "wake-ups a second", "RSS, MiB", "anonymous"]
+    for build in builds:
+        _drop_from_page_cache(shutil.which(build.command[0]))
+    fleets = [_measure_fleets(scratch, builds, size, warm_up, window, say) for size in sizes]
+    head = [f"idle for {window} s", "build", "containers", "sidecar, of a core", "health check", "both", "sidecar, times its Traefik"]
+    head += ["wake-ups a second", "RSS, MiB", "anonymous"]
     head += ["lines in Traefik's log", "requests at applications and login", "backends up"]
-    busiest = sum((one.percent_by_thread for one in fleets), Counter()).most_common(12)
-    threads = [[name, *(f"{one.percent_by_thread[name]:.2f} %" for one in fleets)] for name, _ in busiest]
     tables = [
         (head, [row for one in fleets for row in one.rows]),
-        ([f"threads of {NODES[0]}, of a core", *(f"{size:,} containers" for size in sizes)], threads),
-        ([f"beside it on {NODES[0]}", "containers", "of a core", "RSS, MiB", "anonymous"], [row for one in fleets for row in one.neighbours]),
+        ([f"beside it on {NODES[0]}", "build", "containers", "of a core", "RSS, MiB", "anonymous"], [row for one in fleets for row in one.neighbours]),
         ([f"command, median of {COMMAND_TRIALS}", "CPU, ms", "times the first"], fleets[0].commands),
     ]
-    return "\n".join(figures.table(*table) for table in tables)
+    return "\n".join([*(figures.table(*table) for table in tables), threads.table({name: rates for one in fleets for name, rates in one.by_thread.items()})])
 
 
-def _measure_fleet(directory: str, artefact: str, containers: int, warm_up: int, window: int, say: Callable[[str], None]) -> _Measured:
-    os.makedirs(directory)
+def _measure_fleets(scratch: str, builds: list[outrider.Build], containers: int, warm_up: int, window: int, say: Callable[[str], None]) -> _Measured:
     # The fleet has settled when each name has had its first handshake and its first request. A slow machine makes six handshakes a second.
     warm_up += containers // 6
-    say(f"usual node, {artefact}: three nodes with {containers:,} containers start")
-    with network.Lan(*NODES, PROMETHEUS) as lan, lan.entered(PROMETHEUS), fleet(lan, directory, artefact, containers) as nodes:
+    with contextlib.ExitStack() as stack:
+        nodes: list[UsualNode] = []
+        for build in builds:
+            say(f"usual node, {build.name} build: three nodes with {containers:,} containers start")
+            directory = os.path.join(scratch, f"{build.name}{containers}")
+            os.makedirs(directory)
+            lan = stack.enter_context(network.Lan(*NODES, PROMETHEUS))
+            nodes += stack.enter_context(fleet(lan, directory, build, containers))
         say(f"usual node: {warm_up} s of warm-up, then {window} s")
-        _idle(nodes, artefact, warm_up)
+        _idle(nodes, warm_up)
         began, before = time.monotonic(), [_Reading.of(node) for node in nodes]
-        samples = _idle(nodes, artefact, window)
+        samples = _idle(nodes, window)
         seconds, after = time.monotonic() - began, [_Reading.of(node) for node in nodes]
-        size = f"{containers:,}"
-        rows = [[node.name, size, *_row(node, *columns, seconds)] for node, *columns in zip(nodes, before, after, samples)]
-        threads = Counter({name: 100 * used / seconds for name, used in (after[0].threads - before[0].threads).items()})
-        neighbours = [
-            [name, size, _share(after[0].neighbours[name] - before[0].neighbours[name], seconds), f"{rss_mib(pid):.0f}", f"{rss_mib(pid, 'RssAnon'):.0f}"]
-            for name, pid in nodes[0].neighbours().items()
-        ]
-        return _Measured(rows, threads, neighbours, _commands(nodes[0], artefact))
+        rows, by_thread, neighbours = [], {}, []
+        for node, start, end, sampled in zip(nodes, before, after, samples):
+            which = [node.build.name, f"{containers:,}"]
+            rows.append([node.name, *which, *_row(node, start, end, sampled, seconds)])
+            if node.name in NODES[:2]:
+                by_thread[", ".join([node.name, *which])] = end.by_thread.since(start.by_thread, seconds)
+            if node.name == NODES[0]:
+                neighbours += [
+                    [name, *which, _share(end.neighbours[name] - start.neighbours[name], seconds), f"{rss_mib(pid):.0f}", f"{rss_mib(pid, 'RssAnon'):.0f}"]
+                    for name, pid in node.neighbours().items()
+                ]
+        return _Measured(rows, dict(sorted(by_thread.items())), neighbours, _commands(nodes[-1]))
 
 
-def _idle(nodes: list[UsualNode], artefact: str, seconds: int) -> list[_Samples]:
+def _idle(nodes: list[UsualNode], seconds: int) -> list[_Samples]:
     """Scrapes as Prometheus does, runs the health check as Docker does, and samples each node's memory."""
     samples = [_Samples() for _ in nodes]
     began = time.monotonic()
@@ -150,15 +134,15 @@ def _idle(nodes: list[UsualNode], artefact: str, seconds: int) -> list[_Samples]
             if second % SCRAPE_INTERVAL == 0:
                 node.scrape()
             if second % HEALTH_INTERVAL == 0:
-                collected.health_checks.append(node.command_cpu(artefact, *HEALTH_CHECK))
+                collected.health_checks.append(node.command_cpu(*HEALTH_CHECK))
             collected.memory.append(rss_mib(node.outrider.pid))
         time.sleep(max(0, began + second + 1 - time.monotonic()))
     return samples
 
 
-def _commands(node: UsualNode, artefact: str) -> list[list[str]]:
+def _commands(node: UsualNode) -> list[list[str]]:
     """Runs the commands in turns, so that all meet the same machine."""
-    trials = [[node.command_cpu(artefact, *words) for words in COMMANDS] for _ in range(COMMAND_TRIALS)]
+    trials = [[node.command_cpu(*words) for words in COMMANDS] for _ in range(COMMAND_TRIALS)]
     medians = [statistics.median(of_one) for of_one in zip(*trials)]
     return [[f"`{' '.join(words)}`", f"{1000 * median:.1f}", f"{median / medians[0]:.2f}"] for words, median in zip(COMMANDS, medians)]
 
@@ -171,7 +155,8 @@ def _row(node: UsualNode, before: _Reading, after: _Reading, samples: _Samples, 
     sidecar, health_checks = after.cpu - before.cpu, sum(samples.health_checks)
     return [
         *(_share(used, seconds) for used in (sidecar, health_checks, sidecar + health_checks)),
-        f"{(after.wake_ups - before.wake_ups) / seconds:.0f}",
+        f"{sidecar / (after.neighbours['Traefik'] - before.neighbours['Traefik']):.1f}",
+        f"{sum(after.by_thread.since(before.by_thread, seconds).wake_ups.values()):.0f}",
         f"{statistics.mean(samples.memory):.0f} / {max(samples.memory):.0f}",
         f"{rss_mib(node.outrider.pid, 'RssAnon'):.0f}",
         str(after.logged - before.logged),

@@ -57,8 +57,9 @@ def _pinned(program: str) -> Path:
 class UsualNode(Host):
     """An installed node with both proxies, a Redis and a Sentinel. The first two have the twins."""
 
-    def __init__(self, stack: contextlib.ExitStack, lan: Lan, scratch: str, name: str, containers: int) -> None:
+    def __init__(self, stack: contextlib.ExitStack, lan: Lan, scratch: str, name: str, containers: int, build: outrider.Build) -> None:
         super().__init__(stack, lan, scratch, name)
+        self.build = build
         self._etc, self._state = Path(self._directory, "etc/bolabaden"), Path(self._directory, "var/lib/bolabaden")
         self.traefik_log, self.applications_log = f"{self._directory}/traefik.log", f"{self._directory}/applications.log"
         twins = [f"twin{number}" for number in range(TWINS)] if name in NODES[:2] else []
@@ -113,9 +114,9 @@ class UsualNode(Host):
         # The installer's Traefik would go on serving for five seconds after SIGTERM.
         self._stack.callback(traefik.kill)
 
-    def start_outrider(self, artefact: str) -> None:
-        environment = outrider.environment(artefact) | {"PATH": f"{_pinned('haproxy').parent}:{os.environ['PATH']}"}
-        self.outrider = self._start("outrider", outrider.command(artefact) + ["run", "--config", str(self._etc)], environment)
+    def start_outrider(self) -> None:
+        environment = outrider.environment(self.build.artefact) | {"PATH": f"{_pinned('haproxy').parent}:{os.environ['PATH']}"}
+        self.outrider = self._start("outrider", self.build.command + ["run", "--config", str(self._etc)], environment)
 
     def start_haproxy(self) -> None:
         files = self._etc / "haproxy"
@@ -124,10 +125,10 @@ class UsualNode(Host):
         # OpenSSL's own defaults, as in HAProxy's image.
         self._start("haproxy", command, {"OPENSSL_CONF": os.devnull})
 
-    def command_cpu(self, artefact: str, *words: str) -> float:
+    def command_cpu(self, *words: str) -> float:
         """Runs a command of Outrider's on this node, and returns its processor time in seconds."""
         with self._lan.entered(self.name):
-            return cpu_of_command(outrider.command(artefact) + list(words), outrider.environment(artefact) | {"OUTRIDER_CONFIG": str(self._etc)})
+            return cpu_of_command(self.build.command + list(words), outrider.environment(self.build.artefact) | {"OUTRIDER_CONFIG": str(self._etc)})
 
     def neighbours(self) -> dict[str, int]:
         """The process ids of the other programs of the node."""
@@ -136,7 +137,7 @@ class UsualNode(Host):
         return pids | {"HAProxy": int(worker)}
 
     def scrape(self) -> str:
-        with contextlib.closing(http.client.HTTPConnection(self.address, 9180, timeout=60)) as connection:
+        with self._lan.entered(PROMETHEUS), contextlib.closing(http.client.HTTPConnection(self.address, 9180, timeout=60)) as connection:
             connection.request("GET", "/metrics", headers={"Accept-Encoding": "gzip"})
             answer = connection.getresponse()
             body = answer.read()
@@ -148,7 +149,8 @@ class UsualNode(Host):
         return states.count(1), len(states)
 
     def is_settled(self) -> bool:
-        ways = [hop["way"] for hop in self._get(9180, "/api/v1/discovered").get("hops", []) if hop["scheme"] == "https"]
+        with self._lan.entered(PROMETHEUS):
+            ways = [hop["way"] for hop in self._get(9180, "/api/v1/discovered").get("hops", []) if hop["scheme"] == "https"]
         return ways == ["proxy"] * (len(NODES) - 1) and self.backends_up()[0] >= self._backends
 
 
@@ -166,19 +168,19 @@ def _container(number: int, site: str) -> dockerapi.Container:
 
 
 @contextlib.contextmanager
-def fleet(lan: Lan, scratch: str, artefact: str, containers: int) -> Iterator[list[UsualNode]]:
+def fleet(lan: Lan, scratch: str, build: outrider.Build, containers: int) -> Iterator[list[UsualNode]]:
     """The running nodes, once each has the PROXY hop and all backends are up."""
     certify(scratch)
     shared_secrets = {"PEERS_TOKEN": secrets.token_hex(24), "REDIS_PASSWORD": secrets.token_hex(24)}
     with contextlib.ExitStack() as stack:
-        nodes = [UsualNode(stack, lan, scratch, name, containers) for name in NODES]
+        nodes = [UsualNode(stack, lan, scratch, name, containers, build) for name in NODES]
         for node in nodes:
             node.install(shared_secrets)
         for node in nodes:
             node.start_applications()
             node.start_redis()
             node.start_traefik()
-            node.start_outrider(artefact)
+            node.start_outrider()
         for node in nodes:
             node.start_haproxy()
         for node in nodes:
