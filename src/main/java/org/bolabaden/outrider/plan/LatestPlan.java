@@ -5,13 +5,13 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
+import org.bolabaden.outrider.support.observe.Published;
 import org.bolabaden.outrider.support.time.Deadline;
-import org.jspecify.annotations.Nullable;
 
 /** Holds the plan that went to the appliers last, and lets callers wait for one. Safe for use by several threads. */
 public final class LatestPlan {
     private final AtomicLong numbers = new AtomicLong();
-    private volatile @Nullable PlanUpdate latest;
+    private final Published<Optional<PlanUpdate>> latest = new Published<>(Optional.empty(), (_, _) -> true);
 
     /** Returns a new sequence number for the next plan. Call it before reading the plan's inputs. */
     public long begin() {
@@ -25,7 +25,7 @@ public final class LatestPlan {
 
     /** Returns the latest plan update, or empty if there was none yet. */
     public Optional<PlanUpdate> get() {
-        return Optional.ofNullable(latest);
+        return latest.get();
     }
 
     /** Returns the latest plan, or {@link Plan#EMPTY} if there was none yet. */
@@ -34,7 +34,7 @@ public final class LatestPlan {
     }
 
     public synchronized void set(PlanUpdate next) {
-        latest = next;
+        latest.set(Optional.of(next));
         notifyAll();
     }
 

@@ -14,7 +14,7 @@ import org.bolabaden.outrider.support.observe.Worker;
 import org.bolabaden.outrider.support.time.Deadline;
 
 /**
- * Checks once a second that Outrider's own threads work, on a thread that does nothing else. It reports each thread
+ * Checks every second or two that Outrider's own threads work, on a thread that does nothing else. It reports each thread
  * that is stuck, and its recovery. Its findings decide whether systemd's watchdog is fed.
  */
 final class ThreadWatchdog implements AutoCloseable {
@@ -39,6 +39,7 @@ final class ThreadWatchdog implements AutoCloseable {
         private final String name;
         private final Vertx vertx;
         private AtomicBoolean turned = new AtomicBoolean(true);
+        private boolean late;
         private Deadline answerDue = Deadline.after(LOOP);
 
         EventLoop(String name, Vertx vertx) {
@@ -47,7 +48,8 @@ final class ThreadWatchdog implements AutoCloseable {
         }
 
         boolean turns() {
-            if (turned.get()) {
+            late = !turned.get();
+            if (!late) {
                 AtomicBoolean next = new AtomicBoolean();
                 turned = next;
                 answerDue = Deadline.after(LOOP);
@@ -104,7 +106,8 @@ final class ThreadWatchdog implements AutoCloseable {
         suspected = found;
         reportChanges(now);
         stuck = Map.copyOf(now);
-        return Cadence.pause(PACE);
+        boolean calm = found.isEmpty() && loops.stream().noneMatch(loop -> loop.late);
+        return Cadence.pause(calm ? PACE.multipliedBy(2) : PACE);
     }
 
     private void reportChanges(Map<String, String> now) {

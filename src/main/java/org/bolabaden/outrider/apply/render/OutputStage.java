@@ -27,6 +27,7 @@ import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
 import org.bolabaden.outrider.support.observe.FaultTracker;
 import org.bolabaden.outrider.support.observe.Heartbeat;
+import org.bolabaden.outrider.support.observe.Published;
 import org.bolabaden.outrider.support.observe.Worker;
 import org.jspecify.annotations.Nullable;
 
@@ -49,7 +50,7 @@ public final class OutputStage implements Stage, CauseSource {
     private final TraefikBeside traefik;
     private final Worker worker;
     private final Object lock = new Object();
-    private volatile List<OutputStatus> statuses = List.of();
+    private final Published<List<OutputStatus>> statuses = new Published<>(List.of());
     private volatile List<Cause> catchAlls = List.of();
 
     // Only the stage's thread uses these fields.
@@ -187,7 +188,7 @@ public final class OutputStage implements Stage, CauseSource {
 
     /** Returns the status of each output. */
     public List<OutputStatus> statuses() {
-        return statuses.stream().map(this::noted).toList();
+        return statuses.get().stream().map(this::noted).toList();
     }
 
     /**
@@ -241,7 +242,7 @@ public final class OutputStage implements Stage, CauseSource {
     private void render(Round round) {
         try {
             reportLoginFaults(round.wanted());
-            statuses = outputs.apply(
+            statuses.set(outputs.apply(
                     round.wanted().settings().templates(),
                     TemplateModelBuilder.of(
                             round.wanted().settings(),
@@ -249,16 +250,16 @@ public final class OutputStage implements Stage, CauseSource {
                             round.wanted().plan(),
                             traefik,
                             models),
-                    round.mode());
+                    round.mode()));
             if (outputs.isUnfinished()) {
                 locked(() -> pace = pace.wanted(false, pace.undecided(), System.nanoTime()));
             }
-            if (statuses.stream().noneMatch(status -> status.state() == OutputStatus.State.CHECKING)) {
+            if (statuses.get().stream().noneMatch(status -> status.state() == OutputStatus.State.CHECKING)) {
                 delivered.accept(round.wanted().plan().sequence());
             }
             catchAlls =
                     traefik.catchAlls(round.wanted().settings(), round.wanted().services());
-            round.waiting().forEach(done -> done.complete(statuses));
+            round.waiting().forEach(done -> done.complete(statuses.get()));
         } catch (RuntimeException | Error fault) {
             round.waiting().forEach(done -> done.completeExceptionally(fault));
             throw fault;

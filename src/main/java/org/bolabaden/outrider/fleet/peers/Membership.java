@@ -29,6 +29,7 @@ import org.bolabaden.outrider.support.files.StateWriter;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
+import org.bolabaden.outrider.support.observe.Published;
 
 /**
  * Keeps the {@link Roster} and the calls of other nodes. It decides who is admitted, and whether this node itself was removed. Thread-safe.
@@ -48,6 +49,7 @@ public final class Membership {
     private final RecentCalls calls = new RecentCalls();
     // The nodes that still answered when they left the list, each with the time until which it may call unremarked.
     private final Map<NodeName, Instant> leaving = new ConcurrentHashMap<>();
+    private final Published<Map<NodeName, Edition>> editions = new Published<>(Map.of());
     private volatile Roster roster;
     private volatile NodeSettings settings;
     private volatile NodeName self;
@@ -170,6 +172,12 @@ public final class Membership {
 
     /** Decides how a caller that knows the token is treated, and takes note of the call. */
     public Admission admit(PeerCall call) {
+        Admission admission = judge(call);
+        publishEditions();
+        return admission;
+    }
+
+    private Admission judge(PeerCall call) {
         Peers fleet = inputs.fleet().get();
         Optional<Roster.Former> former = roster.formerAs(
                 call, node -> fleet.of(node).filter(Peer::answersDirectly).isPresent());
@@ -209,13 +217,18 @@ public final class Membership {
 
     /** Returns the edition of each node that answers this one or polls it. */
     public Map<NodeName, Edition> editions() {
+        publishEditions();
+        return editions.get();
+    }
+
+    synchronized void publishEditions() {
         Map<NodeName, Edition> all = new TreeMap<>();
         fetchable().forEach((node, call) -> call.edition().ifPresent(edition -> all.put(node, edition)));
         inputs.fleet().get().members().stream()
                 .filter(Peer::answersDirectly)
                 .forEach(peer ->
                         peer.view().flatMap(NodeReport::edition).ifPresent(edition -> all.put(peer.node(), edition)));
-        return all;
+        editions.set(all);
     }
 
     /** Returns the last call of each node that polls this one, and does not answer where this node polls it. */

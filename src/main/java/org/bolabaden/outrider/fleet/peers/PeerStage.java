@@ -35,6 +35,7 @@ import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.observe.Cadence;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
+import org.bolabaden.outrider.support.observe.Published;
 import org.bolabaden.outrider.support.observe.SampledMeters;
 import org.bolabaden.outrider.support.tls.CertificateEvents;
 import org.bolabaden.outrider.support.tls.CheckTls;
@@ -61,6 +62,7 @@ public final class PeerStage implements Stage, CauseSource {
     private final Object changing = new Object();
     private volatile Supplier<Drains> drains = () -> Drains.NONE;
     private volatile Peers fleet = Peers.NONE;
+    private final Published<PeerFacts> facts = new Published<>(Peers.NONE.facts());
     private volatile ViewDifferences differences = ViewDifferences.NONE;
     private volatile Runnable onDrainsChanged = () -> {};
     private volatile Runnable onOffersChanged = () -> {};
@@ -198,7 +200,7 @@ public final class PeerStage implements Stage, CauseSource {
 
     /** Returns what the routing needs of the peers. */
     public PeerFacts facts() {
-        return fleet.facts().within(membership.isRemoved(), membership.closedAddresses());
+        return facts.get().within(membership.isRemoved(), membership.closedAddresses());
     }
 
     @Override
@@ -298,6 +300,8 @@ public final class PeerStage implements Stage, CauseSource {
             Peers before = fleet;
             Peers after = step.apply(before).withoutLostRelays(clock.instant());
             fleet = after;
+            facts.set(after.facts());
+            membership.publishEditions();
             after.members().stream()
                     .filter(peer -> peer.answersDirectly()
                             && !before.of(peer.node()).map(Peer::heard).equals(Optional.of(peer.heard())))
@@ -308,8 +312,10 @@ public final class PeerStage implements Stage, CauseSource {
             if (!before.made().equals(after.made()) || !before.revoked().equals(after.revoked())) {
                 keep();
                 onDrainsChanged.run();
+                onOffersChanged.run();
             }
             if (!before.offers().equals(after.offers())
+                    || !PeerContact.of(before).equals(PeerContact.of(after))
                     || !before.healthyRoutes().equals(after.healthyRoutes())) {
                 onOffersChanged.run();
             }

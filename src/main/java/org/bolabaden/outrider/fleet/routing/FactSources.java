@@ -122,10 +122,22 @@ final class FactSources implements AutoCloseable {
         }
 
         @Override
+        public boolean hearsDocker() {
+            return docker.isHeard();
+        }
+
+        @Override
         public void ask(TraefikApi api) {
             drained.look(api);
             passing.ask(api);
         }
+    }
+
+    /** Returns false while a fact may change that no source reports. */
+    boolean areAtRest() {
+        return !recovery.isUnderWay()
+                && relayFault.isEmpty()
+                && links.edges().budgets().slow().isEmpty();
     }
 
     /** Collects the present facts. It reads a file or two, and waits for no other program. */

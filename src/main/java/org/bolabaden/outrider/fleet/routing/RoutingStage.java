@@ -39,6 +39,7 @@ import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
 import org.bolabaden.outrider.support.observe.Heartbeat;
 import org.bolabaden.outrider.support.observe.LastResult;
+import org.bolabaden.outrider.support.observe.Published;
 import org.bolabaden.outrider.support.observe.Worker;
 
 /**
@@ -63,7 +64,7 @@ public final class RoutingStage implements Stage, CauseSource {
     private final LastResult<Map<NodeName, LivenessTarget>> targets = new LastResult<>();
     private final HealthyRoutes healthyRoutes = new HealthyRoutes(this::tellNews);
 
-    private volatile Routing routing;
+    private final Published<Routing> routing;
     private volatile Runnable newsListener = () -> {};
     private volatile Runnable watchedListener = () -> {};
     private boolean started;
@@ -126,18 +127,18 @@ public final class RoutingStage implements Stage, CauseSource {
         first.discovered().stream()
                 .flatMap(now -> now.events(Optional.empty(), memory))
                 .forEach(events::emit);
-        this.routing = first;
+        this.routing = new Published<>(first, (_, next) -> next.memory().results.hadNews());
         this.handedOn = first;
     }
 
     /** Returns the last decision. */
     public Routing routing() {
-        return routing;
+        return routing.get();
     }
 
     /** Returns the user's configuration with the discovered services. */
     public Configuration running() {
-        return routing.running();
+        return routing.get().running();
     }
 
     /** Decides at once, on the caller's thread, after the user's files or the drains have changed. */
@@ -149,6 +150,7 @@ public final class RoutingStage implements Stage, CauseSource {
     /** Lets the next decision give HAProxy the ports that programs of this host have left. */
     public void releasePorts() {
         sources.ports.release();
+        worker.endRest();
     }
 
     /** Tells this stage that a peer sent a report, or that a verdict has changed. Never blocks. */
@@ -164,13 +166,17 @@ public final class RoutingStage implements Stage, CauseSource {
         handedOn = now;
         // Saving comes last, so that a slow disk does not delay new routes.
         save();
+        if (sources.areAtRest()) {
+            worker.mayRest();
+        }
         return Cadence.pause(PACE);
     }
 
     private void save() {
         synchronized (disk) {
             // A process that is ended during a recovery leaves no half state, so the next one recovers again.
-            routing.discovered()
+            routing.get()
+                    .discovered()
                     .filter(now -> !now.facts().recovering())
                     .map(DiscoveredRouting::saved)
                     .ifPresent(disk::save);
@@ -185,8 +191,8 @@ public final class RoutingStage implements Stage, CauseSource {
     public boolean forget(String name) {
         boolean gone;
         synchronized (deciding) {
-            gone = routing.memory().canForget(name);
-            decide(routing.memory().forgetting(name, clock.instant()));
+            gone = routing.get().memory().canForget(name);
+            decide(routing.get().memory().forgetting(name, clock.instant()));
         }
         save();
         worker.wake();
@@ -195,13 +201,13 @@ public final class RoutingStage implements Stage, CauseSource {
 
     private Routing decide() {
         synchronized (deciding) {
-            return decide(routing.memory());
+            return decide(routing.get().memory());
         }
     }
 
     private Routing decide(RoutingMemory memory) {
         synchronized (deciding) {
-            Routing before = routing;
+            Routing before = routing.get();
             Map<CopyState.Of, CopyState> checked = inputs.checked().apply(before);
             Routing next = FleetRouting.decide(sources.facts(memory, checked), memory);
             next.discovered().stream().flatMap(DiscoveredRouting::goneEvents).forEach(events::emit);
@@ -222,13 +228,13 @@ public final class RoutingStage implements Stage, CauseSource {
     /** A node that has given its turn away must still know that after a crash, so the holders are saved before any peer hears of them. */
     private void publish(Routing next) {
         HolderLedger holders = next.memory().holders.ledger();
-        if (holders.equals(routing.memory().holders.ledger())) {
-            routing = next;
+        if (holders.equals(routing.get().memory().holders.ledger())) {
+            routing.set(next);
             return;
         }
         synchronized (disk) {
             disk.save(holders);
-            routing = next;
+            routing.set(next);
         }
     }
 
@@ -312,7 +318,7 @@ public final class RoutingStage implements Stage, CauseSource {
 
     @Override
     public List<Cause> causes(Instant now) {
-        Routing last = routing;
+        Routing last = routing.get();
         return Stream.concat(
                         last.discovered().stream().flatMap(details -> details.causes(now).stream()),
                         last.planned().passed().stream().flatMap(name -> name.outOfTurn(now).stream()))
@@ -331,6 +337,11 @@ public final class RoutingStage implements Stage, CauseSource {
     @Override
     public Stream<Heartbeat> heartbeats() {
         return Stream.concat(sources.docker.heartbeats(), ownWorkers().map(Worker::heartbeat));
+    }
+
+    @Override
+    public void endRest() {
+        ownWorkers().forEach(Worker::endRest);
     }
 
     private Stream<Worker> ownWorkers() {

@@ -7,25 +7,33 @@ import java.util.Objects;
 import java.util.function.Supplier;
 
 /**
- * Spares a decision the steps whose inputs have not changed since the last one. Decisions are made every second, and few find
- * any news. One instance serves one decision, and leaves the last one's results as they are.
+ * Spares a decision the steps whose inputs have not changed since the last one. Most news concern few of the
+ * steps. One instance serves one decision, and leaves the last one's results as they are.
  */
 final class StepResults {
 
     private final Kept before;
     private final Map<Class<?>, Result> now = new HashMap<>();
+    private boolean news;
 
     private record Result(List<?> inputs, Object value) {}
 
     /** The results of one decision. Without them the next decision is the same, and takes longer. */
     static final class Kept {
 
-        static final Kept NONE = new Kept(Map.of());
+        static final Kept NONE = new Kept(Map.of(), true);
 
         private final Map<Class<?>, Result> byStep;
+        private final boolean news;
 
-        private Kept(Map<Class<?>, Result> byStep) {
+        private Kept(Map<Class<?>, Result> byStep, boolean news) {
             this.byStep = Map.copyOf(byStep);
+            this.news = news;
+        }
+
+        /** Returns true if any step had other inputs than in the decision before. */
+        boolean hadNews() {
+            return news;
         }
     }
 
@@ -41,7 +49,9 @@ final class StepResults {
      */
     <T> T of(Class<T> step, List<?> inputs, Supplier<T> computation) {
         Result last = before.byStep.get(step);
-        Object value = last != null && last.inputs().equals(inputs) ? last.value() : computation.get();
+        boolean same = last != null && last.inputs().equals(inputs);
+        news |= !same;
+        Object value = last != null && same ? last.value() : computation.get();
         if (last != null && Objects.equals(value, last.value())) {
             value = last.value();
         }
@@ -50,6 +60,6 @@ final class StepResults {
     }
 
     Kept kept() {
-        return new Kept(now);
+        return new Kept(now, news);
     }
 }

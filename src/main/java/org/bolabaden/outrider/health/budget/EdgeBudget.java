@@ -2,6 +2,7 @@ package org.bolabaden.outrider.health.budget;
 
 import java.time.Duration;
 import java.util.function.LongSupplier;
+import org.bolabaden.outrider.support.observe.Published;
 
 /**
  * The one budget for all that this node asks of one edge. Thread-safe, and never blocks.
@@ -38,13 +39,13 @@ public final class EdgeBudget {
     private static final long ROUND_TRIP_PER_PLACE = Duration.ofMillis(10).toNanos();
 
     private final LongSupplier nanoTime;
+    private final Published<Long> lateAt;
     private double pause;
     private long pauseSince;
     private long nextTurn;
     private long roundTrip;
     private boolean unreachable;
     private long lastAnswer;
-    private long lastLateAnswer;
     private long lastTimeout;
     private int lateAnswers;
 
@@ -69,7 +70,7 @@ public final class EdgeBudget {
         pauseSince = longAgo;
         nextTurn = longAgo;
         lastAnswer = longAgo;
-        lastLateAnswer = longAgo;
+        lateAt = new Published<>(longAgo);
         lastTimeout = longAgo;
     }
 
@@ -117,9 +118,9 @@ public final class EdgeBudget {
         shrink(waited, now);
         if (waited >= LATE) {
             // Answers that have waited together count once, so that one stop of a proxy does not make it slow.
-            boolean separate = now - waited - lastLateAnswer >= 0;
+            boolean separate = now - waited - lateAt.get() >= 0;
             lateAnswers = answersLate() ? Math.min(lateAnswers + (separate ? 1 : 0), LATE_ANSWERS_UNTIL_SLOW) : 1;
-            lastLateAnswer = now;
+            lateAt.set(now);
         }
     }
 
@@ -143,7 +144,7 @@ public final class EdgeBudget {
 
     /** Returns true if the edge has lately answered late. A timeout there does not show that it hangs. */
     public synchronized boolean answersLate() {
-        return !unreachable && nanoTime.getAsLong() - lastLateAnswer < MEMORY;
+        return !unreachable && nanoTime.getAsLong() - lateAt.get() < MEMORY;
     }
 
     /** Returns true if the edge answers late or not at all, which explains a request that got no answer. */

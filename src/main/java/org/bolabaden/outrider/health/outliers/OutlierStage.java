@@ -127,6 +127,9 @@ public final class OutlierStage implements Stage, CauseSource {
             inputs.readTraefikSoon().run();
             return PACE.dividedBy(2);
         }
+        if (watches.isEmpty()) {
+            worker.mayRest();
+        }
         return Cadence.pause(PACE);
     }
 

@@ -51,13 +51,18 @@ class ConnectionLimit {
      */
     static final int MOST_UNSENT_OF_ONE = 8 << 20;
 
-    private static final long LOOK_MILLIS = 1_000;
+    private static final Duration LOOK = Duration.ofSeconds(1);
+    // The pause while only peers ask. It is shorter than every time limit.
+    private static final Duration IDLE_LOOK = Duration.ofSeconds(8);
 
     private final Vertx vertx;
     private final AnswerQueue turns;
     // Peers have their own queue, so that a busy reader cannot make another node take this one for dead.
     private final AnswerQueue peers;
     private final Map<HttpConnection, Visit> visits = new ConcurrentHashMap<>();
+    // These two are guarded by this object's lock.
+    private long timer = -1;
+    private boolean looksSoon;
 
     private record State(@Nullable HttpServerRequest first, boolean came, long sinceNanos) {}
 
@@ -92,6 +97,11 @@ class ConnectionLimit {
                     && nowNanos - now.sinceNanos() > patience.toNanos();
         }
 
+        boolean servesReader() {
+            HttpServerRequest first = state().first();
+            return first != null && !isOfPeer(first);
+        }
+
         private synchronized State state() {
             return new State(open.peek(), came, sinceNanos);
         }
@@ -103,17 +113,44 @@ class ConnectionLimit {
         peers = new AnswerQueue(vertx);
     }
 
-    /** Starts the periodic search for overdue connections, and returns the timer's id. */
-    long watch() {
-        return vertx.setPeriodic(
-                Cadence.millisToNext(Duration.ofMillis(LOOK_MILLIS)), LOOK_MILLIS, tick -> closeOverdue());
+    /** Has the connections looked at within a second. */
+    private synchronized void lookSoon() {
+        if (!looksSoon) {
+            lookWithin(LOOK);
+        }
+    }
+
+    private synchronized void lookWithin(Duration time) {
+        vertx.cancelTimer(timer);
+        looksSoon = time.equals(LOOK);
+        timer = vertx.setTimer(Cadence.millisToNext(time), _ -> look());
+    }
+
+    private void look() {
+        lookWithin(IDLE_LOOK);
+        closeOverdue();
+        long next = System.nanoTime() + IDLE_LOOK.toNanos();
+        if (visits.entrySet().stream()
+                .anyMatch(one -> unsent(one.getKey()) > 0
+                        || one.getValue().servesReader()
+                        || one.getValue().isOverdue(next, false))) {
+            lookSoon();
+        }
+    }
+
+    private static boolean isOfPeer(HttpServerRequest request) {
+        return PeersResource.LOCAL.equals(request.path());
     }
 
     /** Begins to track a new connection. */
     void opened(HttpConnection connection) {
         visits.put(connection, new Visit());
         ((ConnectionBase) connection).doSetWriteQueueMaxSize(MOST_UNSENT_OF_ONE);
-        connection.closeHandler(closed -> visits.remove(connection));
+        connection.closeHandler(closed -> {
+            visits.remove(connection);
+            lookSoon();
+        });
+        lookSoon();
     }
 
     /** Records a request whose headers are complete. */
@@ -124,6 +161,9 @@ class ConnectionLimit {
             visit.begin(request);
             context.addEndHandler(done -> visit.end(request));
         }
+        if (!isOfPeer(request)) {
+            lookSoon();
+        }
     }
 
     /** Marks the request's connection as authenticated, by a valid token or another proof. Any thread may call this. */
@@ -133,7 +173,7 @@ class ConnectionLimit {
 
     /** Queues an API request, so that only a few are answered at once. Call it on the request's event loop. */
     void inTurn(RoutingContext context) {
-        (context.request().path().equals(PeersResource.LOCAL) ? peers : turns).await(context);
+        (isOfPeer(context.request()) ? peers : turns).await(context);
     }
 
     private void closeOverdue() {

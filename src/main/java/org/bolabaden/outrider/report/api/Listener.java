@@ -84,7 +84,6 @@ public class Listener implements AutoCloseable {
                     + "; stop the program that uses it, or choose another address");
         }
         server = Optional.of(opened);
-        connections.watch();
         files.ifPresent(followed ->
                 vertx.setPeriodic(LOOK_MILLIS, tick -> vertx.executeBlocking(() -> look(followed, opened), false)));
     }
@@ -102,7 +101,6 @@ public class Listener implements AutoCloseable {
                                     + "; until a restart, commands use api.listen and the token in api.token_file"));
             return Optional.empty();
         }
-        commands.watch();
         return Optional.of(opened);
     }
 

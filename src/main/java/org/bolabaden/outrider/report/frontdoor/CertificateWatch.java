@@ -73,6 +73,11 @@ final class CertificateWatch {
         return faults;
     }
 
+    /** Returns true if no handshake waits, and no answer is expected to change. */
+    boolean isAtRest() {
+        return !anyFault && !handshakes.isDue() && edge.isSettled();
+    }
+
     /** Gives the schedule the targets of both lists, and returns true if one of the lists has changed. */
     private boolean follow(List<HttpsName> names, List<Target> ofEdge) {
         boolean changed = !names.equals(served) || !ofEdge.equals(edgeTargets);

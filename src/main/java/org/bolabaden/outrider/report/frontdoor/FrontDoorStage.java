@@ -42,7 +42,7 @@ import org.bolabaden.outrider.support.observe.Worker;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks once a second, on its own thread, that this node's proxies have a router and a valid certificate for each host
+ * Checks on its own thread that this node's proxies have a router and a valid certificate for each host
  * name that it should serve. The same thread runs the {@link CertificateWatch} for its other readers. Most rounds use cached results and ask the proxies nothing.
  */
 public final class FrontDoorStage implements Stage, CauseSource {
@@ -130,6 +130,13 @@ public final class FrontDoorStage implements Stage, CauseSource {
                 inputs.traefik().fault().isEmpty() ? inputs.traefik().running() : Optional.empty(),
                 routing.fates(),
                 routing.passed()));
+        if (faults.isEmpty()
+                && routing.isAtRest()
+                && certificates.isAtRest()
+                && ways.isAtRest()
+                && inputs.lookups().areAtRest()) {
+            worker.mayRest(handshakes.untilSample());
+        }
         return handshakes.pause(PACE);
     }
 

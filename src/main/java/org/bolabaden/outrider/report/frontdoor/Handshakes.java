@@ -130,6 +130,11 @@ final class Handshakes {
                 : usual;
     }
 
+    /** Returns the time until the next name has its turn. */
+    Duration untilSample() {
+        return PACE.minusNanos(nanoTime.getAsLong() - lastSample);
+    }
+
     private boolean isSampleDue() {
         return nanoTime.getAsLong() - lastSample >= PACE.toNanos();
     }

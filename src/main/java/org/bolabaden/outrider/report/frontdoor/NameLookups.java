@@ -94,6 +94,11 @@ public final class NameLookups {
         });
     }
 
+    /** Returns true if no lookup waits or runs. */
+    boolean areAtRest() {
+        return due.isEmpty() && running.isEmpty();
+    }
+
     /** Returns the name's addresses for an operator. Looks it up unless that was just done, and waits that long at most. */
     public Answer ask(String host, Duration patience) throws InterruptedException {
         Known last = known.get(host);

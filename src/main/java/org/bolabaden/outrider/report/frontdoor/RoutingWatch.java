@@ -138,6 +138,11 @@ final class RoutingWatch {
         }
     }
 
+    /** Returns true if every name was routed at the last reading, and Traefik had loaded its file by then. */
+    boolean isAtRest() {
+        return faultFrom.isEmpty() && (readings == 0 || (readSinceFileLoaded && traefik != null));
+    }
+
     /** Returns how often the routers were read. {@link #secureEntryPoint} changes only with this number. */
     long readings() {
         return readings;

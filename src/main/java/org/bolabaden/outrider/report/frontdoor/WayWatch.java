@@ -104,6 +104,11 @@ public final class WayWatch {
         }
     }
 
+    /** Returns true if no request is due or under way. */
+    boolean isAtRest() {
+        return atRest;
+    }
+
     private boolean follow(List<Way> ways, Instant now) {
         boolean same = ways.equals(followed);
         followed = ways;

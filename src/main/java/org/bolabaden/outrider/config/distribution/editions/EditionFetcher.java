@@ -33,6 +33,11 @@ final class EditionFetcher {
         return passedOver;
     }
 
+    /** Returns true while an edition waits to be fetched again. */
+    boolean ignoresAny() {
+        return !ignored.isEmpty();
+    }
+
     /**
      * Tries the greater editions, the greatest first, until one is accepted or outbid.
      *

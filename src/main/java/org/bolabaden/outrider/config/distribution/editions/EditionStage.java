@@ -87,6 +87,7 @@ public final class EditionStage implements Stage {
             working = true;
             worker.start();
         }
+        worker.endRest();
         worker.wake();
     }
 
@@ -116,6 +117,9 @@ public final class EditionStage implements Stage {
                 noteReaders();
             }
             fault = Optional.empty();
+            if (!fetcher.ignoresAny()) {
+                worker.mayRest();
+            }
             return wanted.getAsBoolean() ? Cadence.pause(PACE) : AFTER_FAULT;
         } catch (IOException refused) {
             failed(String.valueOf(refused.getMessage()));
@@ -208,6 +212,11 @@ public final class EditionStage implements Stage {
             events.emit(Event.warn("registry_fetch_failed").reason(why));
         }
         fault = Optional.of(why);
+    }
+
+    @Override
+    public void endRest() {
+        worker.endRest();
     }
 
     @Override

@@ -135,6 +135,13 @@ final class HopTester implements AutoCloseable {
         listener.run(
                 ofListener.of(List.of(asked, results), () -> asked.choices().listenerQuestion(bind, results)));
         publish(new KnownHops(key, resolved, results, bind.toString(), listener.through(), listener.faults()));
+        // An event tells of a HAProxy that has ended, if its socket is known.
+        if (owners.allPass()
+                && listener.answers()
+                && (known.through().isEmpty()
+                        || now.settings().haproxy().socket().isPresent())) {
+            worker.mayRest(Collections.min(List.of(owners.pause(), listener.pause())));
+        }
         return Collections.min(List.of(Cadence.pause(PACE), owners.pause(), listener.pause()));
     }
 

@@ -54,6 +54,12 @@ public final class EntryPointTests {
         return results;
     }
 
+    /** Returns true if no entry point has missed its last test. */
+    public boolean allPass() {
+        return watched.values().stream()
+                .allMatch(one -> !one.wasDown() && one.schedule().misses() == 0);
+    }
+
     /** Returns the time until the next connection test is due. */
     public Duration pause() {
         return watched.values().stream()

@@ -43,6 +43,7 @@ public final class ListenerTests {
     private Deadline nextPing = Deadline.now();
     private Deadline silentTooLong = Deadline.after(SILENCE);
     private Deadline nextTraefikLook = Deadline.now();
+    private boolean answered = true;
 
     /**
      * What to test: the other nodes' entry points that this node's Traefik should reach through its HAProxy.
@@ -67,6 +68,11 @@ public final class ListenerTests {
 
     public Map<NodeEntryPoint, String> faults() {
         return Map.copyOf(faults);
+    }
+
+    /** Returns false while HAProxy is in use and has missed its last ping. */
+    public boolean answers() {
+        return answered || through.isEmpty();
     }
 
     /** Returns the time until a failed connection test through HAProxy is next repeated. */
@@ -99,13 +105,19 @@ public final class ListenerTests {
         if (through.isEmpty() || !nextPing.hasPassed()) {
             return Optional.empty();
         }
+        // The time in which the worker has rested was no silence.
+        boolean rested = answered && nextPing.plus(BETWEEN_PINGS).hasPassed();
+        if (rested) {
+            silentTooLong = Deadline.after(SILENCE.minusSeconds(1));
+        }
         nextPing = Deadline.after(BETWEEN_PINGS);
         // Both times count from the start of the ping, which may itself take seconds.
         boolean lastChance = silentTooLong.hasPassed();
         Deadline ifAnswered = Deadline.after(SILENCE);
         Optional<String> silent = pingFault(question, through.iterator().next());
-        if (silent.isPresent()) {
-            return lastChance ? silent : Optional.empty();
+        answered = silent.isEmpty();
+        if (!answered) {
+            return lastChance || (rested && ifAnswered.hasPassed()) ? silent : Optional.empty();
         }
         silentTooLong = ifAnswered;
         return nextTraefikLook.hasPassed() ? traefikFault(question, false) : Optional.empty();
@@ -135,6 +147,7 @@ public final class ListenerTests {
 
     private void passed(NodeEntryPoint entryPoint) {
         silentTooLong = Deadline.after(SILENCE);
+        answered = true;
         through.add(entryPoint);
         faults.remove(entryPoint);
         retries.remove(entryPoint);
