@@ -44,6 +44,7 @@ class HowToPagesIT {
                 ManualSection.MAINTENANCE_WINDOW),
         SECOND_COPY(ManualSection.SECOND_COPY),
         HEADER(ManualSection.COPIES_BY_HEADER),
+        DATABASES(ManualSection.FIRST_DATABASE, ManualSection.SECOND_DATABASE),
         REDIS(ManualSection.REDIS, ManualSection.PRIMARY_EXPLAINED, ManualSection.MOVE_THE_PRIMARY),
         CERTIFICATES(ManualSection.OWN_CA, ManualSection.API_TLS),
         TROUBLESHOOTING(ManualSection.WRONG_LABEL),

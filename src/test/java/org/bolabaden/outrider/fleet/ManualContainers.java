@@ -52,11 +52,14 @@ final class ManualContainers implements AutoCloseable {
         Service container = containers.get(name);
         WebServer.Handler image = images.of(container.definition());
         listen(container, container.address(), PORT, image);
+        Map<Integer, Integer> ports = new HashMap<>(Map.of(EchoApplication.PORT, 0));
         for (JsonNode published : container.definition().path("ports")) {
             String[] parts = published.asText().split(":");
             listen(container, parts[0], Integer.parseInt(parts[1]), image);
+            ports.put(Integer.parseInt(parts[2]), Integer.parseInt(parts[1]));
         }
-        docker.run(new Container(asComposeNamesIt(name, container), container.address(), container.labels()));
+        docker.run(new Container(
+                asComposeNamesIt(name, container), container.address(), container.labels(), ports, "", Map.of()));
     }
 
     private static String asComposeNamesIt(String service, Service container) {
