@@ -62,35 +62,48 @@ class Round:
     """One visit of each visitor by each route."""
 
     load: Load
+    routes: list[str]
     began: float
     visits: list[Visit]
     handshakes: float
     past_haproxy: int
 
     def cells(self) -> list[str]:
-        seconds = {route: [taken for by, taken in self.visits if by == route and isinstance(taken, float)] for route in ROUTES}
+        seconds = {route: [taken for by, taken in self.visits if by == route and isinstance(taken, float)] for route in self.routes}
         if not all(seconds.values()):
             return ["all visits of a route failed", "", ""]
         medians = {route: figures.median(times) for route, times in seconds.items()}
-        times = " / ".join(f"{1000 * medians[route]:,.{1 if medians[route] < 0.01 else 0}f}" for route in ROUTES)
-        return [times, f"{medians[PROXY_HOP] / medians[HAND_WRITTEN]:.2f}", f"{self.handshakes:.1f}"]
+        times = " / ".join(f"{1000 * medians[route]:,.{1 if medians[route] < 0.01 else 0}f}" for route in self.routes)
+        ratio = f"{medians[PROXY_HOP] / medians[HAND_WRITTEN]:.2f}" if HAND_WRITTEN in medians else ""
+        return [times, ratio, f"{self.handshakes:.1f}"]
 
     def failures(self) -> list[str]:
         return [f"{TITLES[route]}, {self.load.title}, {reason}" for route, reason in self.visits if isinstance(reason, str)]
 
 
-def measure(scratch: str, artefact: str, most_visitors: int, say: Callable[[str], None]) -> str:
+def lacking() -> str:
+    """Says what this machine lacks for the fleet; empty if nothing."""
     if not network.available(lossy=False):
         return "Left out: it takes root and ip to make network namespaces.\n"
     if not all(map(shutil.which, ["h2load", "nghttpd", str(installed.program("traefik")), str(installed.program("haproxy"))])):
         return "Left out: it takes h2load, nghttpd, and the proxies that `.ci/traefik 3.7.1` and `.ci/haproxy-versions` fetch.\n"
+    return ""
+
+
+def proxies() -> str:
+    releases = f"Traefik {installed.release('traefik')} and HAProxy {installed.release('haproxy')}"
+    congestion_control = Path("/proc/sys/net/ipv4/tcp_congestion_control").read_text().strip()
+    return f"The proxies of this part are {releases}. TCP's congestion control is {congestion_control}.\n"
+
+
+def measure(scratch: str, artefact: str, most_visitors: int, say: Callable[[str], None]) -> str:
+    if lack := lacking():
+        return lack
     loads = [replace(load, visitors=min(load.visitors, most_visitors)) for load in LOADS]
     sizes = {step.size for load in loads for step in load.steps}
     # Visitor 0 only waits for the routes.
     visitor_count = 1 + sum(load.visitors for load in loads)
-    proxies = f"Traefik {installed.release('traefik')} and HAProxy {installed.release('haproxy')}"
-    congestion_control = Path("/proc/sys/net/ipv4/tcp_congestion_control").read_text().strip()
-    parts = [f"The proxies of this part are {proxies}. TCP's congestion control is {congestion_control}.\n"]
+    parts = [proxies()]
     for round_trip in ROUND_TRIPS:
         say(f"distance, {artefact}: two nodes are installed, {round_trip} ms apart")
         directory = os.path.join(scratch, f"distance{round_trip}")
@@ -103,11 +116,11 @@ def measure(scratch: str, artefact: str, most_visitors: int, say: Callable[[str]
 
 def _table(nodes: Fleet, round_trip: int, loads: list[Load], strangers: Iterator[int]) -> str:
     crowds = {load: [next(strangers) for _ in range(load.visitors)] for load in loads}
-    new = {load: _round(nodes, load, crowd) for load, crowd in crowds.items()}
+    new = {load: visit_all(nodes, load, crowd, ROUTES) for load, crowd in crowds.items()}
     rows, rounds = [], list(new.values())
     for load, crowd in crowds.items():
         time.sleep(max(0, new[load].began + PAUSE - time.monotonic()))
-        rounds.append(_round(nodes, load, crowd))
+        rounds.append(visit_all(nodes, load, crowd, ROUTES))
         rows.append([f"{load.title} ({load.visitors}, {min(load.together, load.visitors)})", *new[load].cells(), *rounds[-1].cells()])
     routes, others = " / ".join(TITLES.values()), ["PROXY hop to hand-written", "handshakes"]
     head = [f"round trip of {round_trip} ms; median, ms (visitors, at once)", f"new: {routes}", *others, f"returning: {routes}", *others]
@@ -124,17 +137,17 @@ def _remarks(rounds: list[Round], kept: int) -> str:
     )
 
 
-def _round(nodes: Fleet, load: Load, crowd: list[int]) -> Round:
+def visit_all(nodes: Fleet, load: Load, crowd: list[int], routes: list[str]) -> Round:
     began, connections, requests = time.monotonic(), nodes.hop_count("connect"), nodes.hop_count("stot")
     if load.together >= len(crowd):
-        batches = [[(visitor, route) for visitor in crowd] for route in ROUTES]
+        batches = [[(visitor, route) for visitor in crowd] for route in routes]
     else:
         # Each route is the first in turn: a request is faster after one that has woken the same programs.
-        batches = [[(visitor, ROUTES[(visitor + turn) % len(ROUTES)]) for visitor in crowd for turn in range(len(ROUTES))]]
+        batches = [[(visitor, routes[(visitor + turn) % len(routes)]) for visitor in crowd for turn in range(len(routes))]]
     with ThreadPoolExecutor(load.together) as pool:
         visits = [visit for batch in batches for visit in pool.map(lambda turn: _visit(nodes, load, *turn), batch)]
     handshakes = (nodes.hop_count("connect") - connections) / len(crowd)
-    return Round(load, began, visits, handshakes, max(0, load.requests() - (nodes.hop_count("stot") - requests)))
+    return Round(load, routes, began, visits, handshakes, max(0, load.requests() - (nodes.hop_count("stot") - requests)))
 
 
 def _visit(nodes: Fleet, load: Load, visitor: int, route: str) -> Visit:

@@ -12,7 +12,7 @@ from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
-from . import h2load, outrider, visitors
+from . import events, h2load, outrider, visitors
 from .hopfleet import PATIENCE, VISITORS, VISITORS_NETWORK, certify
 from .installed import InstalledNode
 from .network import Lan
@@ -23,8 +23,8 @@ ENTRY, OWNER = "alder", "cedar"
 PROXY_HOP, HAND_WRITTEN, SHARED_LINK = "own", "hand", "shared"
 TITLES = {PROXY_HOP: "PROXY hop", HAND_WRITTEN: "hand-written", SHARED_LINK: "shared link"}
 ROUTES = list(TITLES)
-WEB, GRPC = "web", "grpc"
-WEB_PORT, GRPC_PORT, SHARED_IN_PORT, SHARED_LINK_PORT = 8000, 8001, 9500, 9501
+WEB, GRPC, EVENTS = "web", "grpc", "events"
+WEB_PORT, GRPC_PORT, EVENTS_PORT, SHARED_IN_PORT, SHARED_LINK_PORT = 8000, 8001, 8002, 9500, 9501
 # h2load cannot choose its source address. So each visitor asks at another address of ENTRY, and the route to it sets the source.
 ENTRY_NETWORK = "198.19.0.0/16"
 RELAY = Path(outrider.ROOT, "src/test/resources/fleet/delay.py")
@@ -85,6 +85,8 @@ class Fleet:
         self._files = Path(scratch, "files")
         self._cable = lan.cut_open(OWNER)
         self.entry, self.owner = (InstalledNode(stack, lan, scratch, name) for name in (ENTRY, OWNER))
+        with lan.entered(OWNER):
+            stack.enter_context(events.serving(EVENTS_PORT))
 
     def install(self, sizes: set[int], visitor_count: int) -> None:
         certify(self._scratch)
@@ -99,7 +101,8 @@ class Fleet:
         self._lan.choose_sources(VISITORS, ENTRY, {_entry_address(number): visitors.address(number) for number in range(visitor_count)})
 
     def _write_routers(self) -> None:
-        self._write_routes(self.owner, {(WEB, PROXY_HOP): f"http://127.0.0.1:{WEB_PORT}", (GRPC, PROXY_HOP): f"h2c://127.0.0.1:{GRPC_PORT}"})
+        containers = {WEB: f"http://127.0.0.1:{WEB_PORT}", GRPC: f"h2c://127.0.0.1:{GRPC_PORT}", EVENTS: f"http://127.0.0.1:{EVENTS_PORT}"}
+        self._write_routes(self.owner, {(server, PROXY_HOP): url for server, url in containers.items()})
         by_hand = {(server, HAND_WRITTEN): f"https://{self.owner.address}" for server in (WEB, GRPC)}
         shared = {(server, SHARED_LINK): f"h2c://127.0.0.1:{SHARED_IN_PORT}" for server in (WEB, GRPC)}
         self._write_routes(self.entry, by_hand | shared)
@@ -152,6 +155,11 @@ class Fleet:
     def await_routes(self) -> None:
         await_that(f"{ENTRY} has the PROXY hop", lambda: self.entry.hop_to(OWNER) == "proxy", PATIENCE, pause=0.5)
         await_that("all routes answer", self._all_answer, PATIENCE, pause=0.5)
+        await_that("Traefik uses the PROXY hop", self._passes_haproxy, PATIENCE, pause=0.5)
+
+    def _passes_haproxy(self) -> bool:
+        before = self.hop_count("stot")
+        return self._all_answer() and self.hop_count("stot") >= before + len((WEB, GRPC))
 
     def _all_answer(self) -> bool:
         try:
@@ -166,6 +174,10 @@ class Fleet:
         call = [f"--data={self._files}/call", "--header=content-type: application/grpc", "--header=te: trailers"]
         url = f"https://{_host(server, route)}/{requests.size}.bin"
         return h2load.seconds(requests, url, _entry_address(visitor), call if server == GRPC else [])
+
+    def event_delays(self, node: InstalledNode) -> list[float]:
+        """Returns the seconds that streamed events take to a visitor of that node."""
+        return events.delays(node.address, _host(EVENTS, PROXY_HOP))
 
     def hop_count(self, column: str) -> int:
         """Returns one of HAProxy's counters, summed over the servers of the PROXY hop."""

@@ -3,6 +3,7 @@
 import contextlib
 import os
 import re
+import signal
 import subprocess
 from pathlib import Path
 
@@ -33,6 +34,7 @@ class InstalledNode(Host):
     def __init__(self, stack: contextlib.ExitStack, lan: Lan, scratch: str, name: str) -> None:
         super().__init__(stack, lan, scratch, name)
         self.etc = Path(self._directory, "etc/bolabaden")
+        self.haproxy_file = self.etc / "haproxy/conf.d/outrider.cfg"
 
     def install(self, nodes: list[str], peers_token: str) -> None:
         options = {
@@ -96,7 +98,23 @@ class InstalledNode(Host):
 
     def start_haproxy(self) -> None:
         files = self.etc / "haproxy"
-        await_that(f"{self.name} renders HAProxy's file", (files / "conf.d/outrider.cfg").exists, PATIENCE, self.started["outrider"], 0.1)
+        await_that(f"{self.name} renders HAProxy's file", self.haproxy_file.exists, PATIENCE, self.started["outrider"], 0.1)
         options = ["-W", "-db", "-S", f"{self._sockets}/master.sock", "-f", f"{files}/base.cfg", "-f", f"{files}/conf.d"]
         # OpenSSL's own defaults, as in HAProxy's image.
         self._start("haproxy", [str(program("haproxy")), *options], {"OPENSSL_CONF": os.devnull})
+
+    def reload_haproxy(self, text: str) -> None:
+        """Runs HAProxy on another text of the rendered file, and ends the old worker so that no request passes both."""
+        old = self._worker()
+        self.haproxy_file.write_text(text)
+        self.started["haproxy"].send_signal(signal.SIGUSR2)
+        await_that("HAProxy has a new worker", lambda: self._worker() not in (old, []), PATIENCE, pause=0.2)
+        with contextlib.suppress(ProcessLookupError):
+            os.kill(int(old[0]), signal.SIGTERM)
+        await_that("the old worker has ended", lambda: not Path("/proc", old[0]).exists(), PATIENCE, pause=0.1)
+
+    def _worker(self) -> list[str]:
+        try:
+            return re.findall(r"^Pid: (\d+)", self.haproxy.ask("show info"), re.MULTILINE)
+        except OSError:
+            return []
