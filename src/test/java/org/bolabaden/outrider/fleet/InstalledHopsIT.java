@@ -124,6 +124,18 @@ class InstalledHopsIT {
     }
 
     @Test
+    void aContainerWhoseAddressAnswersNothingGetsTheStatusThatIsRetriedBeforeAVisitorGivesUp() {
+        Commands.iptables(fleet, owner, "-I OUTPUT -p tcp --dport 2 -j DROP");
+        owner.docker()
+                .run(
+                        "silent",
+                        rule("silent", "Host(`silent.example.org`)"),
+                        "traefik.http.services.silent.loadbalancer.server.port=2");
+
+        stranger().awaitStatus(504, owner, Sites.url("silent"));
+    }
+
+    @Test
     void rawBytesInAQueryArriveAsAtTheOwner() {
         for (String query : List.of("?q=grün", "?q=a#b", "?q={\"a\":[1|2]}^`")) {
             Answer atOwner = stranger().ask(owner, SHOP + query);

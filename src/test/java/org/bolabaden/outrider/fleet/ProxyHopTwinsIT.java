@@ -112,10 +112,7 @@ class ProxyHopTwinsIT {
         Set<String> twins = new TreeSet<>();
         for (int session = 0; session < 20; session++) {
             Answer first = visitor.ask(cedar, Sites.url("cart"));
-            String cookies = COOKIE.matcher(first.headers().getOrDefault("set-cookie", ""))
-                    .results()
-                    .map(cookie -> cookie.group(1))
-                    .collect(Collectors.joining("; "));
+            String cookies = cookiesOf(first);
             Visit again = Visit.of(Sites.url("cart")).with("Cookie", cookies);
 
             assertThat(Stream.generate(() -> visitor.ask(cedar, again).seen("node"))
@@ -125,6 +122,34 @@ class ProxyHopTwinsIT {
             twins.add(first.seen("node"));
         }
         assertThat(twins).containsExactly("alder", "birch");
+    }
+
+    @Test
+    void aStickySessionBeginsAtTheNodesOwnTwinAndHoldsAtEveryNode() {
+        Visitor visitor = fleet.visitor(Source.STRANGER);
+        for (FleetNode twin : fleet.nodes().subList(0, 2)) {
+            eventually(() -> {
+                Answer first = visitor.ask(twin, Sites.url("cart"));
+                Visit again = Visit.of(Sites.url("cart")).with("Cookie", cookiesOf(first));
+
+                assertThat(first.seen("node")).isEqualTo(twin.name());
+                assertThat(first.seen("x-forwarded-for")).isEqualTo(Source.STRANGER.address());
+                assertThat(visitor.ask(twin, again).body()).doesNotContain("x-outrider-hop");
+                for (FleetNode node : fleet.nodes()) {
+                    assertThat(Stream.generate(() -> visitor.ask(node, again).seen("node"))
+                                    .limit(4))
+                            .as("at " + node.name())
+                            .containsOnly(twin.name());
+                }
+            });
+        }
+    }
+
+    private static String cookiesOf(Answer answer) {
+        return COOKIE.matcher(answer.headers().getOrDefault("set-cookie", ""))
+                .results()
+                .map(cookie -> cookie.group(1))
+                .collect(Collectors.joining("; "));
     }
 
     @ParameterizedTest(name = "by a command on node {1}")
@@ -234,7 +259,8 @@ class ProxyHopTwinsIT {
     @ParameterizedTest
     @EnumSource
     void everyHaproxyAcceptsTheFileWithoutAWarning(HaproxyVersion version) {
-        Path file = cedar.haproxy().rendered();
+        Path file = alder.haproxy().rendered();
+        eventually(() -> assertThat(file).content().contains("outrider:hop:sticky:"));
 
         Pki.Programs.Ended check =
                 Pki.Programs.run(directory, version.program().toString(), "-c", "-dW", "-f", file.toString());
@@ -246,7 +272,7 @@ class ProxyHopTwinsIT {
 
     @Test
     @Order(Integer.MAX_VALUE)
-    void everythingIsServedOnAfterAllOutridersAreKilled() {
+    void everythingIsServedOnAndANewLoginHoldsAfterAllOutridersAreKilled() {
         Sites.publish(alder, "last");
         fleet.nodes().forEach(node -> Reports.awaitVisitorsAddress(fleet, node, Sites.url("last")));
 
@@ -257,6 +283,12 @@ class ProxyHopTwinsIT {
             assertThat(visitors.stop())
                     .allMatch(answer -> answer.seen("x-forwarded-for").equals(Source.STRANGER.address()));
         }
+        String cart = alder.service("cart").replace("servers:", "sticky: {cookie: {}}, servers:");
+        alder.label("staff", "http: {middlewares: {staff: {basicAuth: {users: ['ann:{SHA}none']}}}}");
+        Sites.publish(alder, "cart", "tls: {}, middlewares: [staff]", cart);
+        fleet.visitor(Source.STRANGER).awaitStatus(401, alder, Sites.url("cart"));
+        Sites.publish(alder, "cart", "tls: {}", cart);
+
         cedar.haproxy().restart();
         cedar.traefik().restart();
         awaitServedBy("last", "alder");

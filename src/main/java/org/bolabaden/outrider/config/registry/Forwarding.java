@@ -41,11 +41,23 @@ public record Forwarding(
      *     system's CAs
      * @param nodes the addresses of all nodes, including this one
      * @param targets the entry points of other nodes that accept the PROXY protocol from this node
+     * @param ownTargets those of this node, where it has a sticky container
      */
-    public record Listener(Endpoint bind, String key, Optional<Path> ca, List<String> nodes, List<Target> targets) {
+    public record Listener(
+            Endpoint bind,
+            String key,
+            Optional<Path> ca,
+            List<String> nodes,
+            List<Target> targets,
+            List<Target> ownTargets) {
         public Listener {
             nodes = List.copyOf(nodes);
             targets = List.copyOf(targets);
+            ownTargets = List.copyOf(ownTargets);
+        }
+
+        public Optional<Target> own(EdgeScheme scheme) {
+            return ownTargets.stream().filter(own -> own.scheme() == scheme).findFirst();
         }
 
         public URI url() {
@@ -55,12 +67,12 @@ public record Forwarding(
         /** Describes the listener without the secret that requests to it must carry. */
         @Override
         public String toString() {
-            return bind + " for " + nodes + " to " + targets + " by " + ca;
+            return bind + " for " + nodes + " to " + targets + ownTargets + " by " + ca;
         }
     }
 
     /**
-     * An entry point of another node.
+     * An entry point of a node.
      *
      * @param edge the entry point's URL, as that node advertises it
      * @param address its IP address and port

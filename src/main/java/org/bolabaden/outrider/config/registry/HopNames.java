@@ -31,6 +31,11 @@ public final class HopNames {
         return byHost(scheme) + service.value();
     }
 
+    /** Returns the name of the HAProxy backend that leads a sticky service's visitors to the node of their cookie, or to this one. */
+    public static String ofSessions(ServiceName service, EdgeScheme scheme) {
+        return PREFIX + "sticky:" + scheme.word() + ":" + service.value();
+    }
+
     /** Returns the prefix of a pool's name, to which HAProxy appends the request's host. */
     public static String byHost(EdgeScheme scheme) {
         return PREFIX + "pool:" + scheme.word() + ":";

@@ -97,6 +97,7 @@ class OutputSecretsTest {
                 List.of(),
                 List.of(),
                 List.of(),
+                List.of(),
                 List.of());
         node.model = new TemplateModel(
                 plain.version(),

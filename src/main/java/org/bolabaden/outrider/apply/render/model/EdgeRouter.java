@@ -27,6 +27,7 @@ import org.bolabaden.outrider.config.registry.RouteVariant;
  * @param http2 whether it is HTTP/2 all the way
  * @param balance how requests are spread: {@code leastconn}, for example
  * @param sticky whether Traefik keeps a visitor with one node
+ * @param sessions the router that does so on the PROXY hop while this node's own container serves
  * @param dead whether all nodes that have the container are dead, so that a visitor is not kept waiting for them
  * @param places where Traefik sends the requests; empty: no other node has the container
  */
@@ -46,6 +47,7 @@ public record EdgeRouter(
         boolean http2,
         String balance,
         boolean sticky,
+        StickyRouter sessions,
         boolean dead,
         List<Place> places) {
 
@@ -98,6 +100,7 @@ public record EdgeRouter(
                 http2,
                 balance,
                 sticky,
+                sessions,
                 dead,
                 places);
     }
@@ -141,6 +144,11 @@ public record EdgeRouter(
     /** The name of the cookie that keeps a visitor with one node. Each route of a host has its own. */
     public String cookie() {
         return cookieOf(name);
+    }
+
+    /** The rule of the {@link StickyRouter}. It is free text, so a template must quote it. */
+    public String withoutOwnCookie() {
+        return rules.first() + " && !HeaderRegexp(`Cookie`, `" + sessions.ownCookie() + "`)";
     }
 
     static String cookieOf(String router) {

@@ -20,6 +20,7 @@ import org.bolabaden.outrider.support.files.FileContent;
  * @param nodes the addresses of all nodes
  * @param direct the backends that lead to one node each
  * @param pools the backends that choose among the owners of one service
+ * @param sticky the backends of the {@link StickyRouter}s, whose first server is this node
  * @param watched the entry points of other nodes that HAProxy checks for the pools
  * @param closed the routers for routes that this node may not pass on
  */
@@ -34,17 +35,19 @@ public record HopModel(
         List<String> nodes,
         List<Backend> direct,
         List<Backend> pools,
+        List<Backend> sticky,
         List<Server> watched,
         List<Refusal> closed) {
 
     /** The empty hop configuration, for a node without discovery. */
     public static final HopModel NONE =
-            new HopModel("", "", "", "", "", "", List.of(), List.of(), List.of(), List.of(), List.of());
+            new HopModel("", "", "", "", "", "", List.of(), List.of(), List.of(), List.of(), List.of(), List.of());
 
     public HopModel {
         nodes = List.copyOf(nodes);
         direct = List.copyOf(direct);
         pools = List.copyOf(pools);
+        sticky = List.copyOf(sticky);
         watched = List.copyOf(watched);
         closed = List.copyOf(closed);
     }
@@ -64,6 +67,7 @@ public record HopModel(
                 nodes,
                 direct,
                 pools.stream().map(Backend::structure).toList(),
+                sticky,
                 watched,
                 List.of());
     }
@@ -71,6 +75,11 @@ public record HopModel(
     /** The ranges of private addresses, separated by spaces. */
     public String privateRanges() {
         return String.join(" ", AddressRange.PRIVATE);
+    }
+
+    /** The milliseconds between the looks of a stream that waits for its client's first connection. Then it makes its own. */
+    public List<Integer> pauses() {
+        return List.of(50, 100, 200, 400, 800, 1600);
     }
 
     /** A short hash of the authorities. It changes HAProxy's file, so that HAProxy is reloaded for new authorities. */

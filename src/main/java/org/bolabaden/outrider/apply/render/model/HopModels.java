@@ -50,6 +50,9 @@ final class HopModels {
                         .flatMap(backend -> Stream.of(backend, whileDead(backend)))
                         .toList(),
                 pools,
+                listener.stream()
+                        .flatMap(own -> plan.services().values().stream().flatMap(service -> sticky(service, own)))
+                        .toList(),
                 pools.isEmpty()
                         ? List.of()
                         : targets.stream().map(target -> server(target, false)).toList(),
@@ -95,7 +98,7 @@ final class HopModels {
                 variant.scheme() == EdgeScheme.HTTPS,
                 route.http2(),
                 service.balance().key(),
-                route.sticky() ? EdgeRouter.cookieOf(EdgeRouters.name(service, route, variant)) : "",
+                route.sticky() ? cookieName(service, route, variant) : "",
                 Math.clamp(checkMillis, LEAST_CONNECT_MILLIS, DIRECT_CONNECT_MILLIS),
                 targets.stream()
                         .filter(target -> target.scheme() == variant.scheme())
@@ -106,15 +109,47 @@ final class HopModels {
                         .toList());
     }
 
+    /** The backends do not depend on this node's container, so that its restart reloads no HAProxy. */
+    private static Stream<HopModel.Backend> sticky(ServicePlan plan, Forwarding.Listener listener) {
+        return plan.service().route().stream()
+                .flatMap(route -> route.variants().stream()
+                        .filter(variant -> StickyRouter.isNeeded(route, variant))
+                        .flatMap(variant -> listener.own(variant.scheme()).stream()
+                                .map(own ->
+                                        sticky(plan.service(), own, pool(plan, route, variant, listener.targets())))));
+    }
+
+    private static HopModel.Backend sticky(Service service, Forwarding.Target own, HopModel.Backend pool) {
+        return new HopModel.Backend(
+                HopNames.ofSessions(service.name(), own.scheme()),
+                pool.tls(),
+                pool.http2(),
+                "",
+                pool.cookie(),
+                pool.connectMillis(),
+                Stream.concat(
+                                Stream.of(server(own, pool.http2())),
+                                pool.servers().stream().map(other -> other.weighing(0)))
+                        .toList());
+    }
+
     private static HopModel.Server server(Forwarding.Target target, boolean http2) {
         return new HopModel.Server(
                 target.node().value(),
                 target.address().toString(),
                 target.node().value() + ":" + target.scheme().word(),
-                FileContent.of(EdgeRouters.written(target.edge(), http2))
-                        .fingerprint()
-                        .substring(0, 16),
+                cookieValue(target, http2),
                 1);
+    }
+
+    static String cookieName(Service service, DiscoveredRoute route, RouteVariant variant) {
+        return EdgeRouter.cookieOf(EdgeRouters.name(service, route, variant));
+    }
+
+    static String cookieValue(Forwarding.Target target, boolean http2) {
+        return FileContent.of(EdgeRouters.written(target.edge(), http2))
+                .fingerprint()
+                .substring(0, 16);
     }
 
     private static List<HopModel.Refusal> refusals(Forwarding forwarding, NodeSettings.Traefik settings) {

@@ -320,7 +320,11 @@ public record HopChoices(NodeName self, Map<NodeName, NodeOffers> offers, NodeAd
 
     /** The entry points that take the PROXY protocol from this node, for HAProxy's file. */
     public List<Forwarding.Target> targets() {
-        return entryPoints()
+        return targetsAmong(entryPoints());
+    }
+
+    List<Forwarding.Target> targetsAmong(Stream<NodeEntryPoint> entryPoints) {
+        return entryPoints
                 .filter(this::takesProxy)
                 .map(entryPoint -> new Forwarding.Target(
                         entryPoint.node(),
@@ -369,12 +373,12 @@ public record HopChoices(NodeName self, Map<NodeName, NodeOffers> offers, NodeAd
     }
 
     /**
-     * Returns the other nodes' entry points that this node has to test. A node without a direct link is left out, so
+     * Returns the entry points that this node has to test. A node without a direct link is left out, so
      * that it is tested anew as soon as the link is back.
      */
     Map<NodeEntryPoint, EntryPointTests.Request> ownerQuestions() {
         Map<NodeEntryPoint, EntryPointTests.Request> questions = new TreeMap<>();
-        entryPoints()
+        Stream.concat(entryPoints(), new OwnHop(this).entryPoints())
                 .filter(entryPoint -> !isMissing(entryPoint.node()))
                 .forEach(entryPoint -> address(entryPoint)
                         .ifPresent(address -> questions.put(

@@ -20,6 +20,7 @@ import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.ServiceName;
 import org.bolabaden.outrider.fleet.discovery.hops.HopChoices;
 import org.bolabaden.outrider.fleet.discovery.hops.NodeAuthorities;
+import org.bolabaden.outrider.fleet.discovery.hops.OwnHop;
 import org.bolabaden.outrider.fleet.discovery.links.KnownHops;
 import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers;
 import org.bolabaden.outrider.fleet.discovery.own.OwnContainer;
@@ -125,7 +126,8 @@ public record SharedServices(
                         known.hops().key(),
                         NodeAuthorities.copy(settings),
                         hops.nodes().ofAll(),
-                        targets)),
+                        targets,
+                        new OwnHop(hops).targets())),
                 closed,
                 hops.nodes().ofPeers(),
                 known.authorities(),

@@ -1,0 +1,283 @@
+package org.bolabaden.outrider.apply.render;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.bolabaden.outrider.apply.haproxy.HaproxyProcess;
+import org.bolabaden.outrider.apply.haproxy.HaproxyVersion;
+import org.bolabaden.outrider.apply.render.model.HopModel;
+import org.bolabaden.outrider.apply.render.model.TemplateModel;
+import org.bolabaden.outrider.apply.render.model.TemplateModelBuilder;
+import org.bolabaden.outrider.config.registry.HopNames;
+import org.bolabaden.outrider.config.registry.NodeSettings.Template;
+import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
+import org.bolabaden.outrider.fleet.HttpMessage;
+import org.bolabaden.outrider.plan.Plan;
+import org.bolabaden.outrider.support.process.FreePorts;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** The rendered hop in each HAProxy. The test asks as Traefik does, and each owner answers with the status that a header names for it. */
+@Tag("slow")
+class HopInHaproxyTest {
+    private static final String KEY = "0123456789abcdef";
+    private static final String NODE = "outrider:hop:node";
+    private static final String POOL = "outrider:hop:pool";
+    private static final String STICKY = "outrider:hop:sticky";
+    private static final String VISITOR = "203.0.113.200";
+    private static final int PATIENCE_MILLIS = 60_000;
+    private static final Map<String, Integer> PORTS = Map.of("alder", FreePorts.next(), "birch", FreePorts.next());
+
+    private static HaproxyProcess owners;
+
+    @TempDir
+    Path directory;
+
+    private final int port = FreePorts.next();
+    private final List<AutoCloseable> opened = new ArrayList<>();
+
+    @BeforeAll
+    static void startOwners() {
+        HaproxyProcess.Builder builder = HaproxyProcess.of(HaproxyVersion.V2_6);
+        PORTS.forEach((name, at) -> {
+            List<String> lines = new ArrayList<>(List.of("mode http", "bind 127.0.0.1:" + at + " accept-proxy"));
+            for (int status : List.of(500, 502, 503, 504)) {
+                lines.add("http-request return status %1$d if { req.hdr(%2$s) %1$d }".formatted(status, name));
+            }
+            lines.add("http-request return content-type text/plain string " + name
+                    + " hdr visitor %[src] hdr link %[fc_src_port]");
+            builder.section("frontend " + name, lines);
+        });
+        owners = builder.start();
+    }
+
+    @AfterAll
+    static void stopOwners() {
+        owners.close();
+    }
+
+    @AfterEach
+    void close() throws Exception {
+        for (AutoCloseable one : opened) {
+            one.close();
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void onlyASafeRequestIsRepeatedAtTheTwinAfterAGatewayError(HaproxyVersion version) throws Exception {
+        start(version, PORTS.get("alder"));
+
+        for (String status : List.of("502", "503", "504")) {
+            assertThat(statuses("GET", status)).containsOnly("200");
+            assertThat(statuses("OPTIONS", status)).containsOnly("200");
+            assertThat(statuses("POST", status)).containsOnly("200", status);
+        }
+        assertThat(statuses("GET", "500")).containsOnly("200", "500");
+    }
+
+    private List<String> statuses(String method, String ofAlder) throws IOException {
+        List<String> all = new ArrayList<>();
+        for (int request = 0; request < 4; request++) {
+            all.add(ask(connect(), method, POOL, Map.of("alder", ofAlder))
+                    .firstLine()
+                    .split(" ", 3)[1]);
+        }
+        return all;
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aConnectionToAnOldWorkerLeadsWhereTheCurrentFileSays(HaproxyVersion version) throws Exception {
+        HaproxyProcess haproxy = start(version, PORTS.get("alder"));
+        Socket kept = connect();
+        Socket witness = connect();
+        assertThat(ask(kept, "GET", NODE, Map.of()).body()).isEqualTo("alder");
+
+        haproxy.configure(rendered(PORTS.get("birch")));
+        ask(witness, "GET", NODE, Map.of());
+        haproxy.reload();
+        await("the old worker stops")
+                .until(() ->
+                        ask(witness, "GET", NODE, Map.of()).header("Connection").equals("close"));
+
+        HttpMessage answer = ask(kept, "POST", NODE, Map.of());
+        assertThat(answer.body()).isEqualTo("birch");
+        assertThat(answer.header("visitor")).isEqualTo(VISITOR);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aVisitorLeavesThisNodeOnlyByACookieAndReturnsIfThatTwinIsDead(HaproxyVersion version) throws Exception {
+        start(version, PORTS.get("alder"));
+
+        for (Map<String, String> headers : List.of(
+                Map.<String, String>of(),
+                Map.of("Cookie", "seat=elm"),
+                Map.of("Cookie", "seat=birch", "birch", "502"))) {
+            HttpMessage answer = ask(connect(), "GET", STICKY, headers);
+            assertThat(answer.body()).isEqualTo("alder");
+            assertThat(answer.header("Set-Cookie")).startsWith("seat=alder;");
+        }
+        assertThat(ask(connect(), "GET", STICKY, Map.of("Cookie", "seat=birch")).body())
+                .isEqualTo("birch");
+        assertThat(ask(connect(), "GET", STICKY, Map.of("Cookie", "seat=birch", "birch", "503"))
+                        .firstLine())
+                .as("a busy application keeps its visitor")
+                .contains("503");
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aCrowdOfAThirdOfMaxconnLeavesAnEarlierVisitorTheConnection(HaproxyVersion version) throws Exception {
+        start(version, PORTS.get("alder"));
+        Socket early = connect();
+        String link = ask(early, "GET", NODE, Map.of()).header("link");
+
+        for (int visitor = 0; visitor < 100; visitor++) {
+            ask(connect(), "GET", NODE, Map.of("X-Forwarded-For", "203.0.113." + visitor));
+        }
+
+        assertThat(ask(early, "GET", NODE, Map.of()).header("link"))
+                .isNotEmpty()
+                .isEqualTo(link);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aStreamedEventDoesNotWaitForMore(HaproxyVersion version) throws Exception {
+        ServerSocket owner = closedLater(new ServerSocket(0, 1, InetAddress.getLoopbackAddress()));
+        owner.setSoTimeout(PATIENCE_MILLIS);
+        start(version, owner.getLocalPort());
+        Socket visitor = connect();
+        send(visitor, "GET", NODE, Map.of());
+        Socket stream = closedLater(owner.accept());
+        stream.setTcpNoDelay(true);
+        readUpTo(lines(stream), "GET /");
+        stream.getOutputStream().write("HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n".getBytes(US_ASCII));
+        BufferedReader answer = lines(visitor);
+        readUpTo(answer, "200");
+
+        List<Duration> delays = new ArrayList<>();
+        for (int event = 0; event < 21; event++) {
+            long sent = System.nanoTime();
+            stream.getOutputStream().write("6\r\nevent\n\r\n".getBytes(US_ASCII));
+            readUpTo(answer, "event");
+            delays.add(Duration.ofNanos(System.nanoTime() - sent));
+        }
+
+        Collections.sort(delays);
+        assertThat(delays.get(10)).as("the kernel holds a piece for 200 ms").isLessThan(Duration.ofMillis(190));
+    }
+
+    private static BufferedReader lines(Socket socket) throws IOException {
+        return new BufferedReader(new InputStreamReader(socket.getInputStream(), US_ASCII));
+    }
+
+    private static void readUpTo(BufferedReader reader, String text) {
+        assertThat(reader.lines().anyMatch(line -> line.contains(text)))
+                .as(text)
+                .isTrue();
+    }
+
+    private HaproxyProcess start(HaproxyVersion version, int portOfNode) throws Exception {
+        return closedLater(HaproxyProcess.of(version)
+                .masterWorker()
+                .section(rendered(portOfNode), List.of())
+                .start());
+    }
+
+    private String rendered(int portOfNode) throws Exception {
+        List<HopModel.Server> twins = List.of(server("alder", 1), server("birch", 1));
+        HopModel hop = new HopModel(
+                "127.0.0.1:" + port,
+                KEY,
+                "",
+                "",
+                "",
+                "",
+                List.of(),
+                List.of(backend(NODE, "", List.of(new HopModel.Server("owner", "127.0.0.1:" + portOfNode, "", "", 1)))),
+                List.of(backend(POOL, "", twins)),
+                List.of(backend(STICKY, "seat", List.of(server("alder", 1), server("birch", 0)))),
+                twins,
+                List.of());
+        Path home = Files.createTempDirectory(directory, "node");
+        Files.writeString(home.resolve("watcher.yaml"), "node: alder");
+        TemplateModel plain = TemplateModelBuilder.of(
+                "1", "1", new ConfigurationDirectory(home, Map.of()).settings(), new Plan(1, Map.of()), true);
+        OutputsFixture node = new OutputsFixture(home);
+        node.add(new Template("builtin:haproxy-tcp", home.resolve("output"), List.of(), List.of()));
+        node.model = new TemplateModel(
+                plain.version(),
+                plain.registry(),
+                plain.node(),
+                plain.haproxy(),
+                plain.traefik(),
+                List.of(),
+                List.of(),
+                List.of(),
+                hop);
+        node.apply();
+        String text = Files.readString(home.resolve("output"));
+        return "global\n  maxconn 300\n" + text.substring(0, text.indexOf("defaults outrider:tcp"));
+    }
+
+    private static HopModel.Server server(String name, int weight) {
+        return new HopModel.Server(name, "127.0.0.1:" + PORTS.get(name), name, name, weight);
+    }
+
+    private static HopModel.Backend backend(String name, String cookie, List<HopModel.Server> servers) {
+        return new HopModel.Backend(name, false, false, "roundrobin", cookie, PATIENCE_MILLIS, servers);
+    }
+
+    private <T extends AutoCloseable> T closedLater(T one) {
+        opened.add(one);
+        return one;
+    }
+
+    private Socket connect() throws IOException {
+        Socket socket = closedLater(new Socket(InetAddress.getLoopbackAddress(), port));
+        socket.setSoTimeout(PATIENCE_MILLIS);
+        return socket;
+    }
+
+    private static void send(Socket socket, String method, String backend, Map<String, String> more)
+            throws IOException {
+        Map<String, String> headers = new HashMap<>(Map.of(
+                "Host",
+                "shop.test",
+                "X-Forwarded-For",
+                VISITOR,
+                HopNames.HEADER,
+                HopNames.request(KEY, NODE, backend)));
+        headers.putAll(more);
+        new HttpMessage(method + " / HTTP/1.1", headers, "").writeTo(socket.getOutputStream());
+    }
+
+    private static HttpMessage ask(Socket socket, String method, String backend, Map<String, String> more)
+            throws IOException {
+        send(socket, method, backend, more);
+        return HttpMessage.readFrom(socket.getInputStream(), false);
+    }
+}
