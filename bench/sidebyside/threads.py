@@ -51,7 +51,9 @@ def _by_name(counts: Counter[tuple[str, str]], factor: float) -> dict[str, float
 def table(columns: dict[str, Rates]) -> str:
     """The busiest threads first, with a column for each process."""
     processes = columns.values()
-    names = {name for one in processes for name, percent in one.percent.items() if percent >= LEAST_PERCENT or one.wake_ups.get(name, 0) >= LEAST_WAKE_UPS}
+    names = {
+        name for one in processes for name, percent in one.percent.items() if percent >= LEAST_PERCENT or one.wake_ups.get(name, 0) >= LEAST_WAKE_UPS
+    }
     ordered = sorted(names, key=lambda name: -sum(one.percent.get(name, 0) for one in processes))
     rows = [[name, *(f"{one.percent.get(name, 0):.3f} % / {one.wake_ups.get(name, 0):.1f}" for one in processes)] for name in ordered]
     return figures.table(["thread: of a core / wake-ups a second", *columns], rows)
