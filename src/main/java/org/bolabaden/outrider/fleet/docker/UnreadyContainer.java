@@ -10,6 +10,9 @@ import java.util.Optional;
  * @param starting true if the check has no verdict yet, false if it says unhealthy
  */
 public record UnreadyContainer(Container container, boolean starting) {
+    /** How the words about a starting container end. The peers of every release get only those words. */
+    public static final String STARTING = " starting: its health check has not passed yet";
+
     /** Finds the unready containers in Docker's list. */
     static List<UnreadyContainer> read(JsonNode list) {
         return list.valueStream().flatMap(one -> of(one).stream()).toList();
@@ -25,7 +28,6 @@ public record UnreadyContainer(Container container, boolean starting) {
 
     @Override
     public String toString() {
-        return "Docker calls " + container.place()
-                + (starting ? " starting: its health check has not passed yet" : " unhealthy");
+        return "Docker calls " + container.place() + (starting ? STARTING : " unhealthy");
     }
 }

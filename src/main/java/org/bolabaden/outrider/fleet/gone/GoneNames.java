@@ -127,6 +127,9 @@ public record GoneNames(List<GoneName> all, Set<NodeName> dead, Set<NodeName> un
     private static String remedy(GoneName gone) {
         String container = gone.missing().container();
         String forget = "'outrider forget " + gone.service() + "'";
+        if (gone.missing().isStarting()) {
+            return "Wait. If it takes too long, read 'docker logs " + container + "' on " + gone.node() + ".";
+        }
         if (container.isEmpty()) {
             return "Start its container on " + gone.node() + " again. If it is gone on purpose: " + forget
                     + (gone.missing().isNotRestored() ? "." : ", which happens by itself after ten minutes.");

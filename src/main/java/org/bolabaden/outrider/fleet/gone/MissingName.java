@@ -1,6 +1,7 @@
 package org.bolabaden.outrider.fleet.gone;
 
 import java.time.Instant;
+import org.bolabaden.outrider.fleet.docker.UnreadyContainer;
 
 /**
  * A node's statement that it has served a name, and does not now.
@@ -20,5 +21,9 @@ public record MissingName(OfferedName name, Absence absence, Instant since, Stri
 
     public boolean isNotRestored() {
         return why.equals(NOT_RESTORED);
+    }
+
+    public boolean isStarting() {
+        return why.endsWith(UnreadyContainer.STARTING);
     }
 }

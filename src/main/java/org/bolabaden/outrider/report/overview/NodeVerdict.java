@@ -53,7 +53,7 @@ final class NodeVerdict {
                 .toList();
         Overview verdict = verified(seen.isEmpty() ? explained : Overview.of(facts(seen)), facts)
                 .with(this::withItsWay);
-        return verdict.allowing(UpdateGrace.of(facts, verdict, ofContainers()));
+        return StartingCopies.named(verdict).allowing(UpdateGrace.of(facts, verdict, ofContainers()));
     }
 
     private Set<String> ofContainers() {

@@ -8,12 +8,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.BackendId;
 import org.bolabaden.outrider.config.registry.NodeName;
 import org.bolabaden.outrider.fleet.peers.NodeReport;
 import org.bolabaden.outrider.fleet.peers.Peer;
 import org.bolabaden.outrider.fleet.peers.Peers;
+import org.bolabaden.outrider.fleet.watch.CopyCondition;
 import org.bolabaden.outrider.health.budget.EdgeBudgets;
 import org.bolabaden.outrider.health.budget.EdgeSpeed;
 import org.bolabaden.outrider.health.replicas.ReplicaWatch;
@@ -29,6 +31,7 @@ import org.bolabaden.outrider.report.overview.EdgeEvidence;
 import org.bolabaden.outrider.report.overview.Facts;
 import org.bolabaden.outrider.report.overview.Findings;
 import org.bolabaden.outrider.report.overview.NodeState;
+import org.bolabaden.outrider.report.overview.StartingCopies;
 import org.bolabaden.outrider.support.cause.Cause;
 
 /** Copies what the stages know into one {@link NodeState}. It judges nothing, and asks no proxy and no peer. */
@@ -63,7 +66,7 @@ final class StateReader {
     NodeState read() {
         List<Cause> failures = new ArrayList<>(ConfigurationCauses.of(stages, now));
         stages.primaries().dataLosses().forEach(loss -> failures.add(cause(loss)));
-        List<Cause> found = new ArrayList<>();
+        List<Cause> found = new ArrayList<>(starting());
         stages.noted()
                 .causes(now)
                 .forEach(cause -> (MEASURED.contains(cause.kind()) || DegradingFault.includes(cause) ? failures : found)
@@ -95,6 +98,22 @@ final class StateReader {
                 List.copyOf(failures),
                 edge,
                 usesFinders() ? new Findings(List.copyOf(found), names.found(), checkFaults()) : Findings.NONE);
+    }
+
+    /** Traefik has no router for a container until its health check passes, so such a copy is among the gone ones. */
+    private List<Cause> starting() {
+        return Stream.concat(
+                        stages.services().backends().stream()
+                                .filter(backend -> stages.containers()
+                                        .condition(backend.id())
+                                        .equals(Optional.of(CopyCondition.STARTING)))
+                                .map(backend -> StartingCopies.note(backend.id().service(), backend.node(), now)),
+                        plan.routing().gone().all().stream()
+                                .filter(gone -> gone.missing().isStarting()
+                                        && !plan.routing().gone().dead().contains(gone.node()))
+                                .map(gone -> StartingCopies.note(gone.service(), gone.node(), now)))
+                .distinct()
+                .toList();
     }
 
     private Map<BackendId, Instant> downSince() {

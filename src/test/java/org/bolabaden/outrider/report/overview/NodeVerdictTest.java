@@ -138,4 +138,20 @@ class NodeVerdictTest {
 
         assertThat(told).containsExactly(Condition.DOWN, Condition.WELL);
     }
+
+    @Test
+    void aStartingContainerIsANoteUnlessItsSiteIsDown() {
+        NodeState served = state(PLAN, way("site", Result.ANSWERED));
+        Cause note = StartingCopies.note(BACKEND.id().service(), BACKEND.node(), NOW);
+        Cause gone = Cause.ofOutage("gone", "site", "site is down", "", "", NOW, List.of("site"));
+
+        assertThat(Overview.of(served.with(new Findings(List.of(note), List.of(), Map.of()))))
+                .returns(Condition.WELL, Overview::condition)
+                .returns(List.of(note), Overview::causes);
+        assertThat(Overview.of(served.with(new Findings(List.of(note, gone), List.of(), Map.of())))
+                        .causes()
+                        .getFirst()
+                        .sentence())
+                .isEqualTo("site is down: its container is starting");
+    }
 }
