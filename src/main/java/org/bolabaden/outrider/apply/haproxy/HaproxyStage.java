@@ -52,9 +52,9 @@ public final class HaproxyStage implements Stage, CauseSource {
         Optional<MasterSocket> master = settings.haproxy()
                 .masterSocket()
                 .map(address -> new MasterSocket(address, RuntimeSocket.DEFAULT_DEADLINE));
-        RuntimeSocket runtime = master.filter(_ -> !rendered)
-                .map(asked -> AbandonedSocket.noticedBy(asked, socket))
-                .orElseGet(() -> new RuntimeSocket(socket));
+        RuntimeSocket runtime = rendered || master.isEmpty()
+                ? new RuntimeSocket(socket)
+                : AbandonedSocket.noticedBy(master.get(), socket);
         sessionShutdown =
                 new SessionShutdown(runtime, master, events, listeners.switches(), Clock.systemUTC(), Ticker.SYSTEM);
         applier = new RuntimeApplier(
