@@ -21,6 +21,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.assertj.core.api.ThrowingConsumer;
+import org.awaitility.core.ConditionTimeoutException;
 import org.bolabaden.outrider.deployment.ManualSection;
 import org.bolabaden.outrider.fleet.docker.ComposeSite.Run;
 import org.junit.jupiter.api.AfterEach;
@@ -71,15 +72,16 @@ class EverydayCommands {
         int before = messages().size();
         assertThat(before).as("the test messages").isGreaterThanOrEqualTo(nodes.size());
 
-        sideBySide(twins, site -> runs.put(site, site.measure(RUNS)));
+        sideBySide(twins, this::measure);
         Thread.sleep(FOR_A_LATE_MESSAGE);
         int between = messages().size();
-        sideBySide(singles, site -> runs.put(site, site.measure(RUNS)));
+        sideBySide(singles, this::measure);
 
         List<String> sent = messages().stream().skip(before).toList();
         sent.forEach(message -> System.out.println("message: " + message));
         print(twins, singles, sent);
         assertSoftly(softly -> {
+            softly.assertThat(runs.keySet()).as("the measured sites").containsAll(all);
             softly.assertThat(between - before).as("messages with two copies").isZero();
             for (ComposeSite site : twins) {
                 softly.assertThat(each(site, run -> lostHere(site, run)))
@@ -97,6 +99,15 @@ class EverydayCommands {
                     .as("ms that %s is out longer than with one Traefik", site.host())
                     .allMatch(longer -> longer <= 1_000));
         });
+    }
+
+    /** A site that does not settle leaves its cells empty, and fails the test after the table is printed. */
+    private void measure(ComposeSite site) throws IOException {
+        try {
+            runs.put(site, site.measure(RUNS));
+        } catch (ConditionTimeoutException | AssertionError failed) {
+            System.out.println("not measured: " + site.host() + ": " + failed);
+        }
     }
 
     private void install() throws IOException {
@@ -118,8 +129,9 @@ class EverydayCommands {
         await(node + " is well")
                 .atMost(Duration.ofMinutes(3))
                 .pollInterval(Duration.ofSeconds(1))
-                .untilAsserted(
-                        () -> assertThat(node.run("outrider status").said()).contains("All is well"));
+                .until(
+                        () -> node.api("/api/v1/status"),
+                        status -> status.path("status").asText().equals("ok"));
         node.sh("""
                 echo 'notify: [{webhook: {url: "http://127.0.0.1:9999/"}}]' >>/etc/bolabaden/watcher.yaml
                 outrider notify --test 2>&1
@@ -182,7 +194,9 @@ class EverydayCommands {
     }
 
     private List<Long> each(ComposeSite site, ToLongFunction<Run> figure) {
-        return runs.get(site).stream().map(figure::applyAsLong).toList();
+        return runs.getOrDefault(site, List.of()).stream()
+                .map(figure::applyAsLong)
+                .toList();
     }
 
     private static long lostHere(ComposeSite site, Run run) {
