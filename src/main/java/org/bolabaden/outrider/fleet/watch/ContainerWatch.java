@@ -12,7 +12,6 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.BackendId;
 import org.bolabaden.outrider.config.registry.Configuration;
@@ -59,11 +58,10 @@ public final class ContainerWatch implements ProbeListener, Stage {
     private final BackendsByEdge byEdge = new BackendsByEdge();
     private final OwnContainers own = new OwnContainers();
     private final Map<BackendId, ContainerSymptom> symptoms = new ConcurrentHashMap<>();
-    private final Set<String> reportedHealthy = new HashSet<>();
+    private final ReportedRoutes reported = new ReportedRoutes(this::publish);
     private final Set<BackendId> suspected = new HashSet<>();
 
     private final CopyGate gate;
-    private Set<String> conditions = Set.of();
     private List<WatchedBackend> copies = List.of();
     private @Nullable ProbeEngine engine;
     private @Nullable Looks looks;
@@ -148,7 +146,7 @@ public final class ContainerWatch implements ProbeListener, Stage {
                 .map(Service::name)
                 .collect(Collectors.toSet());
         recheck(gate.follow(copies, inTurns, discovery.routing().containerChanges(), Instant.now()));
-        publishConditions();
+        reported.conditions(gate.entries());
     }
 
     private void watch(List<WatchedBackend> now, Looks looks) {
@@ -166,13 +164,7 @@ public final class ContainerWatch implements ProbeListener, Stage {
         looks.soon(now.stream()
                 .filter(name -> !name.equals(before.get(name.backend().id())))
                 .toList());
-        Set<String> ownRoutes = now.stream()
-                .filter(name -> name.backend().local())
-                .map(WatchedBackend::route)
-                .collect(Collectors.toSet());
-        if (reportedHealthy.retainAll(ownRoutes)) {
-            publish();
-        }
+        reported.keepOnly(now);
     }
 
     /**
@@ -318,9 +310,7 @@ public final class ContainerWatch implements ProbeListener, Stage {
             health.of(id)
                     .flatMap(known -> ContainerSymptom.of(name, known, own::streak))
                     .ifPresentOrElse(symptom -> symptoms.put(id, symptom), () -> symptoms.remove(id));
-            if (isWell(name) ? reportedHealthy.add(name.route()) : reportedHealthy.remove(name.route())) {
-                publish();
-            }
+            reported.health(name.route(), isWell(name));
         }
         return delay;
     }
@@ -337,15 +327,7 @@ public final class ContainerWatch implements ProbeListener, Stage {
     private void recheck(List<WatchedBackend> changed) {
         if (!changed.isEmpty()) {
             looks().atOnce(changed);
-            publishConditions();
-        }
-    }
-
-    private void publishConditions() {
-        Set<String> before = conditions;
-        conditions = gate.entries();
-        if (!conditions.equals(before)) {
-            publish();
+            reported.conditions(gate.entries());
         }
     }
 
@@ -363,27 +345,21 @@ public final class ContainerWatch implements ProbeListener, Stage {
                 .toList();
     }
 
-    private void publish() {
-        discovery
-                .healthyRoutes()
-                .healthy(Stream.concat(reportedHealthy.stream(), conditions.stream())
-                        .collect(Collectors.toSet()));
+    private void publish(Set<String> entries) {
+        discovery.healthyRoutes().healthy(entries);
         publisher.run();
     }
 
     private synchronized Duration onPort(Backend port, ProbeResult result) {
         List<WatchedBackend> changed = own.seen(port.address(), result);
-        List<BackendId> behind = own.behind(port.address()).stream()
-                .map(name -> name.backend().id())
-                .toList();
+        List<BackendId> behind = own.backends(port.address());
         behind.forEach(id -> recheck(gate.review(id.service(), Instant.now())));
         if (result.passed()) {
             looks().soon(changed);
         } else {
             suspect(changed);
         }
-        if (!result.passed()
-                && behind.stream().anyMatch(id -> condition(id).equals(Optional.of(CopyCondition.STARTING)))) {
+        if (!result.passed() && behind.stream().anyMatch(gate::isStarting)) {
             return looks().settings().fastInterval();
         }
         return own.streak(port.address())

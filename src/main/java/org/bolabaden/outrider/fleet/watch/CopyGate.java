@@ -63,6 +63,7 @@ final class CopyGate {
         final Instant first;
         Instant last;
         List<ContainerChange> changes = List.of();
+        List<ContainerChange> passedOver = List.of();
         List<ContainerChange> answered = List.of();
 
         OwnRoute(Instant now) {
@@ -150,9 +151,11 @@ final class CopyGate {
             if (condition != CopyCondition.STARTING) {
                 return new Finding(copy, condition, false, true, false);
             }
-            // Traefik gives a node's first container visitors before Outrider knows it. It loses them only for a
-            // failure.
-            boolean certain = own.hasStartAfter(route.first) ? own.awaitsPort() : own.refuses();
+            // A successor is absent before its first request, which may take long. A node's first container already
+            // has visitors when Outrider learns of it, and loses them only for a failure.
+            boolean certain = own.hasStartAfter(route.first)
+                    ? own.awaitsPort() || !route.passedOver.containsAll(open)
+                    : own.refuses();
             return new Finding(copy, condition, false, certain, !own.awaitsPort());
         });
     }
@@ -177,9 +180,13 @@ final class CopyGate {
         boolean ends = result.failure()
                 .map(why -> !why.isAbsence() && !isOfContainer(result))
                 .orElseGet(() -> isUp.test(id));
-        finding(id).filter(one -> ends && one.awaitsAnswer()).ifPresent(one -> {
+        finding(id).filter(one -> one.copy().backend().local()).ifPresent(one -> {
             OwnRoute route = route(one.copy(), now);
-            route.answered = route.changes;
+            if (ends && one.awaitsAnswer()) {
+                route.answered = route.changes;
+            } else if (!result.passed()) {
+                route.passedOver = route.changes;
+            }
         });
         return review(id.service(), now);
     }
@@ -191,6 +198,10 @@ final class CopyGate {
 
     Optional<CopyCondition> condition(BackendId id) {
         return finding(id).map(Finding::condition);
+    }
+
+    boolean isStarting(BackendId id) {
+        return condition(id).equals(Optional.of(CopyCondition.STARTING));
     }
 
     /** Returns the conditions of this node's copies, for its report. */

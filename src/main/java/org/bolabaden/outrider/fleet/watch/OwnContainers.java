@@ -71,7 +71,11 @@ final class OwnContainers {
         return ports(name).stream().filter(names::containsKey).collect(Collectors.toMap(port -> port, this::streak));
     }
 
-    List<WatchedBackend> behind(Endpoint port) {
+    List<BackendId> backends(Endpoint port) {
+        return behind(port).stream().map(name -> name.backend().id()).toList();
+    }
+
+    private List<WatchedBackend> behind(Endpoint port) {
         return names.getOrDefault(port, List.of());
     }
 

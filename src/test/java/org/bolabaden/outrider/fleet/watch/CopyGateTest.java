@@ -89,6 +89,7 @@ class CopyGateTest {
         port(OLD, true);
         port(NEW, false);
         assertThat(gate.overrule(HERE.id(), answer(200))).contains(FailureReason.STARTING);
+        gate.judged(HERE.id(), result(false, FailureReason.Kind.ABSENT, 0), now);
         port(NEW, true);
         assertThat(gate.overrule(HERE.id(), answer(503))).contains(FailureReason.STARTING);
         assertThat(gate.overrule(HERE.id(), answer(200))).isEmpty();
@@ -103,6 +104,14 @@ class CopyGateTest {
         docker(Kind.STARTED, OLD);
 
         assertThat(gate.overrule(HERE.id(), answer(401))).contains(FailureReason.STARTING);
+    }
+
+    @Test
+    void aSuccessorThatListensAtOnceIsAbsentBeforeItsFirstRequest() {
+        docker(Kind.STARTED, OLD);
+        port(OLD, true);
+
+        assertThat(gate.closed(HERE.id())).contains(FailureReason.STARTING);
     }
 
     @Test
