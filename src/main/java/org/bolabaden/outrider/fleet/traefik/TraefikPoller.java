@@ -285,8 +285,9 @@ public final class TraefikPoller implements Stage {
         return other;
     }
 
+    /** A replica, or a container's new address, changes neither the counts nor the routers. So Docker's events count too. */
     private boolean isOutdated(Configuration now) {
-        return nextRead.hasPassed() || !readBy.equals(Optional.of(now));
+        return nextRead.hasPassed() || !changeExpected.hasPassed() || !readBy.equals(Optional.of(now));
     }
 
     /**
