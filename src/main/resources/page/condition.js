@@ -16,7 +16,7 @@ const OF_BACKEND = {
   unused: { sign: "–", word: "not used", kind: "idle", trouble: 0 },
   checking: { sign: "◐", word: "checking", kind: "warn", trouble: 1 },
   absent: { sign: "–", word: "absent", kind: "idle", trouble: 0 },
-  held: { sign: "◐", word: "held", kind: "warn", trouble: 1 },
+  held: { sign: "◐", word: "flapping", kind: "warn", trouble: 1 },
   heldServes: { sign: "◐", word: "flapping, serves", kind: "warn", trouble: 1 },
   drained: { sign: "▽", word: "drained", kind: "info", trouble: 1 },
   out: { sign: "✕", word: "out", kind: "bad", trouble: 2 },

@@ -112,7 +112,7 @@ function ofBackend(row, backend) {
     facts(
       backend.out && ["The proxy", backend.out.reason],
       ["Why", local(backend.plan_reason)],
-      ["Health", `${backend.status}: ${local(backend.reason)}`],
+      ["Health", `${backend.status.replace("held", "flapping")}: ${local(backend.reason)}`],
       backend.since && ["Since", time(backend.since, true)],
       ["Node", backend.local ? `${backend.node} (this node)` : backend.node],
       ["Reached at", backend.url ?? backend.address],
@@ -150,11 +150,11 @@ function evidence(found, penalty) {
     found.checks > 0 && ["Decided by", `${found.checks} ${found.checks === 1 ? "check" : "checks in a row"}`],
     found.last_failure && ["Last failure", fault(found.last_failure)],
     penalty > 0 && ["Flapping", `penalty ${penalty}`],
-    found.held_down_since && ["Held since", time(found.held_down_since, true)]);
+    found.held_down_since && ["Kept out since", time(found.held_down_since, true)]);
 }
 
 function ofService(known, row, service) {
-  const serving = service.serving.length > 0 ? service.serving.join(", ") : "nobody";
+  const serving = service.serving.length > 0 ? service.serving.join(", ") : "no backend";
   const { primary, discovered, traffic } = service;
   const is = CONDITIONS[row.condition];
   return [

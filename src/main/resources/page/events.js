@@ -1,4 +1,4 @@
-// The list of events, newest first. New events are also announced to screen readers.
+// The list of events, newest first, with the routine ones folded away. New events are also announced to screen readers.
 import { el } from "./dom.js";
 import { local, time } from "./times.js";
 
@@ -10,14 +10,22 @@ const SAID_AT_ONCE = 3;
 const SIGNS = { warn: "!", error: "✕" };
 const KINDS = { warn: "warn", error: "bad" };
 
+// An event that ends a fault is not routine: without it the fault would seem to last.
+const ROUTINE = /^(weight|hop|reload)_|_(reloaded|worker_changed|loaded|fetched|found|shared|absent|updated|adopted|taken|ordered|renewed)$|^output_written/;
+const FIRST_STATES = ["unverified", "unknown", "absent"];
+const isRoutine = (event) => event.level === "info" && (ROUTINE.test(event.event) || FIRST_STATES.includes(event.from));
+const title = ({ event }) => event.replace("registry", "services.yaml").replace("front_door", "self-check").replaceAll("_", " ");
+
 const section = document.getElementById("events");
-const list = section.querySelector("ol");
+const lists = section.querySelectorAll("ol");
+const fold = section.querySelector("details");
 const more = document.getElementById("more");
 const news = document.getElementById("news");
 let recent = [];
 let visible = STEP;
 let unsaid = [];
 
+fold.addEventListener("toggle", render);
 more.addEventListener("click", () => {
   visible += 2 * STEP;
   render();
@@ -45,19 +53,22 @@ export function line(event, withService = true) {
   const subject = [withService && event.service, event.backend].filter(Boolean).join(" ");
   const edge = event.from !== undefined && event.to !== undefined ? `${event.from} → ${event.to}` : "";
   return el("li", { "data-level": event.level },
-    time(event.ts), " ", el("span", { "data-kind": KINDS[event.level] ?? null }, `${SIGNS[event.level] ?? ""} ${event.event.replaceAll("_", " ")}`.trim()), " ",
+    time(event.ts), " ", el("span", { "data-kind": KINDS[event.level] ?? null }, `${SIGNS[event.level] ?? ""} ${title(event)}`.trim()), " ",
     subject && el("strong", {}, `${subject} `), el("span", { class: "quiet" }, [edge, local(event.reason)].filter(Boolean).join(", ")));
 }
 
 function render() {
-  list.replaceChildren(...recent.slice(-visible).reverse().map((event) => line(event)));
-  more.hidden = recent.length <= visible;
+  const notable = recent.filter((event) => !isRoutine(event));
+  const routine = recent.filter(isRoutine);
+  [notable, routine].forEach((events, at) => lists[at].replaceChildren(...events.slice(-visible).reverse().map((event) => line(event))));
+  fold.firstChild.textContent = `Routine events (${routine.length})`;
+  more.hidden = Math.max(notable.length, fold.open ? routine.length : 0) <= visible;
 }
 
 // A mass failure causes a thousand events, so a batch is rendered once and announced in one sentence.
 function say() {
   const words = unsaid.slice(0, SAID_AT_ONCE).map((event) =>
-    [event.event.replaceAll("_", " "), event.service, event.backend].filter(Boolean).join(" "));
+    [title(event), event.service, event.backend].filter(Boolean).join(" "));
   if (unsaid.length > SAID_AT_ONCE) words.push(`and ${unsaid.length - SAID_AT_ONCE} more`);
   unsaid = [];
   news.textContent = words.join("; ");

@@ -1,4 +1,4 @@
-// The configuration section: the active registry, its last changes, and the state of the rendered files and of HAProxy.
+// The configuration section: services.yaml, its last changes, and the state of the rendered files and of HAProxy.
 import { el } from "./dom.js";
 import { line } from "./events.js";
 import { local, time } from "./times.js";
@@ -16,7 +16,7 @@ export function render(page, events) {
   shown = key;
   place.replaceChildren(
     el("dl", {},
-      el("dt", {}, "Registry"), el("dd", {}, `${page.registry.version}, since `, time(page.registry.loaded),
+      el("dt", {}, "services.yaml"), el("dd", {}, `${page.registry.version}, since `, time(page.registry.loaded),
         page.registry.error && el("p", { "data-kind": "bad" }, `! an earlier one, because the files cannot be used: ${local(page.registry.error)}`)),
       el("dt", {}, "HAProxy"), el("dd", { "data-kind": !page.haproxy.configured || page.haproxy.up ? null : "bad" }, haproxy(page.haproxy)),
       page.outputs.flatMap((output) => [el("dt", {}, output.output.split("/").at(-1)), el("dd", { title: output.output }, file(output))]),
@@ -32,5 +32,5 @@ function haproxy({ configured, up, pid, version }) {
 
 function file(output) {
   if (output.state === "live") return ["live since ", time(output.since)];
-  return el("span", { "data-kind": output.state === "checking" ? "idle" : "warn" }, `${output.state}: ${output.reason ?? ""}`);
+  return el("span", { "data-kind": output.state === "checking" ? "idle" : "warn" }, `${output.state.replace("held", "not written")}: ${output.reason ?? ""}`);
 }

@@ -6,10 +6,11 @@ import { grid } from "./keys.js";
 import { short } from "./names.js";
 import * as nodes from "./nodes.js";
 import { paint, percent } from "./past.js";
+import { milliseconds } from "./times.js";
 
-// Minimum widths in pixels: COLUMN for a node's column, REST for the service's name and its bar of the last 24 hours.
+// Minimum widths in pixels: COLUMN for a node's column, REST for the other columns.
 const COLUMN = 96;
-const REST = 400;
+const REST = 470;
 
 const table = document.getElementById("matrix");
 const filter = document.getElementById("filter");
@@ -39,10 +40,10 @@ export function begin(onOpen) {
 /** Renders the matrix, with the most troubled services first. */
 export function render(known) {
   const { page } = (shown = known);
+  table.parentElement.style.setProperty("--nodes", page.nodes.length);
   width = table.parentElement.clientWidth;
   const columns = page.nodes.length * COLUMN + REST <= width ? page.nodes : null;
   attribute(table, "data-layout", columns ? "columns" : "stacked");
-  table.style.setProperty("--nodes", page.nodes.length);
   table.hidden = page.services.length === 0;
   document.getElementById("none").hidden = !table.hidden;
   head(known, columns ?? []);
@@ -53,7 +54,7 @@ export function render(known) {
 
 // The keys of the fixed columns begin with a blank, so that they cannot collide with a node's name.
 function head(known, columns) {
-  patch(table.tHead.rows[0], [" Service", ...columns, " Last 24 hours"], (name) => name, (name) => {
+  patch(table.tHead.rows[0], [" Service", " Requests", ...columns, " Last 24 hours"], (name) => name, (name) => {
     const made = el("th", { role: "columnheader", scope: "col" }, name.startsWith(" ") ? name : nodes.button(name, open));
     made.firstElementChild?.setAttribute("tabindex", "-1");
     return made;
@@ -64,9 +65,10 @@ function makeRow({ service }) {
   const name = el("button", { type: "button", class: "name", tabindex: "-1", "aria-haspopup": "dialog", onclick: () => open({ service: service.name }) }, service.name);
   const row = el("tr", { role: "row" },
     el("th", { role: "rowheader", scope: "row" }, el("span", { role: "img" }), name, el("small", {})),
+    el("td", { role: "gridcell", class: "rate" }, el("span"), el("small", { "data-kind": "bad" }), el("small")),
     el("td", { role: "gridcell", class: "past" }, el("span", { class: "hours" }), el("small", {}),
       el("a", { tabindex: "-1", target: "_blank", rel: "noreferrer", "aria-label": `Open ${service.name}` }, "↗")));
-  row.byKey = new Map([[" name", row.firstChild], [" past", row.lastChild]]);
+  row.byKey = new Map([[" name", row.firstChild], [" rate", row.children[1]], [" past", row.lastChild]]);
   return row;
 }
 
@@ -85,7 +87,8 @@ function updateRow(row, { service, level }, columns) {
   text(share, percent(service.uptime));
   attribute(link, "href", service.url ?? null);
   const places = columns ?? (level < 2 ? [] : [...new Set(service.backends.map((cell) => cell.node))]);
-  patch(row, [" name", ...places, " past"], (node) => node, () => el("td", { role: "gridcell" }), (place, node) => {
+  updateRate(row.byKey.get(" rate"), service, columns, places);
+  patch(row, [" name", " rate", ...places, " past"], (node) => node, () => el("td", { role: "gridcell" }), (place, node) => {
     if (node.startsWith(" ")) return;
     const cells = service.backends.filter((cell) => cell.node === node);
     const where = (cell) => (cells.length > 1 ? cell.backend : columns ? "" : short(node));
@@ -93,11 +96,23 @@ function updateRow(row, { service, level }, columns) {
   });
 }
 
-function remarks({ port, condition: is, panic, muted, primary, traffic }) {
+// A row without cells for its nodes says here which of them serve.
+function updateRate(place, { traffic, backends }, columns, places) {
+  const [rate, failed, where] = place.children;
+  const serving = places.length > 0 ? [] : backends.filter((cell) => cell.serving && !cell.unseen);
+  text(rate, traffic ? `${traffic.requests}/min` : columns ? "–" : "");
+  text(failed, traffic?.errors > 0 ? `${traffic.errors} failed` : "");
+  text(where, serving.map((cell) => `${short(cell.node)}: ${figures(cell)}`).join(", "));
+}
+
+function figures({ status, median_micros: micros, serving, weight, unseen }) {
+  return unseen ? "" : [status === "up" && micros > 0 && milliseconds(micros / 1000), serving && `weight\u00a0${weight}`].filter(Boolean).join(" · ");
+}
+
+function remarks({ port, condition: is, panic, muted, primary }) {
   return [
     port && `:${port}`, is === "down" && "service down", panic && "panic", muted && "muted",
     primary && primary !== "offered" && `primary ${primary}`,
-    traffic?.requests > 0 && `${traffic.requests}/min`, traffic?.errors > 0 && `${traffic.errors} failed`,
   ].filter(Boolean).join(" · ");
 }
 
@@ -111,11 +126,12 @@ function updateCell(button, service, cell, place) {
   const [where, what, why] = button.children;
   text(where, place);
   text(what, `${now.sign} ${now.word}`);
-  text(why, fault || "");
+  const detail = fault || figures(cell);
+  text(why, detail);
   const changed = button.dataset.condition !== undefined && button.dataset.condition !== now.word;
   attribute(button, "data-kind", now.kind);
   attribute(button, "data-condition", now.word);
-  attribute(button, "aria-label", `${service.name} on ${cell.node}, ${cell.backend}: ${now.word}${fault ? `: ${fault}` : ""}`);
+  attribute(button, "aria-label", `${service.name} on ${cell.node}, ${cell.backend}: ${now.word}${detail && `: ${detail}`}`);
   if (changed) flash(button);
 }
 
@@ -134,7 +150,7 @@ function sift() {
     if (row.hidden !== hidden) row.hidden = hidden;
     if (!hidden) visible++;
   }
-  text(document.getElementById("count"), visible === rows.length ? `${rows.length}` : `${visible} of ${rows.length}`);
+  text(document.getElementById("count"), visible === rows.length ? `(${rows.length})` : `(${visible} of ${rows.length})`);
   settled();
 }
 

@@ -48,7 +48,7 @@ export function sheet(known, node) {
     facts(
       !cells.some((cell) => cell.unseen) && ["Backends", `${cells.filter(isUp).length} of ${cells.length} up, ${cells.filter((cell) => cell.serving).length} serving`],
       ["Outrider", peerView(peers.find((peer) => peer.node === node))],
-      ["Down by it", causes.flatMap((cause) => cause.down).join(", ")]),
+      ["Sites down", causes.flatMap((cause) => cause.down).join(", ")]),
     el("ul", { class: "plain" }, causes.map((cause) => el("li", {}, el("strong", {}, cause.title), `: ${local(cause.why)} → ${cause.next}`))),
   ];
 }

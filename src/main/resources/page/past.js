@@ -20,7 +20,7 @@ export const percent = (share) => (share === undefined ? "" : `${Math.floor(shar
 export function incident(one) {
   const { sign, kind } = CONDITIONS[one.condition];
   return el("li", { title: one.why }, time(one.began), " ", el("span", { "data-kind": kind }, `${sign} ${one.text}`), " ",
-    el("span", { class: "quiet" }, one.ended ? `for ${lasting(new Date(one.ended) - new Date(one.began))}` : "goes on"));
+    el("span", { class: "quiet" }, one.ended ? `for ${lasting(new Date(one.ended) - new Date(one.began))}` : "ongoing"));
 }
 
 /** Shows the last incidents. */

@@ -56,7 +56,7 @@ function update(article, { primary, failovers }) {
 function timeline(element, failover) {
   const { steps } = failover;
   const [head, list] = element.children;
-  head.replaceChildren(steps.length > 0 ? time(steps[0].at) : "", ` ${failover.from ?? "nobody"} → ${failover.to ?? "not decided"}`);
+  head.replaceChildren(steps.length > 0 ? time(steps[0].at) : "", ` ${failover.from ?? "none"} → ${failover.to ?? "not decided"}`);
   const last = Math.max(1, ...steps.map((step) => step.after_ms));
   patch(list, steps, (step) => step.step, (step) =>
     el("li", { title: step.detail }, el("span", { class: "step" }, step.step.replaceAll("_", " ")), el("span", { class: "bar", "aria-hidden": "true" }), el("span", { class: "after" })),

@@ -46,15 +46,15 @@ function renderNotes(notes) {
   const section = document.getElementById("notes");
   section.hidden = notes.length === 0;
   patch(section.querySelector("ul"), notes, (note) => `${note.kind} ${note.subject}`,
-    () => el("li", {}, el("strong", {}), el("p", { class: "why" }), el("p", { class: "quiet" })),
-    (item, note) => [note.title, note.why, `→ ${note.next}`].forEach((words, at) => text(item.children[at], words)));
+    () => el("li", {}, el("details", {}, el("summary"), el("p"), el("p"))),
+    (item, note) => [note.title, local(note.why), `→ ${note.next}`].forEach((words, at) => text(item.firstChild.children[at], words)));
 }
 
 function make({ about }) {
   const title = about.node || about.service
     ? el("button", { type: "button", class: "link", "aria-haspopup": "dialog", onclick: () => open(about) })
     : el("a", { href: "#files", class: "link" });
-  return el("li", {}, title, el("p", { class: "quiet" }), el("p", { class: "why" }), el("p", {}));
+  return el("li", {}, title, " ", el("small"), el("p", { class: "why" }), el("p", {}));
 }
 
 function update(item, cause, traffic) {

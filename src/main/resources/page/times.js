@@ -40,6 +40,5 @@ export function time(when, withAgo = false) {
 
 /** Formats milliseconds, with fewer decimals for larger values. */
 export function milliseconds(value) {
-  if (value >= 100) return `${Math.round(value)} ms`;
-  return `${value.toFixed(value >= 10 ? 1 : 2)} ms`;
+  return `${value.toFixed(value >= 10 ? 0 : value >= 0.1 ? 1 : 2)} ms`;
 }

@@ -161,7 +161,7 @@ final class StatusTable {
             boolean unseen = status.isolation().isPresent() && !backend.local();
             String line = row.formatted(
                     name(service, backend),
-                    unseen ? "unknown" : backend.out().isPresent() ? "out" : backend.status(),
+                    unseen ? "unknown" : backend.out().isPresent() ? "out" : health(backend),
                     backend.state(),
                     backend.weight(),
                     backend.lastCheck()
@@ -213,7 +213,7 @@ final class StatusTable {
      */
     private static String reason(Backend backend) {
         return backend.out()
-                .map(proxy -> proxy.reason() + "; by our own checks it is " + backend.status())
+                .map(proxy -> proxy.reason() + "; by our own checks it is " + health(backend))
                 .orElseGet(() -> backend.reason() + special(backend));
     }
 
@@ -222,6 +222,11 @@ final class StatusTable {
         boolean ready = backend.state().equals("ready");
         boolean whole = backend.weight() == backend.fullWeight();
         return backend.up() == ready && (!ready || whole) ? "" : "; " + backend.planReason();
+    }
+
+    /** Returns the backend's status for a reader. The API calls a flapping backend {@code held}. */
+    static String health(Backend backend) {
+        return backend.status().equals("held") ? "flapping" : backend.status();
     }
 
     /** Returns how long the backend has had its current status. */

@@ -180,12 +180,37 @@ class PageIT {
         shows(page.locator("#matrix tbody tr").first(), "service down");
         shows(page.locator("#troubles"), "gone is down: no healthy backend");
         shows(page.locator("#nodes"), "n1 (this node)");
-        shows(page.locator("#files"), "Registry");
+        shows(page.locator("#files"), "services.yaml");
         shows(page.locator("#events"), "backend down");
         cell(page, "site.example", "n1").click();
         assertThat(page.locator("#details path").getAttribute("d")).startsWith("M");
         assertThat(page.title()).endsWith("n1 · Outrider");
         assertThat(window.complaints()).isEmpty();
+    }
+
+    @Test
+    void theTableHasLatencyAndWeightBesideTheNodeAlsoOnAPhone() {
+        Page page = open(sidecar).page();
+        shows(cell(page, "site.example", "n1"), " ms · weight 100");
+
+        page.setViewportSize(Chromium.PHONE, 800);
+
+        Locator line = page.locator("#matrix tr:has-text('site.example') .rate");
+        shows(line, "n1: ");
+        shows(line, " ms · weight 100");
+    }
+
+    @Test
+    void notesAndRoutineEventsAreFoldedAway() {
+        Page page = open(sidecar).page();
+        shows(page.locator("#events > ol"), "backend down");
+        shows(page.locator("#events details:not([open])"), "services.yaml loaded");
+        shows(page.locator("#matrix ~ #notes"), "not verified");
+
+        assertThat(page.locator("#events").innerText()).doesNotContain("services.yaml loaded");
+        assertThat(page.locator("#notes").innerText()).doesNotContain("→");
+        page.locator("#notes summary").first().click();
+        assertThat(page.locator("#notes").innerText()).contains("→");
     }
 
     @Test
@@ -239,7 +264,7 @@ class PageIT {
         page.getByLabel("Filter").fill("down");
         shows(page.locator("#count"), "1 of 3");
         page.getByLabel("Filter").fill("");
-        page.getByLabel("troubles only").check();
+        page.getByLabel("Hide healthy services").check();
         gone(cell(page, "site.example", "n1"));
     }
 
@@ -249,7 +274,7 @@ class PageIT {
         Page page = window.page();
         shows(cell(page, "gone", "n1"), "down");
 
-        page.getByLabel("troubles only").focus();
+        page.getByLabel("Hide healthy services").focus();
         page.keyboard().press("Tab");
         page.keyboard().press("ArrowRight");
         page.keyboard().press("Enter");

@@ -226,6 +226,8 @@ class SituationsIT {
         new Client(haproxy.port("edge")).ask(7);
         await().atMost(Sidecar.PATIENCE)
                 .until(() -> outrider("status", "--all").out().contains("7 requests and 0 errors in the last minute"));
+        reader.page().reload();
+        reader.reads("#matrix .rate", "7/min");
 
         haproxy.kill();
 

@@ -3,6 +3,7 @@ package org.bolabaden.outrider.health.probe;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.config.registry.Backend;
@@ -79,5 +80,14 @@ public final class RecentChecks implements Stage {
     public int[] micros(BackendId backend) {
         Ring ring = rings.get(backend);
         return ring == null ? new int[0] : ring.oldestFirst();
+    }
+
+    /** Returns the median duration in microseconds of those of the backend's last checks that passed. */
+    public Optional<Integer> medianMicros(BackendId backend) {
+        int[] passed = Arrays.stream(micros(backend))
+                .filter(took -> took != FAILED)
+                .sorted()
+                .toArray();
+        return passed.length == 0 ? Optional.empty() : Optional.of(passed[passed.length / 2]);
     }
 }

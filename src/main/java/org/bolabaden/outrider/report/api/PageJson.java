@@ -88,6 +88,7 @@ final class PageJson {
      * @param fault why its last check failed; absent: it passed, or there was none
      * @param latency how long its last checks took in microseconds, the oldest first, -1 for one that failed; absent if
      *     not requested
+     * @param medianMicros the median duration of those of its last checks that passed; absent if none did
      * @param planned present while it is drained or in a maintenance window
      */
     record Cell(
@@ -102,6 +103,7 @@ final class PageJson {
             Optional<Long> since,
             Optional<String> fault,
             Optional<int[]> latency,
+            Optional<Integer> medianMicros,
             Optional<Boolean> planned) {}
 
     /**
@@ -211,6 +213,7 @@ final class PageJson {
                             .flatMap(ProbeResult::failure)
                             .map(Object::toString),
                     latency ? Optional.of(stages.recentChecks().micros(id)) : Optional.empty(),
+                    stages.recentChecks().medianMicros(id),
                     planned.reason(server.backend()).map(any -> true));
         }
     }
