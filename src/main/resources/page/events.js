@@ -13,7 +13,8 @@ const KINDS = { warn: "warn", error: "bad" };
 // An event that ends a fault is not routine: without it the fault would seem to last.
 const ROUTINE = /^(weight|hop|reload)_|_(reloaded|worker_changed|loaded|fetched|found|shared|absent|updated|adopted|taken|ordered|renewed)$|^output_written/;
 const FIRST_STATES = ["unverified", "unknown", "absent"];
-const isRoutine = (event) => event.level === "info" && (ROUTINE.test(event.event) || FIRST_STATES.includes(event.from));
+const isFirstUp = ({ event, ts }) => /^(peer|haproxy|traefik)_up/.test(event) && !recent.some((one) => one.ts < ts && one.event === event.replace("_up", "_down"));
+const isRoutine = (event) => event.level === "info" && (ROUTINE.test(event.event) || FIRST_STATES.includes(event.from) || isFirstUp(event));
 const title = ({ event }) => event.replace("registry", "services.yaml").replace("front_door", "self-check").replaceAll("_", " ");
 
 const section = document.getElementById("events");

@@ -96,17 +96,18 @@ function updateRow(row, { service, level }, columns) {
   });
 }
 
-// A row without cells for its nodes says here which of them serve.
+// A row without cells for its nodes says here which of them serve. Equal weights are left out, to fit a phone.
 function updateRate(place, { traffic, backends }, columns, places) {
   const [rate, failed, where] = place.children;
   const serving = places.length > 0 ? [] : backends.filter((cell) => cell.serving && !cell.unseen);
   text(rate, traffic ? `${traffic.requests}/min` : columns ? "–" : "");
   text(failed, traffic?.errors > 0 ? `${traffic.errors} failed` : "");
-  text(where, serving.map((cell) => `${short(cell.node)}: ${figures(cell)}`).join(", "));
+  const even = serving.length > 1 && serving.every((cell) => cell.weight === serving[0].weight);
+  text(where, serving.map((cell) => `${short(cell.node)}: ${figures(cell, !even)}`).join(", "));
 }
 
-function figures({ status, median_micros: micros, serving, weight, unseen }) {
-  return unseen ? "" : [status === "up" && micros > 0 && milliseconds(micros / 1000), serving && `weight\u00a0${weight}`].filter(Boolean).join(" · ");
+function figures({ status, median_micros: micros, weight, unseen }, withWeight) {
+  return unseen ? "" : [status === "up" && micros > 0 && milliseconds(micros / 1000), withWeight && `weight\u00a0${weight}`].filter(Boolean).join(" · ");
 }
 
 function remarks({ port, condition: is, panic, muted, primary }) {
@@ -126,7 +127,7 @@ function updateCell(button, service, cell, place) {
   const [where, what, why] = button.children;
   text(where, place);
   text(what, `${now.sign} ${now.word}`);
-  const detail = fault || figures(cell);
+  const detail = fault || figures(cell, cell.serving);
   text(why, detail);
   const changed = button.dataset.condition !== undefined && button.dataset.condition !== now.word;
   attribute(button, "data-kind", now.kind);

@@ -40,5 +40,5 @@ export function time(when, withAgo = false) {
 
 /** Formats milliseconds, with fewer decimals for larger values. */
 export function milliseconds(value) {
-  return `${value.toFixed(value >= 10 ? 0 : value >= 0.1 ? 1 : 2)} ms`;
+  return `${Math.max(0.1, value).toFixed(value >= 10 ? 0 : 1)} ms`;
 }

@@ -200,11 +200,9 @@ class SituationsIT {
                 .findsOnTop("down", "2 sites are down: docs.example.org and forum.example.org");
         assertThat(reader.page().locator("#troubles li").count()).isOne();
         reader.reads("#incidents", "node2 is down");
-        reader.picture("page-phone", ColorScheme.LIGHT, Chromium.PHONE);
-        reader.picture("page-light", ColorScheme.LIGHT, Chromium.DESK);
         reader.page().getByLabel("Filter").fill("forum");
         reader.page().locator("#troubles button").press("Enter");
-        reader.reads("#details", "0 of 11 up").picture("page-dark", ColorScheme.DARK, Chromium.DESK);
+        reader.reads("#details", "0 of 11 up");
 
         PageReader colleague = PageReader.at(
                 chromium, nodes.getFirst().port(), (String) reader.page().evaluate("location.search"));
@@ -213,6 +211,40 @@ class SituationsIT {
                 .isEmpty();
         assertThat(colleague.page().getByLabel("Open forum.example.org").getAttribute("href"))
                 .isEqualTo("http://forum.example.org/");
+    }
+
+    @Test
+    void theTableShowsFailuresLatenciesRequestRatesAndWhoServes() throws IOException {
+        hosts(3);
+        HaproxyProcess.Builder proxy = HaproxyProcess.of(HaproxyVersion.V2_6);
+        StringBuilder sites = new StringBuilder();
+        int[][] places = {{1, 2, 3}, {2, 3}, {1}, {2}, {1, 3}, {3}};
+        for (int i = 0; i < places.length; i++) {
+            String host = SITES.get(i) + ".example.org";
+            String servers = IntStream.of(places[i])
+                    .mapToObj(on -> "server node" + on + " " + hosts.get(on - 1).endpoint())
+                    .collect(Collectors.joining("\n"));
+            proxy.httpFrontend(SITES.get(i), host).backend(host, "mode http", servers);
+            sites.append(site(SITES.get(i), places[i]));
+        }
+        HaproxyProcess haproxy = kept(proxy.start());
+        PageReader reader = start(sites.toString(), "haproxy: {socket: %s}%n".formatted(haproxy.socket()))
+                .awaits("All is well");
+        await().atMost(Sidecar.PATIENCE).until(() -> api("services/www.example.org").has("traffic"));
+        for (int i = 0; i < places.length; i++) {
+            new Client(haproxy.port(SITES.get(i))).ask(48 / (i + 1));
+        }
+        String shop = "#matrix tr:has-text('shop.example.org')";
+        reader.reads(shop, "24/min").picture("page-phone", ColorScheme.LIGHT, Chromium.PHONE);
+
+        secondNodeDies();
+
+        reader.reads("#incidents", "node2 is down")
+                .reads(shop + " [aria-label*='on node2']", "refused")
+                .reads(shop + " [aria-label*='on node3']", " ms · weight ")
+                .picture("page-light", ColorScheme.LIGHT, Chromium.DESK);
+        reader.page().locator("#nodes li[title^=node2] button").click();
+        reader.reads("#details", "0 of 3 up").picture("page-dark", ColorScheme.DARK, Chromium.DESK);
     }
 
     @Test
@@ -226,8 +258,6 @@ class SituationsIT {
         new Client(haproxy.port("edge")).ask(7);
         await().atMost(Sidecar.PATIENCE)
                 .until(() -> outrider("status", "--all").out().contains("7 requests and 0 errors in the last minute"));
-        reader.page().reload();
-        reader.reads("#matrix .rate", "7/min");
 
         haproxy.kill();
 

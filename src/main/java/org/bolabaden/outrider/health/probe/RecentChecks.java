@@ -24,6 +24,9 @@ public final class RecentChecks implements Stage {
     /** Stands for a check that failed. */
     public static final int FAILED = -1;
 
+    // Enough to hide one slow check, and few enough to show at once that a backend has become slow.
+    private static final int LATEST = 5;
+
     private final Map<BackendId, Ring> rings = new ConcurrentHashMap<>();
 
     /** The last checks of one backend. Written by the probe loop alone. */
@@ -82,9 +85,10 @@ public final class RecentChecks implements Stage {
         return ring == null ? new int[0] : ring.oldestFirst();
     }
 
-    /** Returns the median duration in microseconds of those of the backend's last checks that passed. */
+    /** Returns the median duration in microseconds of those of the backend's last {@value #LATEST} checks that passed. */
     public Optional<Integer> medianMicros(BackendId backend) {
-        int[] passed = Arrays.stream(micros(backend))
+        int[] all = micros(backend);
+        int[] passed = Arrays.stream(all, Math.max(0, all.length - LATEST), all.length)
                 .filter(took -> took != FAILED)
                 .sorted()
                 .toArray();

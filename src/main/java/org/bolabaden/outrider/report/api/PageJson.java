@@ -88,7 +88,7 @@ final class PageJson {
      * @param fault why its last check failed; absent: it passed, or there was none
      * @param latency how long its last checks took in microseconds, the oldest first, -1 for one that failed; absent if
      *     not requested
-     * @param medianMicros the median duration of those of its last checks that passed; absent if none did
+     * @param medianMicros the median duration of those of its last five checks that passed; absent if none did
      * @param planned present while it is drained or in a maintenance window
      */
     record Cell(
