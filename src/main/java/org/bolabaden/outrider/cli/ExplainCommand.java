@@ -131,11 +131,9 @@ final class ExplainCommand extends JsonCommand {
         });
     }
 
-    /** Describes a backend's verdict: its status, since when it holds, the rule that made it, and the reason. */
+    /** Describes a backend's verdict: its status, how long it has held, and the reason. */
     private static String verdict(ServiceJson.Backend backend) {
-        return backend.status() + " since " + StatusTable.since(backend) + " by rule " + backend.rule() + ": "
-                + backend.reason()
-                + (backend.flapPenalty() > 0 ? "; flap penalty now " + backend.flapPenalty() : "");
+        return StatusTable.health(backend) + " for " + StatusTable.since(backend) + ": " + backend.reason();
     }
 
     private static String muted(ServiceJson.Service service, ServiceJson.Backend backend) {

@@ -100,6 +100,6 @@ class FlapIT {
     void explainNamesTheRuleOfEachVerdict() {
         Artefact.Ended explained = Artefact.run("explain", "site", "--config", directory.toString());
 
-        assertThat(explained.out()).contains("up since ", " by rule first_check: its first check passed");
+        assertThat(explained.out()).containsPattern("up for \\w+: its first check passed");
     }
 }

@@ -103,6 +103,6 @@ public record Registry(
 
     @Override
     public String toString() {
-        return "registry " + version + " (" + services.size() + " services)";
+        return "services.yaml " + version + " (" + services.size() + " services)";
     }
 }

@@ -18,10 +18,7 @@ public sealed interface TakenPort {
                     service + " is not served on this node",
                     "port " + port
                             + " is in use by another program on this node, and is kept for it while it is stopped",
-                    "'sudo ss -ltnp sport = :" + port
-                            + "' names that program. Stop it, or let it listen at an address that"
-                            + " haproxy.tcp_bind does not have, and then run 'outrider render --force' on this node."
-                            + " Or give the service another port, before a colon in outrider.tcp.",
+                    "Stop the program that 'sudo ss -ltnp sport = :" + port + "' names and run 'outrider render --force', or choose another port in outrider.tcp.",
                     now);
         }
     }
@@ -39,8 +36,7 @@ public sealed interface TakenPort {
                     containers + " " + port,
                     containers + " is not served at port " + port,
                     reason,
-                    "Change the label or the container's name, as in outrider.tcp=OTHER_PORT:ITS_PORT, and recreate the container. If it is"
-                            + " a copy of the other service, give both Compose projects the same 'name:'.",
+                    "Give it another name or port (outrider.tcp=OTHER_PORT:ITS_PORT). If it is a copy, give both Compose projects the same 'name:'.",
                     now);
         }
     }

@@ -23,7 +23,7 @@ final class WayWords {
         if (!servers.isEmpty()) {
             parts.add("to " + listed(servers.stream().map(WayWords::origin)));
         }
-        return parts.isEmpty() ? "" : PrintableText.line("The way leads " + String.join(" ", parts), LONGEST);
+        return parts.isEmpty() ? "" : PrintableText.line("Requests go " + String.join(" ", parts), LONGEST);
     }
 
     private static String listed(Stream<String> names) {

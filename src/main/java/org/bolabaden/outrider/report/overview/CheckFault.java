@@ -21,8 +21,7 @@ public enum CheckFault {
             "Look at this node's DNS, or give that node an address under 'nodes:' in services.yaml."),
     SLOW_TRAEFIK(
             "Traefik on %s is slow",
-            "Give it more CPU: 'docker stats' there shows its use, and 'cpus:' in its compose file its limit."
-                    + " A certificate with an ECDSA key costs it far less than one with RSA."),
+            "Give it more CPU ('docker stats' there shows its use), or certificates with ECDSA keys, which cost far less than RSA."),
     STALLED_TRAEFIK(
             "Traefik on %s is slow or hangs",
             "Look at its use of CPU with 'docker stats' there. Give it more if it is at its limit, and else restart it.");

@@ -44,8 +44,7 @@ public final class FailingParts implements Stage, CauseSource {
             "docker",
                     new Words(
                             "Docker does not answer",
-                            "New and recreated containers are not found. Start Docker. If 'docker ps' works, restart the"
-                                    + " container that passes its socket on, or correct discovery.docker in watcher.yaml."),
+                            "Start Docker, so that new containers are found. If 'docker ps' works, restart the socket proxy, or correct discovery.docker in watcher.yaml."),
             "state",
                     new Words(
                             "the state directory cannot be written",

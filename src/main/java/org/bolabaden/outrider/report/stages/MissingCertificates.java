@@ -104,8 +104,7 @@ record MissingCertificates(
                 "not_ordered",
                 "no certificate",
                 "the proxy shows its default certificate for the name, and Outrider requests none",
-                "If Traefik's own resolver requests it, Traefik's log says why that fails. Otherwise set certificates.email in"
-                        + " watcher.yaml, or give Traefik a certificate for the name.",
+                "Set certificates.email in watcher.yaml, or give Traefik a certificate. If it has a resolver of its own, see Traefik's log.",
                 false);
     }
 }

@@ -208,7 +208,7 @@ class WayRecordTest {
                 .contains("500", "postgres://…db")
                 .doesNotContain("hunter2", "tulip", "<", "{", "\n", "\u001b");
         assertThat(WayWords.of(List.of(), List.of("http://ann:hunter2@db:80/x?key=1")))
-                .isEqualTo("The way leads to http://db:80");
+                .isEqualTo("Requests go to http://db:80");
     }
 
     @Test

@@ -46,7 +46,7 @@ class NodeVerdictTest {
                 VisitorStep.CONTAINER,
                 "GET / is answered with 502",
                 "Write a line.",
-                "The way leads to birch:80");
+                "Requests go to birch:80");
     }
 
     private static NodeState state(Plan plan, WayEvidence... ways) {
@@ -96,7 +96,7 @@ class NodeVerdictTest {
 
         assertThat(Overview.of(failing).causes())
                 .extracting(Cause::why)
-                .containsExactly("GET / is answered with 502. The way leads to birch:80");
+                .containsExactly("GET / is answered with 502. Requests go to birch:80");
         assertThat(Overview.of(failing.with(new Findings(List.of(found), List.of(), Map.of())))
                         .causes())
                 .containsExactly(found);

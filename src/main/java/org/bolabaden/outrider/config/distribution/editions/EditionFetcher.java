@@ -54,7 +54,7 @@ final class EditionFetcher {
                     return;
                 }
             } catch (IOException refused) {
-                String why = "registry " + offer.getValue().version() + " of " + offer.getKey() + " is not taken: "
+                String why = "services.yaml " + offer.getValue().version() + " of " + offer.getKey() + " is not taken: "
                         + refused.getMessage();
                 if (listed && first.isEmpty()) {
                     first = Optional.of(new IOException(why, refused));
