@@ -230,7 +230,8 @@ class SituationsIT {
         HaproxyProcess haproxy = kept(proxy.start());
         PageReader reader = start(sites.toString(), "haproxy: {socket: %s}%n".formatted(haproxy.socket()))
                 .awaits("All is well");
-        await().atMost(Sidecar.PATIENCE).until(() -> api("services/www.example.org").has("traffic"));
+        await().atMost(Sidecar.PATIENCE)
+                .until(() -> api("services/www.example.org").has("traffic"));
         for (int i = 0; i < places.length; i++) {
             new Client(haproxy.port(SITES.get(i))).ask(48 / (i + 1));
         }

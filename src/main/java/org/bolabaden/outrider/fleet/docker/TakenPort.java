@@ -18,7 +18,8 @@ public sealed interface TakenPort {
                     service + " is not served on this node",
                     "port " + port
                             + " is in use by another program on this node, and is kept for it while it is stopped",
-                    "Stop the program that 'sudo ss -ltnp sport = :" + port + "' names and run 'outrider render --force', or choose another port in outrider.tcp.",
+                    "Stop the program that 'sudo ss -ltnp sport = :" + port
+                            + "' names and run 'outrider render --force', or choose another port in outrider.tcp.",
                     now);
         }
     }

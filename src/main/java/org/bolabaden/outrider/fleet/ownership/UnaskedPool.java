@@ -16,13 +16,11 @@ public record UnaskedPool(ServiceName service, String name, List<NodeName> nodes
     public enum Labels {
         OF_TRAEFIK(
                 "visitors",
-                "If the copies have data of their own, let their router's middleware set " + Copies.HEADER
-                        + " to single, one-at-a-time or this-node-only; if not, to pool (docs/deploy.md#run-several-copies)."
-                        + " The labels outrider.copies and outrider.enable=false work too, on a node that has discovery.docker."),
+                "If the copies have data of their own, label them outrider.copies=single, one-at-a-time or this-node-only; if not, pool. Without discovery.docker, set the header "
+                        + Copies.HEADER + " by a middleware."),
         OF_OUTRIDER(
                 "clients",
-                "If the copies have data of their own, as databases do, give them the label outrider.copies=single; if not,"
-                        + " outrider.copies=pool. If they are two applications, give their Compose projects different names and ports.");
+                "Label databases outrider.copies=single, and copies without data outrider.copies=pool. Give two different applications different project names and ports.");
 
         private final String users;
         private final String remedy;

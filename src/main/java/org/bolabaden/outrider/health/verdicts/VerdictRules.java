@@ -27,7 +27,7 @@ record VerdictRules(BackendHealth before, State next, FlapPenalty flap, ProbeRes
                     + " give the node an address in nodes:, or see registry_may in watcher.yaml";
 
     private static final Map<FailureReason, String> ABSENCES = Map.of(
-            FailureReason.PRIMARY_IN_READ_POOL, "it is the primary, and this pool is for its replicas",
+            FailureReason.PRIMARY_IN_READ_POOL, "it is the primary, and this service is for its replicas",
             FailureReason.STOPPING, "its container is being stopped",
             FailureReason.STARTING, "its container is starting",
             FailureReason.ONE_OFF, "a container of 'docker compose run' has its labels, and would get visitors");

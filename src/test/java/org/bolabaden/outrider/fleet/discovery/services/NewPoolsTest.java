@@ -30,7 +30,7 @@ class NewPoolsTest {
     void aSecondCopyIsToldOnceAndItsRestartIsNoNews() {
         NewPools single = new NewPools(Map.of()).after(beside(), NOW);
 
-        assertThat(single.events(POOL)).singleElement().asString().contains("node1, node2", "outrider.enable=false");
+        assertThat(single.events(POOL)).singleElement().asString().contains("node1, node2", "outrider.copies=single");
         assertThat(single.after(POOL, NOW).after(beside(), NOW).events(POOL)).isEmpty();
     }
 
