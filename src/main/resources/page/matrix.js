@@ -103,7 +103,7 @@ function updateRate(place, { traffic, backends }, columns, places) {
   text(rate, traffic ? `${traffic.requests}/min` : columns ? "–" : "");
   text(failed, traffic?.errors > 0 ? `${traffic.errors} failed` : "");
   const even = serving.length > 1 && serving.every((cell) => cell.weight === serving[0].weight);
-  text(where, serving.map((cell) => `${short(cell.node)}: ${figures(cell, !even)}`).join(", "));
+  text(where, serving.map((cell) => [short(cell.node), figures(cell, !even)].filter(Boolean).join(": ")).join(", "));
 }
 
 function figures({ status, median_micros: micros, weight, unseen }, withWeight) {
