@@ -33,7 +33,7 @@ abstract class LibraryRules {
 
     @Test
     void quarkusStartsAndStopsTheSidecarAndNoOtherCommand() {
-        assertThat(usersOf("io.quarkus.runtime.Quarkus")).containsExactly("cli.RunCommand");
+        assertThat(usersOf("io.quarkus.runtime.Quarkus")).containsExactly("cli.everyday.RunCommand");
         assertThat(usersOf("io.quarkus.runtime.StartupEvent")).contains("sidecar.Sidecar");
         assertThat(usersOf("io.quarkus.runtime.ShutdownEvent")).contains("sidecar.Sidecar");
     }
@@ -44,7 +44,7 @@ abstract class LibraryRules {
         assertThat(usersOf("io.vertx.ext.web.Route")).isEmpty();
         // The demo's backends stand in for a user's servers, and one more server for Docker's API.
         assertThat(usersOf("com.sun.net.httpserver.HttpServer"))
-                .isSubsetOf("cli.DemoBackendCommand", "cli.demo.DockerStandIn");
+                .isSubsetOf("cli.start.DemoBackendCommand", "cli.demo.DockerStandIn");
     }
 
     @Test

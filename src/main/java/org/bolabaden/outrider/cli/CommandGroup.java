@@ -1,6 +1,39 @@
 package org.bolabaden.outrider.cli;
 
 import java.util.List;
+import org.bolabaden.outrider.cli.change.ForgetCommand;
+import org.bolabaden.outrider.cli.change.ForgetPrimaryCommand;
+import org.bolabaden.outrider.cli.change.RedeployCommand;
+import org.bolabaden.outrider.cli.change.RenderCommand;
+import org.bolabaden.outrider.cli.change.RollbackCommand;
+import org.bolabaden.outrider.cli.everyday.DrainCommand;
+import org.bolabaden.outrider.cli.everyday.EventsCommand;
+import org.bolabaden.outrider.cli.everyday.ExplainCommand;
+import org.bolabaden.outrider.cli.everyday.HelpCommand;
+import org.bolabaden.outrider.cli.everyday.LintCommand;
+import org.bolabaden.outrider.cli.everyday.RunCommand;
+import org.bolabaden.outrider.cli.everyday.StatusCommand;
+import org.bolabaden.outrider.cli.everyday.UndrainCommand;
+import org.bolabaden.outrider.cli.external.CertificatesCommand;
+import org.bolabaden.outrider.cli.external.DnsCommand;
+import org.bolabaden.outrider.cli.external.NotifyCommand;
+import org.bolabaden.outrider.cli.inspect.DiscoveredCommand;
+import org.bolabaden.outrider.cli.inspect.DrainsCommand;
+import org.bolabaden.outrider.cli.inspect.FailoversCommand;
+import org.bolabaden.outrider.cli.inspect.IncidentsCommand;
+import org.bolabaden.outrider.cli.inspect.PeersCommand;
+import org.bolabaden.outrider.cli.inspect.ProbeCommand;
+import org.bolabaden.outrider.cli.inspect.SimulateCommand;
+import org.bolabaden.outrider.cli.nodes.HostCommand;
+import org.bolabaden.outrider.cli.nodes.NodeCommand;
+import org.bolabaden.outrider.cli.reference.CompletionCommand;
+import org.bolabaden.outrider.cli.reference.SchemaCommand;
+import org.bolabaden.outrider.cli.reference.TemplateCommand;
+import org.bolabaden.outrider.cli.reference.VersionCommand;
+import org.bolabaden.outrider.cli.start.CheckTraefikCommand;
+import org.bolabaden.outrider.cli.start.DemoBackendCommand;
+import org.bolabaden.outrider.cli.start.DemoCommand;
+import org.bolabaden.outrider.cli.start.ImportCommand;
 import picocli.CommandLine.Command;
 
 /** Commands that the help lists under one heading. */

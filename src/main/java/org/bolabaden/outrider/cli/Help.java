@@ -3,6 +3,7 @@ package org.bolabaden.outrider.cli;
 import java.io.PrintWriter;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import org.bolabaden.outrider.cli.terminal.ControlCodes;
 import picocli.CommandLine;
 import picocli.CommandLine.Help.Column;
 import picocli.CommandLine.Help.TextTable;

@@ -1,0 +1,26 @@
+package org.bolabaden.outrider.cli.change;
+
+import java.util.Map;
+import org.bolabaden.outrider.cli.client.SidecarClient;
+import org.bolabaden.outrider.cli.command.JsonCommand;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
+
+/** {@code outrider forget NAME} ends the outage of a name whose container has stopped or whose node is dead. */
+@Command(
+        name = "forget",
+        description = "Forgets a name whose container or node is gone, so that no node reports it as down.")
+public final class ForgetCommand extends JsonCommand {
+
+    @Parameters(paramLabel = "NAME", description = "A service, a host name or a port")
+    private String name = "";
+
+    @Override
+    public Integer call() throws Exception {
+        sidecar().delete("/api/v1/gone/" + SidecarClient.encode(name));
+        return tell(
+                Map.of("forgotten", name),
+                true,
+                terminal -> terminal.say(name + " is forgotten on all nodes, until a container serves it again"));
+    }
+}

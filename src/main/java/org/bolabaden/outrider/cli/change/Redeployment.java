@@ -1,0 +1,238 @@
+package org.bolabaden.outrider.cli.change;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import org.bolabaden.outrider.cli.client.SidecarClient;
+import org.bolabaden.outrider.cli.command.BaseCommand;
+import org.bolabaden.outrider.cli.terminal.ProgressMessage;
+import org.bolabaden.outrider.cli.terminal.Terminal;
+import org.bolabaden.outrider.cli.text.DrainText;
+import org.bolabaden.outrider.report.api.DrainsJson.Drain;
+import org.bolabaden.outrider.report.api.ServiceJson;
+import org.bolabaden.outrider.report.overview.UpdateGrace;
+import org.bolabaden.outrider.support.observe.Traffic;
+import org.bolabaden.outrider.support.time.Deadline;
+
+/**
+ * Replaces one container: drains it, runs the command, and waits for the new one. At the end it undoes its drains, or
+ * prints how to undo them.
+ */
+final class Redeployment {
+    /** The drain expires after this time, so that the container gets clients again even if this program is killed. */
+    private static final String LONGEST_DRAIN = "30m";
+    /**
+     * The time for a drain to reach Traefik: Outrider writes the file at most every 2 s, and Traefik loads it at most
+     * every 2 s.
+     */
+    private static final Duration TRAEFIK_FOLLOWS = Duration.ofSeconds(5);
+
+    /** A few failed requests count only after six seconds, in which they may turn out to be a peer's checks. */
+    private static final Duration TRAEFIK_COUNTS = Duration.ofSeconds(8);
+
+    private static final Duration HAPROXY_COUNTS = Duration.ofSeconds(2);
+    private static final Duration POLL = Duration.ofMillis(250);
+    private static final Duration COMMAND_ENDS = Duration.ofSeconds(10);
+
+    private final Terminal terminal;
+    private final SidecarClient sidecar;
+    private final RedeployTarget target;
+    private final ReplacedContainers containers;
+    private final Manner options;
+    private final String name;
+    private final List<String> drained = new ArrayList<>();
+    private boolean begun;
+
+    /**
+     * The options of a redeployment.
+     *
+     * @param anyway whether to continue although some clients will find no backend
+     * @param throughTraefik whether clients come through Traefik, by a file that Outrider writes
+     * @param limit how long to wait for the new container; its patience also limits the wait for sessions to end
+     */
+    record Manner(boolean anyway, boolean throughTraefik, WaitLimit limit) {
+        Duration patience() {
+            return limit.patience();
+        }
+    }
+
+    /** Prepares the redeployment. Nothing is changed until {@link #run} is called. */
+    Redeployment(Terminal terminal, SidecarClient sidecar, ReplacedContainers containers, Manner options) {
+        this.terminal = terminal;
+        this.sidecar = sidecar;
+        this.containers = containers;
+        this.target = containers.target();
+        this.options = options;
+        this.name = target.services().stream().map(ServiceJson.Service::name).collect(Collectors.joining(", "));
+    }
+
+    /** Runs the redeployment and returns the exit code. */
+    int run(List<String> command, String typed) throws Exception {
+        try (TidyEnd end = new TidyEnd()) {
+            try {
+                drain();
+                return replace(command, typed);
+            } catch (Exception failed) {
+                // Clear the interrupt, which would close the connections that are still needed to talk to the sidecar.
+                boolean interrupted = Thread.interrupted() || failed instanceof InterruptedException;
+                if (begun) {
+                    printStillDrained("stopped before it was known whether " + name + " answers");
+                } else {
+                    undrain();
+                    terminal.say("stopped; the container is as it was");
+                }
+                if (interrupted && end.isAsked()) {
+                    return BaseCommand.UNHEALTHY;
+                }
+                throw failed;
+            }
+        }
+    }
+
+    private void drain() throws Exception {
+        Map<String, Drain> before = drains();
+        List<String> alone = target.alone();
+        for (ServiceJson.Backend backend : target.backends()) {
+            String one = RedeployTarget.id(backend);
+            if (before.containsKey(one)) {
+                terminal.say(one + " is drained already, and stays so");
+            } else if (!alone.contains(backend.service())) {
+                drain(one);
+            }
+        }
+        if (!drained.isEmpty()) {
+            terminal.say(name + " is out here; visitors go to " + String.join(", ", target.others()));
+            ProgressMessage.during(terminal, "waiting until the last visitor has left", this::awaitEmpty);
+        }
+    }
+
+    private void drain(String backend) throws IOException {
+        try {
+            sidecar.put(
+                    path(backend),
+                    JsonNodeFactory.instance
+                            .objectNode()
+                            .put("reason", UpdateGrace.REDEPLOY)
+                            .put("for", LONGEST_DRAIN)
+                            .put("move_primary", true));
+            drained.add(backend);
+        } catch (SidecarClient.RefusedException refused) {
+            if (!options.anyway() || !refused.isConflict()) {
+                throw refused;
+            }
+            terminal.say(refused.getMessage() + "; going on all the same");
+        }
+    }
+
+    private static String path(String backend) {
+        return "/api/v1/drains/" + SidecarClient.encode(backend) + "?kind=backend";
+    }
+
+    private Map<String, Drain> drains() throws IOException {
+        Map<String, Drain> all = new TreeMap<>();
+        sidecar.list("/api/v1/drains", Drain.class).forEach(drain -> all.put(drain.target(), drain));
+        return all;
+    }
+
+    private boolean awaitEmpty() throws IOException, InterruptedException {
+        Deadline end = Deadline.after(options.patience());
+        List<Drain> busy = busy();
+        while (!busy.isEmpty() && !end.hasPassed()) {
+            Thread.sleep(POLL);
+            busy = busy();
+        }
+        busy.forEach(drain -> terminal.say(drain.target() + ": " + DrainText.left(drain) + " after "
+                + options.patience().toSeconds() + " s; going on"));
+        if (options.throughTraefik()
+                && target.services().stream()
+                        .anyMatch(service -> service.section().equals("http"))) {
+            Thread.sleep(TRAEFIK_FOLLOWS);
+        }
+        return busy.isEmpty();
+    }
+
+    private List<Drain> busy() throws IOException {
+        Map<String, Drain> now = drains();
+        return drained.stream()
+                .flatMap(one -> Optional.ofNullable(now.get(one)).stream())
+                .filter(drain -> !DrainText.isOut(drain))
+                .toList();
+    }
+
+    private int replace(List<String> command, String typed) throws Exception {
+        RedeployVisitors visitors = RedeployVisitors.fromNow(sidecar, target);
+        terminal.say("$ " + typed);
+        Process process = new ProcessBuilder(command).inheritIO().start();
+        begun = true;
+        int exit = exit(process);
+        if (exit != 0) {
+            terminal.say(terminal.bad("the command failed with exit code " + exit));
+        }
+        AnswerWait answer = new AnswerWait(sidecar, target, containers);
+        Optional<Duration> failedAfter = ProgressMessage.during(
+                terminal, "waiting until " + name + " answers", () -> answer.failsAfter(options.limit()));
+        if (failedAfter.isEmpty()) {
+            undrain();
+            terminal.say(terminal.good(name + " answers" + (drained.isEmpty() ? "" : ", and is back")));
+            return haveFailed(visitors) && exit == 0 ? BaseCommand.UNHEALTHY : exit;
+        }
+        printStillDrained(name + " does not answer after " + failedAfter.get().toSeconds() + " s: " + answer.trouble());
+        return exit == 0 ? BaseCommand.UNHEALTHY : exit;
+    }
+
+    /** The new container's first visitors count too. */
+    private boolean haveFailed(RedeployVisitors visitors) throws Exception {
+        if (visitors.before().isEmpty()) {
+            terminal.say("no proxy of this node counts the requests for " + name + ", so failed ones would not show");
+            return false;
+        }
+        Optional<Traffic> failed = ProgressMessage.during(terminal, "watching the first visitors", () -> {
+            Thread.sleep(options.throughTraefik() ? TRAEFIK_COUNTS : HAPROXY_COUNTS);
+            return visitors.failed();
+        });
+        failed.ifPresent(traffic ->
+                terminal.say(terminal.bad(traffic.errors() + " of " + traffic.requests() + " requests for " + name
+                        + " failed on this node meanwhile; read the new container's log, and 'outrider events'")));
+        return failed.isPresent();
+    }
+
+    /**
+     * Waits for the command. Ctrl-C reaches the command too, so it gets time to clean up and to print before Outrider
+     * does.
+     */
+    private static int exit(Process process) throws InterruptedException {
+        try {
+            return process.waitFor();
+        } catch (InterruptedException stopped) {
+            if (!process.waitFor(COMMAND_ENDS.toMillis(), TimeUnit.MILLISECONDS)) {
+                process.destroy();
+            }
+            throw stopped;
+        }
+    }
+
+    private void undrain() throws IOException {
+        for (String one : drained) {
+            try {
+                sidecar.delete(path(one));
+            } catch (SidecarClient.RefusedException over) {
+                terminal.say(String.valueOf(over.getMessage()));
+            }
+        }
+    }
+
+    private void printStillDrained(String why) {
+        terminal.say(terminal.bad(why));
+        if (!drained.isEmpty()) {
+            terminal.say("it stays out on this node, for " + LONGEST_DRAIN + " at the most; when it is well: "
+                    + drained.stream().map(one -> "outrider undrain " + one).collect(Collectors.joining("; ")));
+        }
+    }
+}

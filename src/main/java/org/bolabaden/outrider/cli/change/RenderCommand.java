@@ -1,0 +1,91 @@
+package org.bolabaden.outrider.cli.change;
+
+import java.util.List;
+import org.bolabaden.outrider.apply.render.Outputs;
+import org.bolabaden.outrider.apply.render.Preview;
+import org.bolabaden.outrider.cli.client.SidecarClient;
+import org.bolabaden.outrider.cli.command.JsonCommand;
+import org.bolabaden.outrider.cli.offline.OfflinePlan;
+import org.bolabaden.outrider.cli.terminal.ProgressMessage;
+import org.bolabaden.outrider.cli.terminal.Terminal;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/**
+ * {@code outrider render} updates the proxies' files now, through the sidecar if one is running. It can also show what
+ * would be written.
+ */
+@Command(
+        name = "render",
+        description = {
+            "Writes the proxies' files now, if they pass all checks, and reloads the proxies.",
+            "The running sidecar knows which backends are up; without one, all count as healthy."
+        })
+public final class RenderCommand extends JsonCommand {
+    @Option(names = "--dry-run", description = "Print the files, and write nothing")
+    private boolean dryRun;
+
+    @Option(
+            names = "--diff",
+            description = "Print what would change, and write nothing; exit code 1 if something would")
+    private boolean diff;
+
+    @Option(
+            names = "--overwrite",
+            description = "Also replace files that somebody else wrote or edited; a copy is kept")
+    private boolean overwrite;
+
+    @Option(names = "--allow-shrink", description = "Confirm a change, such as one that removes most services or nodes")
+    private boolean allowShrink;
+
+    @Option(
+            names = "--force",
+            description =
+                    "Replace files that were edited by hand, as --overwrite does; if there are none, do as --allow-shrink")
+    private boolean force;
+
+    @Override
+    public Integer call() throws Exception {
+        Terminal terminal = terminal();
+        if (dryRun || diff) {
+            return preview(terminal);
+        }
+        SidecarClient sidecar = sidecar();
+        ReloadPrinter printer = new ReloadPrinter(terminal, json(), true);
+        String path = "/api/v1/reload?fetch=false&force=" + force + "&overwrite=" + overwrite + "&allow_shrink="
+                + allowShrink;
+        try {
+            return printer.print(
+                    ProgressMessage.during(terminal, "the sidecar renders and reloads", () -> sidecar.reload(path)),
+                    sidecar);
+        } catch (SidecarClient.NotRunningException notRunning) {
+            return printer.print(ProgressMessage.during(terminal, "rendering, checking and reloading", this::delivery));
+        }
+    }
+
+    private int preview(Terminal terminal) throws Exception {
+        List<Preview> previews = ProgressMessage.during(terminal, "rendering and checking", () -> {
+            OfflinePlan offline = OfflinePlan.load(files());
+            offline.shrunk().ifPresent(line -> terminal.remark("warning: " + line));
+            return offline.previews();
+        });
+        boolean differs =
+                diff && previews.stream().anyMatch(preview -> !preview.diff().isEmpty());
+        int exit =
+                tell(PreviewPrinter.json(previews, diff), !differs, to -> new PreviewPrinter(to, diff).print(previews));
+        return previews.stream().allMatch(preview -> preview.problems().isEmpty()) ? exit : BAD_USAGE;
+    }
+
+    private OfflinePlan.Delivery delivery() throws Exception {
+        OfflinePlan offline = OfflinePlan.load(files());
+        boolean shrinks =
+                allowShrink || (force && !overwrite && offline.shrunk().isPresent() && !holdsFiles(offline));
+        boolean overwrites = overwrite || (force && !shrinks);
+        return (shrinks ? offline : offline.believable())
+                .delivery(overwrites ? Outputs.Mode.FORCE : Outputs.Mode.NORMAL);
+    }
+
+    private static boolean holdsFiles(OfflinePlan offline) {
+        return offline.previews().stream().anyMatch(preview -> preview.held().isPresent());
+    }
+}

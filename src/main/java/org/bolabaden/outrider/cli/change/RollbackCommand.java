@@ -1,0 +1,96 @@
+package org.bolabaden.outrider.cli.change;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import java.util.List;
+import org.bolabaden.outrider.apply.render.Outputs;
+import org.bolabaden.outrider.cli.client.SidecarClient;
+import org.bolabaden.outrider.cli.command.JsonCommand;
+import org.bolabaden.outrider.cli.offline.LoadedConfiguration;
+import org.bolabaden.outrider.cli.offline.OfflinePlan;
+import org.bolabaden.outrider.cli.terminal.ProgressMessage;
+import org.bolabaden.outrider.cli.terminal.Terminal;
+import org.bolabaden.outrider.config.registry.NodeSettings;
+import org.bolabaden.outrider.config.registry.Registry;
+import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
+import org.bolabaden.outrider.config.registry.running.PinnedRegistry;
+import org.bolabaden.outrider.config.registry.running.RegistryHistory;
+import org.bolabaden.outrider.config.registry.running.SavedRegistry;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/**
+ * {@code outrider rollback} serves an earlier registry until services.yaml changes, through the sidecar if one is
+ * running. The user's files are not changed, because they may be shared with other nodes.
+ */
+@Command(
+        name = "rollback",
+        description = {
+            "Goes back to an earlier services.yaml on this node, until services.yaml changes.",
+            "The file itself is not changed."
+        })
+public final class RollbackCommand extends JsonCommand {
+    @Parameters(
+            arity = "0..1",
+            paramLabel = "N",
+            defaultValue = "1",
+            description = "How many steps back (default: ${DEFAULT-VALUE})")
+    private int steps = 1;
+
+    @Option(names = "--list", description = "List the earlier versions of services.yaml, and change nothing")
+    private boolean list;
+
+    @Override
+    public Integer call() throws Exception {
+        Terminal terminal = terminal();
+        ConfigurationDirectory files = files();
+        NodeSettings settings = files.settings();
+        RegistryHistory history = new RegistryHistory(
+                files,
+                settings.stateDir(),
+                event -> terminal.remark(event.reason().orElse(event.name())));
+        if (list) {
+            return list(history.generations());
+        }
+        SavedRegistry target = history.rollback(steps, settings);
+        if (!json()) {
+            terminal.say("serving services.yaml " + target + " until services.yaml changes");
+        }
+        // After a rollback the registry is meant to differ from services.yaml, so the command fails only if a rendered
+        // file did not take effect.
+        ReloadPrinter printer = new ReloadPrinter(terminal, json(), false);
+        try {
+            SidecarClient sidecar = new SidecarClient(settings);
+            return printer.print(
+                    ProgressMessage.during(
+                            terminal, "the sidecar reloads", () -> sidecar.reload("/api/v1/reload?fetch=false")),
+                    sidecar);
+        } catch (SidecarClient.NotRunningException notRunning) {
+            Registry pinned = history.pinned(settings)
+                    .map(PinnedRegistry::lastGood)
+                    .orElseThrow(() -> new IllegalStateException("the version that was pinned a moment ago is gone"))
+                    .registry();
+            OfflinePlan offline = OfflinePlan.of(new LoadedConfiguration(settings, pinned));
+            return printer.print(ProgressMessage.during(
+                    terminal, "rendering, checking and reloading", () -> offline.delivery(Outputs.Mode.NORMAL)));
+        }
+    }
+
+    private int list(List<SavedRegistry> saved) {
+        ArrayNode rows = JsonNodeFactory.instance.arrayNode();
+        saved.forEach(one -> rows.addObject()
+                .put("number", one.number())
+                .put("version", one.version())
+                .put("since", one.since().toString())
+                .put("current", one.current())
+                .put("pinned", one.pinned()));
+        return tell(
+                rows,
+                true,
+                terminal -> saved.forEach(one -> {
+                    String row = (one.current() ? "→ " : "  ") + one + (one.pinned() ? "  rolled back to" : "");
+                    terminal.say(one.current() ? terminal.strong(row) : row);
+                }));
+    }
+}

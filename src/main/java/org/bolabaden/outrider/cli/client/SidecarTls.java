@@ -1,0 +1,96 @@
+package org.bolabaden.outrider.cli.client;
+
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.cert.CertificateException;
+import java.security.cert.X509Certificate;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import javax.net.ssl.KeyManager;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLSocketFactory;
+import javax.net.ssl.TrustManager;
+import javax.net.ssl.X509TrustManager;
+import org.bolabaden.outrider.config.registry.NodeSettings;
+import org.bolabaden.outrider.support.tls.CheckTls;
+import org.bolabaden.outrider.support.tls.PemFiles;
+
+/**
+ * The TLS settings with which a command connects to this node's sidecar. It trusts the exact certificate that
+ * watcher.yaml names, whatever its name and CA. It also trusts one that the fleet's CAs signed, because the file may
+ * have just been replaced. It presents the node's client certificate for peers.
+ */
+public final class SidecarTls implements X509TrustManager {
+    private final List<X509Certificate> own;
+    private final List<X509TrustManager> authorities;
+
+    private SidecarTls(List<X509Certificate> own, List<X509TrustManager> authorities) {
+        this.own = own;
+        this.authorities = authorities;
+    }
+
+    /**
+     * Returns the socket factory for a command's connections.
+     *
+     * @throws PemFiles.UnreadableException when a file cannot be used
+     */
+    public static SSLSocketFactory sockets(NodeSettings settings, NodeSettings.ApiTls tls) {
+        try {
+            SidecarTls trust = new SidecarTls(
+                    PemFiles.chain(tls.own().certificate()),
+                    Stream.of(settings.peers().caFile(), tls.clientCa())
+                            .flatMap(Optional::stream)
+                            .flatMap(SidecarTls::trusting)
+                            .toList());
+            SSLContext context = SSLContext.getInstance("TLS");
+            context.init(shown(settings, tls), new TrustManager[] {trust}, null);
+            return context.getSocketFactory();
+        } catch (GeneralSecurityException impossible) {
+            throw new IllegalStateException("no TLS on this machine", impossible);
+        }
+    }
+
+    // Without client_ca_file no client certificate is needed, so the key is not read; it may belong to another user.
+    private static KeyManager[] shown(NodeSettings settings, NodeSettings.ApiTls tls) {
+        Optional<CheckTls.Credentials> credentials =
+                tls.clientCa().isPresent() ? settings.clientCredentials() : Optional.empty();
+        return credentials.map(PemFiles::credentials).orElse(new KeyManager[0]);
+    }
+
+    private static Stream<X509TrustManager> trusting(Path file) {
+        return Stream.of(PemFiles.authorities(file))
+                .filter(X509TrustManager.class::isInstance)
+                .map(X509TrustManager.class::cast);
+    }
+
+    @Override
+    public void checkServerTrusted(X509Certificate[] chain, String type) throws CertificateException {
+        if (chain.length > 0 && !own.isEmpty() && own.getFirst().equals(chain[0])) {
+            chain[0].checkValidity();
+            return;
+        }
+        List<String> why = new ArrayList<>();
+        for (X509TrustManager authority : authorities) {
+            try {
+                authority.checkServerTrusted(chain, type);
+                return;
+            } catch (CertificateException refused) {
+                why.add(refused.getMessage());
+            }
+        }
+        throw new CertificateException("it shows another certificate than that of api.tls.certificate_file"
+                + (why.isEmpty() ? "" : " " + why));
+    }
+
+    @Override
+    public void checkClientTrusted(X509Certificate[] chain, String type) throws CertificateException {
+        throw new CertificateException("nobody calls a command");
+    }
+
+    @Override
+    public X509Certificate[] getAcceptedIssuers() {
+        return new X509Certificate[0];
+    }
+}

@@ -1,0 +1,5 @@
+/** What the commands of several groups share: their base classes, exit codes and advice. */
+@NullMarked
+package org.bolabaden.outrider.cli.command;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,81 @@
+package org.bolabaden.outrider.cli.everyday;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.time.Duration;
+import java.util.List;
+import org.bolabaden.outrider.cli.client.Json;
+import org.bolabaden.outrider.cli.client.SidecarClient;
+import org.bolabaden.outrider.cli.command.JsonCommand;
+import org.bolabaden.outrider.cli.terminal.Terminal;
+import org.bolabaden.outrider.cli.text.DrainText;
+import org.bolabaden.outrider.config.registry.yaml.DurationText;
+import org.bolabaden.outrider.report.api.DrainsJson;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** {@code outrider drain TARGET} stops new sessions to a node, service or backend. Open sessions continue. */
+@Command(
+        name = "drain",
+        description = {
+            "Takes a node, a service or a backend out: it gets no new sessions, and open ones go on.",
+            "Exit code 1 if sessions were left when --wait gave up; the drain stays in force."
+        })
+public final class DrainCommand extends JsonCommand {
+    @Mixin
+    private DrainTargetOption target = new DrainTargetOption();
+
+    @Option(names = "--reason", paramLabel = "TEXT", description = "What the drain is for, in one line")
+    private @Nullable String reason;
+
+    @Option(
+            names = "--for",
+            paramLabel = "TIME",
+            description = "End the drain after this time, such as 30m or 2h (1s to 365d)")
+    private @Nullable String time;
+
+    @Option(names = "--wait", description = "Wait until the last session has ended")
+    private boolean wait;
+
+    @Option(
+            names = "--timeout",
+            paramLabel = "TIME",
+            defaultValue = "60s",
+            description = "How long to wait (default: ${DEFAULT-VALUE})")
+    private String timeout = "60s";
+
+    @Option(names = "--force", description = "Drain even the last healthy backend of a service, or a primary")
+    private boolean force;
+
+    @Option(names = "--move-primary", description = "Have the Redis Sentinels elect another primary first")
+    private boolean movePrimary;
+
+    @Override
+    public Integer call() throws Exception {
+        Terminal terminal = terminal();
+        Duration waitLimit = DurationText.parse(timeout)
+                .orElseThrow(() -> misused("--timeout is '" + timeout + "', expected a duration such as 60s or 5m"));
+        SidecarClient sidecar = sidecar();
+        DrainsJson.Drain drain = Json.read(sidecar.put(target.path(), request()), DrainsJson.Drain.class);
+        drain.warnings().orElse(List.of()).forEach(warning -> terminal.remark("outrider: " + warning));
+        if (!json()) {
+            terminal.say(DrainText.sentence(drain));
+        }
+        DrainWait.Outcome outcome = wait
+                ? new DrainWait(terminal, sidecar, json()).until(drain, waitLimit)
+                : new DrainWait.Outcome(drain, true);
+        return tell(outcome.drain(), outcome.done(), said -> {});
+    }
+
+    private ObjectNode request() {
+        ObjectNode request = JsonNodeFactory.instance
+                .objectNode()
+                .put("reason", reason)
+                .put("for", time)
+                .put("force", force);
+        // The field is sent only when set, because a sidecar of an earlier release does not know it.
+        return movePrimary ? request.put("move_primary", true) : request;
+    }
+}

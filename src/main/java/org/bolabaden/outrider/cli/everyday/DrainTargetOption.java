@@ -1,0 +1,27 @@
+package org.bolabaden.outrider.cli.everyday;
+
+import org.bolabaden.outrider.cli.client.SidecarClient;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** The target argument that {@code drain} and {@code undrain} share. */
+final class DrainTargetOption {
+    @Parameters(
+            arity = "1",
+            paramLabel = "NODE|SERVICE|SERVICE/HOST:PORT",
+            description = "A node, a service, or one backend")
+    private String name = "";
+
+    @Option(names = "--kind", paramLabel = "KIND", description = "node, service or backend, if several have that name")
+    private String kind = "";
+
+    String name() {
+        return name;
+    }
+
+    /** Returns the API path of the target's drain. */
+    String path() {
+        return "/api/v1/drains/" + SidecarClient.encode(name)
+                + (kind.isEmpty() ? "" : "?kind=" + SidecarClient.encode(kind));
+    }
+}

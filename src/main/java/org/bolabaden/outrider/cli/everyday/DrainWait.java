@@ -1,0 +1,81 @@
+package org.bolabaden.outrider.cli.everyday;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Optional;
+import org.bolabaden.outrider.cli.client.SidecarClient;
+import org.bolabaden.outrider.cli.terminal.Terminal;
+import org.bolabaden.outrider.cli.text.DrainText;
+import org.bolabaden.outrider.report.api.DrainsJson.Drain;
+
+/**
+ * Waits until a drained target has no sessions left, and shows the progress. A terminal gets one line that is updated;
+ * other output gets a line for each change.
+ *
+ * @param quiet whether to print no progress
+ */
+record DrainWait(Terminal terminal, SidecarClient sidecar, boolean quiet) {
+    private static final Duration POLL = Duration.ofMillis(250);
+
+    /**
+     * The result of waiting for a drain.
+     *
+     * @param drain the drain as it was last seen
+     * @param done whether no session is left
+     */
+    record Outcome(Drain drain, boolean done) {}
+
+    /** Waits at most for the timeout, even across a restart of the sidecar. The drain stays in force in any case. */
+    Outcome until(Drain started, Duration timeout) throws IOException, InterruptedException {
+        long began = System.nanoTime();
+        Drain drain = started;
+        String left = DrainText.left(drain);
+        String shown = "";
+        while (!DrainText.isEmpty(drain)) {
+            Duration waited = Duration.ofNanos(System.nanoTime() - began);
+            if (waited.compareTo(timeout) >= 0) {
+                printResult(terminal.bad(left + " after " + timeout.toSeconds() + " s; the drain stays in force"));
+                return new Outcome(drain, false);
+            }
+            progress(left, waited, !left.equals(shown));
+            shown = left;
+            Thread.sleep(POLL);
+            try {
+                Optional<Drain> now = find(started);
+                if (now.isEmpty()) {
+                    printResult(terminal.bad("the drain was ended, or its time is over"));
+                    return new Outcome(drain, false);
+                }
+                drain = now.get();
+                left = DrainText.left(drain);
+            } catch (SidecarClient.NotRunningException silent) {
+                left = "the sidecar does not answer";
+            }
+        }
+        printResult(terminal.good(left));
+        return new Outcome(drain, true);
+    }
+
+    private Optional<Drain> find(Drain started) throws IOException {
+        return sidecar.list("/api/v1/drains", Drain.class).stream()
+                .filter(one -> one.target().equals(started.target())
+                        && one.kind().equals(started.kind())
+                        && one.by().equals(started.by()))
+                .findFirst();
+    }
+
+    private void progress(String left, Duration waited, boolean changed) {
+        if (!quiet && terminal.colours()) {
+            terminal.out().print(terminal.anew() + left + terminal.faint("  " + waited.toSeconds() + " s"));
+            terminal.out().flush();
+        } else if (!quiet && changed) {
+            terminal.say(left);
+        }
+    }
+
+    private void printResult(String line) {
+        if (!quiet) {
+            terminal.say((terminal.colours() ? terminal.anew() : "") + line);
+        }
+    }
+}

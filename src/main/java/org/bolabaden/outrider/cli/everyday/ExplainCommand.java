@@ -1,0 +1,159 @@
+package org.bolabaden.outrider.cli.everyday;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import org.bolabaden.outrider.cli.client.Json;
+import org.bolabaden.outrider.cli.client.SidecarClient;
+import org.bolabaden.outrider.cli.command.JsonCommand;
+import org.bolabaden.outrider.cli.offline.DrainSourceForCommands;
+import org.bolabaden.outrider.cli.offline.HealthSource;
+import org.bolabaden.outrider.cli.offline.LoadedConfiguration;
+import org.bolabaden.outrider.cli.offline.SingleCheck;
+import org.bolabaden.outrider.cli.terminal.Terminal;
+import org.bolabaden.outrider.cli.text.ContainerAccessText;
+import org.bolabaden.outrider.cli.text.PrimaryText;
+import org.bolabaden.outrider.cli.text.RouteText;
+import org.bolabaden.outrider.cli.text.StatusTable;
+import org.bolabaden.outrider.cli.text.StepsText;
+import org.bolabaden.outrider.config.registry.BackendId;
+import org.bolabaden.outrider.config.registry.HostClaim;
+import org.bolabaden.outrider.config.registry.Registry;
+import org.bolabaden.outrider.config.registry.Service;
+import org.bolabaden.outrider.health.drain.TargetParser;
+import org.bolabaden.outrider.health.verdicts.BackendHealth;
+import org.bolabaden.outrider.health.verdicts.Isolation;
+import org.bolabaden.outrider.health.verdicts.Thresholds;
+import org.bolabaden.outrider.health.verdicts.Verdict;
+import org.bolabaden.outrider.plan.Plan;
+import org.bolabaden.outrider.plan.Proxies;
+import org.bolabaden.outrider.report.api.NameJson;
+import org.bolabaden.outrider.report.api.ServiceJson;
+import org.bolabaden.outrider.report.api.StatusJson;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
+
+/** {@code outrider explain HOST} shows which backends serve a host name or service, and the steps that a visitor takes. */
+@Command(name = "explain", description = "Says who serves a host name or service on this node, and why.")
+public final class ExplainCommand extends JsonCommand {
+    @Parameters(arity = "1", paramLabel = "HOST", description = "A service, or a host name with or without a path")
+    private String host = "";
+
+    @Override
+    public Integer call() throws Exception {
+        LoadedConfiguration configured = LoadedConfiguration.load(files());
+        SidecarClient sidecar = new SidecarClient(configured.settings());
+        JsonNode response;
+        Optional<Isolation> isolation = Optional.empty();
+        Optional<NameJson> steps = Optional.empty();
+        try {
+            steps = steps(sidecar);
+            if (steps.filter(name -> name.service().isEmpty()).isPresent()) {
+                NameJson unserved = steps.get();
+                return tell(unserved, false, terminal -> StepsText.print(terminal, unserved));
+            }
+            response = sidecar.get("/api/v1/services/" + SidecarClient.encode(host));
+            isolation = sidecar.get("/api/v1/status", StatusJson.Status.class).isolation();
+        } catch (SidecarClient.NotRunningException notRunning) {
+            Service found = HostClaim.find(configured.registry().services().values(), host)
+                    .orElseThrow(
+                            () -> new IOException(TargetParser.noService(host, configured.registry()), notRunning));
+            terminal().remark("no sidecar runs here, so each backend is checked once now:");
+            response = Json.tree(checkNow(configured, found, terminal().err()));
+        }
+        ServiceJson.Service service = Json.read(response, ServiceJson.Service.class);
+        Optional<Isolation> cut = isolation;
+        Optional<NameJson> visit = steps;
+        if (visit.isPresent() && response instanceof ObjectNode fields) {
+            fields.set("steps", Json.tree(visit.get().steps()));
+        }
+        return tell(response, !service.serving().isEmpty(), terminal -> {
+            StatusTable.printIsolation(terminal, cut);
+            print(terminal, service);
+            visit.ifPresent(name -> StepsText.print(terminal, name));
+        });
+    }
+
+    /** Returns a visitor's steps; empty for a service without a host name, and from the sidecar of an earlier release. */
+    private Optional<NameJson> steps(SidecarClient sidecar) throws IOException {
+        try {
+            return Optional.of(sidecar.get("/api/v1/names/" + SidecarClient.encode(host), NameJson.class));
+        } catch (SidecarClient.RefusedException none) {
+            return Optional.empty();
+        }
+    }
+
+    private static ServiceJson.Service checkNow(LoadedConfiguration configured, Service service, PrintWriter err)
+            throws Exception {
+        Instant now = Instant.now();
+        Map<BackendId, BackendHealth> health = new HashMap<>();
+        Map<BackendId, Verdict> verdicts = new HashMap<>();
+        SingleCheck.check(configured, service.backends(), err).forEach((backend, result) -> {
+            BackendHealth judged = BackendHealth.unverified(now).after(result, now, new Thresholds(1, 1));
+            health.put(backend.id(), judged);
+            verdicts.put(backend.id(), judged.verdict());
+        });
+        Registry all = configured.registry();
+        Registry alone = new Registry(all.version(), all.nodes(), Map.of(service.name(), service), false);
+        Plan plan = HealthSource.plan(
+                configured.settings(), alone, verdicts, DrainSourceForCommands.kept(configured.settings()));
+        return ServiceJson.service(
+                Objects.requireNonNull(plan.services().get(service.name())),
+                health,
+                Proxies.Served.AS_PLANNED,
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty());
+    }
+
+    private static void print(Terminal terminal, ServiceJson.Service service) {
+        PrintWriter out = terminal.out();
+        out.println(terminal.strong(service.name())
+                + (service.serving().isEmpty() ? terminal.bad(StatusTable.down(service)) : " is served by"));
+        StatusTable.printNotes(terminal, service.panic(), service.muted());
+        service.discovered().ifPresent(route -> out.println(terminal.faint("  " + RouteText.origin(route))));
+        for (ServiceJson.Backend backend : service.backends()) {
+            String line = "%s %-40s %-6s weight %3d  on %s: %s"
+                    .formatted(
+                            backend.serving() ? "→" : " ",
+                            backend.backend(),
+                            backend.state(),
+                            backend.weight(),
+                            backend.node(),
+                            backend.planReason() + muted(service, backend));
+            out.println(
+                    backend.serving()
+                            ? terminal.good(line)
+                            : StatusJson.isAbsent(backend) ? terminal.faint(line) : line);
+            backend.out().ifPresent(proxy -> out.println(terminal.bad("    but: " + proxy.reason())));
+            out.println(terminal.faint("    " + verdict(backend)));
+            backend.lastCheck()
+                    .flatMap(ServiceJson.LastCheck::said)
+                    .ifPresent(said -> out.println(terminal.faint("    its last check said: " + said)));
+        }
+        PrimaryText.explain(terminal, service);
+        service.fromContainers().ifPresent(access -> {
+            out.println(terminal.strong("From a container on any node:"));
+            ContainerAccessText.print(terminal, access);
+        });
+    }
+
+    /** Describes a backend's verdict: its status, how long it has held, and the reason. */
+    private static String verdict(ServiceJson.Backend backend) {
+        return StatusTable.health(backend) + " for " + StatusTable.since(backend) + ": " + backend.reason();
+    }
+
+    private static String muted(ServiceJson.Service service, ServiceJson.Backend backend) {
+        return backend.muted()
+                .filter(why ->
+                        service.muted().isEmpty() && !backend.planReason().contains(why))
+                .map(why -> "; events muted: " + why)
+                .orElse("");
+    }
+}

@@ -1,0 +1,295 @@
+package org.bolabaden.outrider.cli.everyday;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.apply.haproxy.ActualState;
+import org.bolabaden.outrider.apply.haproxy.CheckAdvice;
+import org.bolabaden.outrider.apply.haproxy.RuntimeSocket;
+import org.bolabaden.outrider.apply.haproxy.SocketAccess;
+import org.bolabaden.outrider.apply.render.Preview;
+import org.bolabaden.outrider.apply.render.check.MissingPrograms;
+import org.bolabaden.outrider.apply.render.model.LoginFile;
+import org.bolabaden.outrider.apply.render.model.RateAdvice;
+import org.bolabaden.outrider.apply.render.model.TemplateModel;
+import org.bolabaden.outrider.apply.render.model.TemplateModelBuilder;
+import org.bolabaden.outrider.apply.traefik.RunningTraefik;
+import org.bolabaden.outrider.cli.client.SidecarClient;
+import org.bolabaden.outrider.cli.command.FirstSteps;
+import org.bolabaden.outrider.cli.command.JsonCommand;
+import org.bolabaden.outrider.cli.command.KnownReleases;
+import org.bolabaden.outrider.cli.offline.HealthSource;
+import org.bolabaden.outrider.cli.offline.OfflinePlan;
+import org.bolabaden.outrider.config.registry.DistributionSettings;
+import org.bolabaden.outrider.config.registry.NodeSettings;
+import org.bolabaden.outrider.config.registry.NodeSettings.Template;
+import org.bolabaden.outrider.config.registry.Registry;
+import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
+import org.bolabaden.outrider.config.registry.load.ConfigurationWarnings;
+import org.bolabaden.outrider.config.registry.load.FileKind;
+import org.bolabaden.outrider.config.registry.load.ListenAdvice;
+import org.bolabaden.outrider.config.registry.load.NodeAdvice;
+import org.bolabaden.outrider.config.registry.load.SocketAdvice;
+import org.bolabaden.outrider.config.registry.load.UnreadRegistry;
+import org.bolabaden.outrider.config.registry.running.RegistryHistory;
+import org.bolabaden.outrider.config.registry.yaml.ConfigurationError;
+import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
+import org.bolabaden.outrider.health.drain.Drains;
+import org.bolabaden.outrider.health.replicas.RedisPools;
+import org.bolabaden.outrider.plan.Plan;
+import org.bolabaden.outrider.sidecar.ProxyOutputs;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
+
+/**
+ * {@code outrider lint} prints every mistake in the configuration, one per line. Advice that is not a mistake goes to
+ * standard error after {@code warning:}, and changes neither the exit code nor the JSON.
+ */
+@Command(name = "lint", description = "Checks the configuration files and prints every mistake.")
+public final class LintCommand extends JsonCommand {
+    private static final Pattern PLACE = Pattern.compile("([^:]+):([0-9]{1,9})(?::([0-9]{1,9}))?: (.*)");
+    private static final Duration HAPROXY_DEADLINE = Duration.ofMillis(500);
+
+    @Parameters(
+            arity = "0..1",
+            paramLabel = "DIR|FILE",
+            description = "Another configuration directory, or one file, such as watcher.yaml")
+    private @Nullable Path given;
+
+    @Override
+    public Integer call() throws Exception {
+        Path where = given != null ? given : configOption();
+        ConfigurationDirectory files = LintTarget.of(where, configOption());
+        List<Registry> read = new ArrayList<>();
+        List<ConfigurationError> errors = new ArrayList<>(files.lint(read::add));
+        if (errors.isEmpty()) {
+            errors.addAll(outputs(where, files, read.stream().findFirst()));
+            for (Registry registry : read) {
+                errors.addAll(unreachable(where, files, registry));
+            }
+        }
+        ArrayNode rows = JsonNodeFactory.instance.arrayNode();
+        errors.forEach(error -> rows.addObject()
+                .put("file", error.file().toString())
+                .put("line", error.line())
+                .put("column", error.column())
+                .put("message", error.message()));
+        tell(rows, errors.isEmpty(), terminal -> {
+            errors.forEach(terminal::remark);
+            if (where.equals(configOption()) && FileKind.named(where).isEmpty() && files.isEmpty()) {
+                terminal.remark("outrider: " + FirstSteps.text(where));
+            }
+            if (errors.isEmpty()) {
+                terminal.say(where + ": " + terminal.good("no mistake found"));
+            }
+        });
+        return errors.isEmpty() ? FINE : BAD_USAGE;
+    }
+
+    /**
+     * Reports an API address that peers cannot reach. With discovery this is a mistake, because no other node would
+     * serve this node's containers. Without discovery only drains are not shared, so it is a warning. {@code outrider
+     * run} starts in both cases.
+     */
+    private List<ConfigurationError> unreachable(Path where, ConfigurationDirectory files, Registry registry)
+            throws ConfigurationException {
+        NodeSettings settings = files.settings();
+        // When only a services.yaml is checked, the node's settings are unknown.
+        List<String> lines = Files.isDirectory(where) || where.equals(files.watcherFile())
+                ? ListenAdvice.of(settings, registry).stream().toList()
+                : List.of();
+        if (settings.discovery().isEmpty()) {
+            warn(lines);
+            return List.of();
+        }
+        return lines.stream()
+                .map(line -> new ConfigurationError(files.watcherFile(), 1, 1, line))
+                .toList();
+    }
+
+    /** Returns the mistakes in the files that would be rendered, as far as they can be checked on this machine. */
+    private List<ConfigurationError> outputs(Path where, ConfigurationDirectory files, Optional<Registry> fetched)
+            throws Exception {
+        NodeSettings settings = files.settings();
+        if (fetched.isEmpty()) {
+            boolean pulled =
+                    files.distribution().flatMap(DistributionSettings::git).isPresent();
+            warn(List.of("services.yaml is not checked: "
+                    + (pulled
+                            ? "no commit was fetched yet, 'outrider run' does that"
+                            : settings.source() + " does not exist")));
+            warn(OpenToOthers.lines(where, files, settings, Registry.EMPTY));
+            return List.of();
+        }
+        List<Template> templates = settings.templates().stream()
+                .filter(template -> isHere(where, template))
+                .toList();
+        MissingPrograms.of(settings.templates(), System.getenv().getOrDefault("PATH", ""))
+                .forEach(terminal()::remark);
+        warn(MissingPrograms.ofTraefik(settings.templates(), System.getenv().getOrDefault("PATH", "")));
+        Registry registry = fetched.get();
+        warn(
+                OfflinePlan.shrunk(settings, registry, new RegistryHistory(files, settings.stateDir(), event -> {}))
+                        .stream()
+                        .toList());
+        warn(ConfigurationWarnings.of(settings, registry));
+        warn(SocketAdvice.of(settings, registry).stream().toList());
+        warn(NodeAdvice.of(settings, registry));
+        warn(RedisPools.warnings(registry));
+        warn(UnreadRegistry.of(settings).stream().toList());
+        warn(LoginFile.faultsOf(registry.services().values(), settings));
+        Optional<ActualState> haproxy = runningHaproxy(settings);
+        warn(socketWarnings(settings, haproxy));
+        warn(haproxy.map(actual -> CheckAdvice.of(actual, registry.services().values()))
+                .orElse(List.of()));
+        warn(OpenToOthers.lines(where, files, settings, registry));
+        warn(SecretAdvice.lines(settings, registry));
+        warn(files.conflicts().stream()
+                .map(copy -> copy + " is a conflict copy and is not read: two nodes changed the same file;"
+                        + " merge them, then delete the copy")
+                .toList());
+        Plan plan = HealthSource.of(registry, Optional.empty()).plan(settings, registry, Drains.NONE);
+        RunningTraefik traefik = RunningTraefik.asked(settings);
+        Function<Template, TemplateModel> models = TemplateModelBuilder.of(settings, registry.version(), plan, traefik);
+        warn(traefik.notes());
+        templates.stream()
+                .filter(template -> template.kind().equals("builtin:traefik-http"))
+                .findFirst()
+                .ifPresent(template -> warn(RateAdvice.of(models.apply(template))));
+        warn(discoveryAdvice(settings));
+        warn(releaseWarnings(haproxy, traefik));
+        List<Preview> previews = ProxyOutputs.forLint(settings, traefik).preview(templates, models);
+        previews.forEach(preview -> warn(preview.held().stream().toList()));
+        warn(previews.stream()
+                .flatMap(
+                        preview -> traefik
+                                .catchAlls(
+                                        preview.template(),
+                                        () -> preview.text().orElse(""),
+                                        registry.services().values())
+                                .stream())
+                .map(cause -> cause.title() + ": " + cause.why() + ". " + cause.next())
+                .toList());
+        previews.forEach(preview ->
+                warn(preview.exposure(models.apply(preview.template())).stream().toList()));
+        return previews.stream()
+                .flatMap(preview -> preview.problems().stream()
+                        .map(problem -> located(preview.template().output(), problem)))
+                .toList();
+    }
+
+    /**
+     * Asks the sidecar for discovery's warnings, because only it has the key to Traefik's API and the peers' routes.
+     */
+    private static List<String> discoveryAdvice(NodeSettings settings) {
+        if (settings.discovery().isEmpty()) {
+            return List.of();
+        }
+        try {
+            JsonNode discovered = new SidecarClient(settings).get("/api/v1/discovered");
+            return Stream.concat(
+                            Stream.of(discovered.path("fault")),
+                            discovered.path("advice").valueStream())
+                    .filter(JsonNode::isTextual)
+                    .map(JsonNode::asText)
+                    .toList();
+        } catch (IOException notRunning) {
+            return List.of();
+        }
+    }
+
+    /** Only the running sidecar knows whether the socket is missing or closed to it. Every caller sees the same level. */
+    private static List<String> socketWarnings(NodeSettings settings, Optional<ActualState> haproxy) {
+        Optional<String> socket = settings.haproxy().socket();
+        if (socket.isEmpty()) {
+            return List.of();
+        }
+        Optional<String> level = haproxy.flatMap(actual ->
+                SocketAccess.levelWarning(new RuntimeSocket(socket.get(), HAPROXY_DEADLINE), actual.worker()));
+        return level.map(List::of).orElseGet(() -> socketCauses(settings, socket.get()));
+    }
+
+    private static List<String> socketCauses(NodeSettings settings, String socket) {
+        try {
+            return new SidecarClient(settings)
+                    .get("/api/v1/overview")
+                    .path("causes")
+                    .valueStream()
+                    .filter(cause -> cause.path("kind").asText().equals(SocketAccess.KIND))
+                    .map(cause -> cause.path("title").asText() + ": "
+                            + cause.path("why").asText() + ". "
+                            + cause.path("next").asText())
+                    // The file that is checked may name another socket than the sidecar has started with.
+                    .filter(line -> line.contains(socket.replaceFirst("^unix@", "") + " "))
+                    .toList();
+        } catch (IOException notRunning) {
+            return List.of();
+        }
+    }
+
+    /** Returns a warning for the running HAProxy and for the running Traefik if its release is unsafe. */
+    private static List<String> releaseWarnings(Optional<ActualState> haproxy, RunningTraefik traefik) {
+        KnownReleases known = KnownReleases.read();
+        return Stream.of(
+                        haproxy.flatMap(
+                                actual -> known.doubt("HAProxy", actual.worker().version())),
+                        traefik.version().flatMap(version -> known.doubt("Traefik", version.toString())))
+                .flatMap(Optional::stream)
+                .toList();
+    }
+
+    private void warn(List<String> lines) {
+        lines.forEach(line -> terminal().remark("warning: " + line));
+    }
+
+    /** Returns the state of the local HAProxy, or empty if HAProxy does not answer quickly. */
+    private static Optional<ActualState> runningHaproxy(NodeSettings settings) {
+        return settings.haproxy().socket().flatMap(socket -> {
+            try {
+                return Optional.of(ActualState.read(new RuntimeSocket(socket, HAPROXY_DEADLINE)));
+            } catch (IOException notThere) {
+                return Optional.empty();
+            }
+        });
+    }
+
+    /**
+     * Returns whether a template can be checked here. A template outside the configuration directory may exist on the
+     * node but not on the machine that runs lint.
+     */
+    private boolean isHere(Path where, Template template) {
+        Path input = Path.of(template.input());
+        Path absolute = where.toAbsolutePath();
+        Path home = Files.isRegularFile(absolute) ? absolute.resolveSibling("").normalize() : absolute;
+        boolean here = template.isBuiltin()
+                || Files.exists(input)
+                || input.toAbsolutePath().startsWith(home);
+        if (!here) {
+            terminal().remark(input + ": not checked, because it is not on this machine");
+        }
+        return here;
+    }
+
+    private static ConfigurationError located(Path output, String problem) {
+        Matcher place = PLACE.matcher(problem);
+        return place.matches()
+                ? new ConfigurationError(
+                        Path.of(place.group(1)),
+                        Integer.parseInt(place.group(2)),
+                        place.group(3) == null ? 1 : Integer.parseInt(place.group(3)),
+                        place.group(4))
+                : new ConfigurationError(output, 1, 1, problem);
+    }
+}

@@ -1,0 +1,142 @@
+package org.bolabaden.outrider.cli.everyday;
+
+import io.quarkus.runtime.Quarkus;
+import java.io.PrintStream;
+import java.time.Duration;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import java.util.function.ToIntFunction;
+import org.bolabaden.outrider.cli.command.BaseCommand;
+import org.bolabaden.outrider.cli.command.FirstSteps;
+import org.bolabaden.outrider.cli.terminal.Terminal;
+import org.bolabaden.outrider.config.registry.NodeSettings;
+import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
+import org.bolabaden.outrider.config.registry.running.RegistryHistory;
+import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
+import org.bolabaden.outrider.sidecar.Launch;
+import org.bolabaden.outrider.support.observe.EventJson;
+import org.bolabaden.outrider.support.observe.RecordedEvent;
+import org.bolabaden.outrider.support.process.Signals;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/**
+ * {@code outrider run} runs the sidecar.
+ *
+ * <p>A mistake in watcher.yaml, or in the registry when there is no earlier one to fall back on, prints one line and
+ * ends the command with exit code 2.
+ */
+@Command(name = "run", description = "Runs the sidecar. This is the default command.")
+public final class RunCommand extends BaseCommand {
+    // A stop may take this long: more than all its steps wait for, and less than Docker's 10 s before it kills.
+    private static final Duration LONGEST_STOP = Duration.ofSeconds(8);
+
+    // The original standard error. System.err is later redirected into events, but this command's messages must not be.
+    private final PrintStream errors = System.err;
+
+    @Option(
+            names = {"--allow-shrink", "--force"},
+            description = "Start even if more than half of the services or backends are gone")
+    private boolean force;
+
+    @Option(names = "--json", description = "Log JSON lines on a terminal too, as in a pipe or a container")
+    private boolean json;
+
+    @Override
+    public Integer call() throws Exception {
+        Signals signals = Signals.takeOver();
+        ConfigurationDirectory files = files();
+        NodeSettings settings = files.settings();
+        if (files.isEmpty()
+                && new RegistryHistory(files, settings.stateDir(), event -> {})
+                        .generations()
+                        .isEmpty()) {
+            throw new IllegalStateException(FirstSteps.text(directory()));
+        }
+        StateLock lock = StateLock.take(settings.stateDir());
+        try {
+            return endingCleanly(errors, stopRequested -> run(files, settings, signals, stopRequested));
+        } finally {
+            lock.close();
+        }
+    }
+
+    /**
+     * Runs the work so that a stop by signal exits with 0, after the work has ended. By default Java exits with 128
+     * plus the signal's number, which systemd, Docker and Kubernetes treat as a failure, although a signal is the
+     * normal way to stop a service.
+     */
+    static int endingCleanly(PrintStream errors, ToIntFunction<BooleanSupplier> work) {
+
+        CountDownLatch ended = new CountDownLatch(1);
+        Runtime.getRuntime().addShutdownHook(new Thread(() -> awaitEnd(errors, ended), "end"));
+        try {
+            int exit = work.applyAsInt(RunCommand::isShuttingDown);
+            if (isShuttingDown()) {
+                // Exit with 0 whatever the result: a start that a signal interrupted has not failed.
+                Runtime.getRuntime().halt(FINE);
+            }
+            return exit;
+        } finally {
+            ended.countDown();
+        }
+    }
+
+    /**
+     * Asks the runtime, which refuses to change its hooks during a shutdown. A flag that our own hook sets could come
+     * too late: hooks start in any order, and that of Quarkus may end the work first.
+     */
+    private static boolean isShuttingDown() {
+        try {
+            Runtime.getRuntime().removeShutdownHook(Thread.currentThread());
+            return false;
+        } catch (IllegalStateException shuttingDown) {
+            return true;
+        }
+    }
+
+    private static void awaitEnd(PrintStream errors, CountDownLatch ended) {
+
+        try {
+            if (!ended.await(LONGEST_STOP.toSeconds(), TimeUnit.SECONDS)) {
+                errors.println("outrider: did not end within " + LONGEST_STOP.toSeconds() + " s, ends now");
+            }
+        } catch (InterruptedException hurried) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private Function<RecordedEvent, String> logLine(NodeSettings settings) {
+        Terminal terminal = terminal().withPlainCodes();
+        return !json && TerminalLog.isWanted(terminal)
+                ? new TerminalLog(terminal, settings.api())::line
+                : new EventJson(settings.node().value())::line;
+    }
+
+    private int run(
+            ConfigurationDirectory files, NodeSettings settings, Signals signals, BooleanSupplier stopRequested) {
+        int[] exit = {FINE};
+        BiConsumer<Integer, Throwable> ended = (code, failure) -> {
+            exit[0] = failure == null ? code : BAD_USAGE;
+            // Quarkus fails to start in a JVM that is already shutting down. That failure is not reported.
+            if (failure != null && !stopRequested.getAsBoolean()) {
+                Throwable root = failure;
+                while (root.getCause() != null) {
+                    root = root.getCause();
+                }
+                String message = String.valueOf(root.getMessage());
+                terminal()
+                        .remark(
+                                root instanceof ConfigurationException
+                                        ? message
+                                        : "outrider: cannot start: " + message);
+            }
+        };
+        boolean shrinks = force || Boolean.parseBoolean(System.getenv("OUTRIDER_FORCE"));
+        Launch.run(files, settings, shrinks, signals, logLine(settings), () -> Quarkus.run(null, ended));
+        return exit[0];
+    }
+}

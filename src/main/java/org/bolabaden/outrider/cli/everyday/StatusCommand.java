@@ -1,0 +1,161 @@
+package org.bolabaden.outrider.cli.everyday;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import org.bolabaden.outrider.cli.client.Json;
+import org.bolabaden.outrider.cli.client.SidecarClient;
+import org.bolabaden.outrider.cli.command.JsonCommand;
+import org.bolabaden.outrider.cli.inspect.IncidentsCommand;
+import org.bolabaden.outrider.cli.terminal.FullScreen;
+import org.bolabaden.outrider.cli.terminal.Terminal;
+import org.bolabaden.outrider.cli.text.OverviewText;
+import org.bolabaden.outrider.cli.text.StatusTable;
+import org.bolabaden.outrider.report.api.OverviewJson;
+import org.bolabaden.outrider.report.api.ServiceJson;
+import org.bolabaden.outrider.report.api.StatusJson;
+import org.bolabaden.outrider.report.history.Incident;
+import org.bolabaden.outrider.report.history.Uptime;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code outrider status} shows what the sidecar on this node sees and does. */
+@Command(name = "status", description = "Shows whether all is well, and what is wrong, as this node sees it.")
+public final class StatusCommand extends JsonCommand {
+    private static final long REFRESH_MS = 1_000;
+
+    @Parameters(arity = "0..1", paramLabel = "SERVICE", description = "Only this one, with its uptime and incidents")
+    private @Nullable String service;
+
+    @Option(names = "--all", description = "List every service with its backends")
+    private boolean all;
+
+    @Option(names = "--failed", description = "List the services that have trouble, with their backends")
+    private boolean failed;
+
+    @Option(
+            names = {"-w", "--watch"},
+            description = "Show it live, problems first, until Ctrl-C")
+    private boolean watch;
+
+    @Option(
+            names = "--live",
+            description =
+                    "Only check whether the sidecar itself works, for a container's HEALTHCHECK: exit code 0 or 1")
+    private boolean live;
+
+    @Override
+    public Integer call() throws Exception {
+        Terminal terminal = terminal();
+        SidecarClient client = sidecar();
+        if (live) {
+            return live(terminal, client);
+        }
+        if (watch && terminal.people() && !json()) {
+            new StatusWatch(terminal, client, shown(client)).run();
+        }
+        int exit = show(client);
+        if (watch) {
+            ReaderWatch.start();
+        }
+        while (watch) {
+            Thread.sleep(REFRESH_MS);
+            try {
+                exit = show(client);
+            } catch (IOException gone) {
+                terminal.remark(gone.getMessage());
+            }
+        }
+        return exit;
+    }
+
+    // Docker reserves exit code 2 of a health check, so every failure exits with 1 here.
+    private int live(Terminal terminal, SidecarClient client) {
+        try {
+            JsonNode health = client.get("/health/live");
+            return tell(health, true, quiet -> {});
+        } catch (IOException notLive) {
+            terminal.remark(notLive.getMessage());
+            return UNHEALTHY;
+        }
+    }
+
+    private Predicate<ServiceJson.Service> shown(SidecarClient client) throws IOException {
+        if (service == null) {
+            return one -> !failed || StatusTable.hasTrouble(one);
+        }
+        String name = named(client, service).name();
+        return one -> one.name().equals(name);
+    }
+
+    private static ServiceJson.Service named(SidecarClient client, String name) throws IOException {
+        return client.get("/api/v1/services/" + SidecarClient.encode(name), ServiceJson.Service.class);
+    }
+
+    private int show(SidecarClient client, ServiceJson.Service one) throws IOException {
+        StatusJson.Status status = client.get("/api/v1/status", StatusJson.Status.class);
+        List<Uptime> uptime = IncidentsCommand.uptime(client, one.name());
+        List<Incident> incidents =
+                client.list("/api/v1/incidents?limit=5&about=" + SidecarClient.encode(one.name()), Incident.class);
+        Optional<OverviewJson> hitBy = status.overview()
+                .map(all -> all.takingDown(one.name()))
+                .filter(own -> !own.causes().isEmpty());
+        return tell(one, !one.serving().isEmpty() && hitBy.isEmpty(), wrapping(terminal -> {
+            StatusTable.printIsolation(terminal, status.isolation());
+            hitBy.ifPresent(own -> OverviewText.printCauses(terminal, own, Integer.MAX_VALUE));
+            new StatusTable(status, List.of(one)).printServices(terminal);
+            terminal.say("");
+            uptime.stream().limit(1).map(OverviewText::uptime).forEach(terminal::say);
+            OverviewText.printIncidents(terminal, incidents);
+        }));
+    }
+
+    private int show(SidecarClient client) throws IOException {
+        if (service != null) {
+            return show(client, named(client, service));
+        }
+        JsonNode response = client.get("/api/v1/status");
+        StatusJson.Status status = Json.read(response, StatusJson.Status.class);
+        List<ServiceJson.Service> services =
+                json() ? List.of() : client.list("/api/v1/services", ServiceJson.Service.class);
+        // Also print the full table for a sidecar of an earlier release, which sends no summary of what is wrong.
+        boolean table = all || failed || watch || status.overview().isEmpty();
+        return tell(
+                response,
+                status.status().equals("ok"),
+                table
+                        ? wrapping(printer(new StatusTable(
+                                status, services.stream().filter(shown(client)).toList())))
+                        : fitting(new ShortStatus(status, services)));
+    }
+
+    private Consumer<Terminal> printer(StatusTable table) {
+        return failed ? table::printFailed : table::print;
+    }
+
+    /** Wraps long lines between words if the output is a terminal. */
+    private static Consumer<Terminal> wrapping(Consumer<Terminal> printing) {
+        return terminal -> {
+            if (terminal.people()) {
+                terminal.wrapped(printing, FullScreen.size().columns()).forEach(terminal::say);
+            } else {
+                printing.accept(terminal);
+            }
+        };
+    }
+
+    private static Consumer<Terminal> fitting(ShortStatus status) {
+        return terminal -> {
+            if (terminal.people()) {
+                status.lines(terminal, FullScreen.size()).forEach(terminal::say);
+            } else {
+                status.print(terminal);
+            }
+        };
+    }
+}

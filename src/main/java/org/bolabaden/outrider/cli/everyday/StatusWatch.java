@@ -1,0 +1,58 @@
+package org.bolabaden.outrider.cli.everyday;
+
+import java.io.IOException;
+import java.time.Instant;
+import java.util.List;
+import java.util.function.Predicate;
+import org.bolabaden.outrider.cli.client.SidecarClient;
+import org.bolabaden.outrider.cli.terminal.FullScreen;
+import org.bolabaden.outrider.cli.terminal.Terminal;
+import org.bolabaden.outrider.report.api.ServiceJson;
+import org.bolabaden.outrider.report.api.StatusJson;
+import org.jspecify.annotations.Nullable;
+
+/** Runs {@code status --watch} on a terminal, and redraws the whole window every second. */
+final class StatusWatch {
+    private static final long REFRESH_MS = 1_000;
+
+    private final Terminal terminal;
+    private final SidecarClient client;
+    private final Predicate<ServiceJson.Service> wanted;
+    private @Nullable WatchedStatus last;
+
+    StatusWatch(Terminal terminal, SidecarClient client, Predicate<ServiceJson.Service> wanted) {
+        this.wanted = wanted;
+        this.terminal = terminal;
+        this.client = client;
+    }
+
+    /** Redraws the status until the thread is interrupted or the program ends. */
+    void run() throws InterruptedException {
+        try (FullScreen screen = new FullScreen(terminal)) {
+            while (true) {
+                FullScreen.Size size = FullScreen.size();
+                screen.show(frame(size), size);
+                Thread.sleep(REFRESH_MS);
+            }
+        }
+    }
+
+    private List<String> frame(FullScreen.Size size) {
+        String failure = "";
+        try {
+            last = new WatchedStatus(
+                    client.get("/api/v1/status", StatusJson.Status.class),
+                    client.list("/api/v1/services", ServiceJson.Service.class).stream()
+                            .filter(wanted)
+                            .toList(),
+                    Instant.now());
+        } catch (IOException failed) {
+            failure = String.valueOf(failed.getMessage());
+        }
+        WatchedStatus shown = last;
+        String why = failure;
+        return shown == null
+                ? terminal.wrapped(into -> into.say(terminal.bad(why)), size.columns())
+                : shown.lines(terminal, size, failure, Instant.now());
+    }
+}

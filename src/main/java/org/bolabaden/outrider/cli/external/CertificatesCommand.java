@@ -1,0 +1,62 @@
+package org.bolabaden.outrider.cli.external;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.time.Instant;
+import org.bolabaden.outrider.cli.client.Json;
+import org.bolabaden.outrider.cli.client.SidecarClient;
+import org.bolabaden.outrider.cli.command.JsonCommand;
+import org.bolabaden.outrider.report.api.CertificatesJson;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/**
+ * {@code outrider certificates} lists the certificates that the fleet holds and that this node's proxy presents.
+ * {@code --renew} forces a new order.
+ */
+@Command(
+        name = "certificates",
+        description =
+                "Lists the certificates of the fleet and of this node's proxy. Exit code 1 if one is missing, expired or in trouble.")
+public final class CertificatesCommand extends JsonCommand {
+    private static final String PATH = "/api/v1/certificates";
+
+    @Option(
+            names = "--renew",
+            arity = "0..1",
+            paramLabel = "NAME",
+            description = "Request the certificate for this host name now; without a name, all certificates")
+    private @Nullable String renew;
+
+    @Override
+    public Integer call() throws Exception {
+        if (renew != null) {
+            return renew(sidecar(), renew);
+        }
+        JsonNode response = sidecar().get(PATH);
+        CertificatesJson.Listing all = Json.read(response, CertificatesJson.Listing.class);
+        return tell(response, isWell(all), terminal -> new CertificatesText(terminal, Instant.now()).print(all));
+    }
+
+    private int renew(SidecarClient sidecar, String name) throws IOException {
+        JsonNode response = sidecar.post(PATH + "/renewals?name=" + SidecarClient.encode(name));
+        CertificatesJson.Renewals begun = Json.read(response, CertificatesJson.Renewals.class);
+        return tell(response, true, terminal -> {
+            begun.renewing()
+                    .forEach(names -> terminal.say("requesting a new certificate for " + String.join(", ", names)));
+            terminal.say("'outrider certificates' shows the result");
+        });
+    }
+
+    private static boolean isWell(CertificatesJson.Listing all) {
+        return all.problems().isEmpty()
+                && all.certificates().stream()
+                        .filter(one -> !one.skipped())
+                        .allMatch(one -> one.failure().isEmpty()
+                                && one.missingAt().isEmpty()
+                                && one.certificate()
+                                        .filter(CertificatesJson.Issued::valid)
+                                        .isPresent());
+    }
+}

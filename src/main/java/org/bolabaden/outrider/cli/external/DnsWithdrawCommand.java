@@ -1,0 +1,49 @@
+package org.bolabaden.outrider.cli.external;
+
+import java.util.List;
+import org.bolabaden.outrider.apply.dns.Change;
+import org.bolabaden.outrider.apply.dns.ZoneRecord;
+import org.bolabaden.outrider.apply.dns.update.RemovedNode;
+import org.bolabaden.outrider.cli.command.BaseCommand;
+import org.bolabaden.outrider.config.registry.DnsSettings;
+import org.bolabaden.outrider.config.registry.NodeSettings;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
+
+/** {@code outrider dns withdraw NODE}: a step of {@code outrider node remove}. */
+@Command(
+        name = "withdraw",
+        description = {
+            "Removes the records of another node, which is dead or drained.",
+            "Exit code 1 if one stays, because this node has no record of that name."
+        })
+final class DnsWithdrawCommand extends BaseCommand {
+    @Parameters(paramLabel = "NODE", description = "The node, as its records' tags name it")
+    private String node = "";
+
+    @Override
+    public Integer call() throws Exception {
+        NodeSettings settings = files().settings();
+        DnsSettings dns = settings.dns()
+                .orElseThrow(() -> new IllegalArgumentException("watcher.yaml has no dns: this node keeps no records"));
+        if (node.equalsIgnoreCase(settings.node().value())) {
+            throw misused(node + " is this node, whose records 'outrider drain' withdraws");
+        }
+        List<ZoneRecord> left;
+        try (CommandVertx vertx = new CommandVertx()) {
+            left = new RemovedNode(node, this::tell)
+                    .withdraw(dns, settings.node().value(), System.getenv(), vertx.vertx());
+        }
+        left.forEach(record -> terminal().remark(record + " stays, because this node has no record of that name"));
+        if (left.isEmpty()) {
+            terminal().say("the zone has no record of " + node);
+        }
+        return left.isEmpty() ? FINE : UNHEALTHY;
+    }
+
+    private void tell(Change change) {
+        if (change instanceof Change.Delete) {
+            terminal().say(change.words());
+        }
+    }
+}

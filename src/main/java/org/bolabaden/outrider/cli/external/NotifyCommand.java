@@ -1,0 +1,102 @@
+package org.bolabaden.outrider.cli.external;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.bolabaden.outrider.cli.command.JsonCommand;
+import org.bolabaden.outrider.cli.terminal.ProgressMessage;
+import org.bolabaden.outrider.config.registry.NodeSettings;
+import org.bolabaden.outrider.config.registry.Receiver;
+import org.bolabaden.outrider.report.notify.Message;
+import org.bolabaden.outrider.report.notify.send.MessageSender;
+import org.bolabaden.outrider.report.notify.send.Outcome;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code outrider notify} lists the receivers of notifications. {@code --test} sends each a test message. */
+@Command(
+        name = "notify",
+        description = "Lists who gets notifications. With --test, sends each a test message and prints the answers.")
+public final class NotifyCommand extends JsonCommand {
+    @Parameters(arity = "0..1", paramLabel = "RECEIVER", description = "Only this receiver")
+    private @Nullable String name;
+
+    @Option(names = "--test", description = "Send a test message; needs no running sidecar")
+    private boolean test;
+
+    @Override
+    public Integer call() throws Exception {
+        NodeSettings settings = files().settings();
+        List<Receiver> receivers = settings.receivers().stream()
+                .filter(receiver -> name == null || receiver.name().equals(name))
+                .toList();
+        if (receivers.isEmpty()) {
+            throw new IOException((name == null ? "no receiver" : "no receiver '" + name + "'")
+                    + " in notify: of watcher.yaml; receivers: "
+                    + settings.receivers().stream().map(Receiver::name).toList());
+        }
+        return test ? report(deliver(settings, receivers)) : list(receivers);
+    }
+
+    private int list(List<Receiver> receivers) {
+        ArrayNode rows = JsonNodeFactory.instance.arrayNode();
+        receivers.forEach(receiver -> row(rows, receiver).put("min_level", level(receiver)));
+        return tell(
+                rows,
+                true,
+                terminal -> receivers.forEach(receiver -> terminal.out()
+                        .printf(
+                                "%-24s %-8s from level %s%n",
+                                receiver.name(), receiver.target().kind(), level(receiver))));
+    }
+
+    private static String level(Receiver receiver) {
+        return receiver.selection().minLevel().word();
+    }
+
+    private static ObjectNode row(ArrayNode rows, Receiver receiver) {
+        return rows.addObject()
+                .put("receiver", receiver.name())
+                .put("kind", receiver.target().kind());
+    }
+
+    /** Sends the test messages one at a time, so that a user who watches a phone can tell which receiver delivered. */
+    private Map<Receiver, Outcome> deliver(NodeSettings settings, List<Receiver> receivers) throws Exception {
+        try (CommandVertx vertx = new CommandVertx()) {
+            MessageSender sender = new MessageSender(vertx.vertx());
+            Map<Receiver, Outcome> outcomes = new LinkedHashMap<>();
+            for (Receiver receiver : receivers) {
+                Message message = Message.test(settings.node().value(), Instant.now());
+                outcomes.put(
+                        receiver,
+                        ProgressMessage.during(terminal(), receiver.name(), () -> sender.deliver(message, receiver)));
+            }
+            return outcomes;
+        }
+    }
+
+    private int report(Map<Receiver, Outcome> outcomes) {
+        ArrayNode rows = JsonNodeFactory.instance.arrayNode();
+        outcomes.forEach((receiver, outcome) -> row(rows, receiver)
+                .put("delivered", outcome instanceof Outcome.Delivered)
+                .put("answer", outcome.words()));
+        boolean all = outcomes.values().stream().allMatch(Outcome.Delivered.class::isInstance);
+        return tell(
+                rows,
+                all,
+                terminal -> outcomes.forEach((receiver, outcome) -> terminal.out()
+                        .printf(
+                                "%s %s (%s): %s%n",
+                                outcome instanceof Outcome.Delivered ? terminal.good("✔") : terminal.bad("✘"),
+                                receiver.name(),
+                                receiver.target().kind(),
+                                outcome.words())));
+    }
+}

@@ -1,0 +1,139 @@
+package org.bolabaden.outrider.cli.inspect;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.PrintWriter;
+import java.util.List;
+import java.util.Objects;
+import org.bolabaden.outrider.cli.client.Json;
+import org.bolabaden.outrider.cli.command.JsonCommand;
+import org.bolabaden.outrider.cli.terminal.Terminal;
+import org.bolabaden.outrider.cli.text.ContainerAccessText;
+import org.bolabaden.outrider.cli.text.RouteText;
+import org.bolabaden.outrider.report.api.DiscoveredJson;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/**
+ * {@code outrider discovered} lists the routes found in container labels, the nodes that offer them, and the routes of
+ * this node that are not shared.
+ */
+@Command(
+        name = "discovered",
+        description = "Lists what containers' labels bring, and what of this node's the others do not serve, and why."
+                + " Exit code 1 if this node's Traefik cannot be asked.")
+public final class DiscoveredCommand extends JsonCommand {
+    @Option(
+            names = "--diff",
+            description = "Show where services.yaml and containers' labels differ; exit code 1 if they do")
+    private boolean diff;
+
+    @Override
+    public Integer call() throws Exception {
+        JsonNode response = sidecar().get("/api/v1/discovered");
+        DiscoveredJson.Discovered all = Json.read(response, DiscoveredJson.Discovered.class);
+        DiscoveredDifferences differences = new DiscoveredDifferences(all);
+        boolean well = all.fault().isEmpty() && !(diff && !differences.isNone());
+        return tell(response, well, terminal -> {
+            if (!all.on()) {
+                terminal.say("discovery is off: write discovery: {} into watcher.yaml to serve what labels bring");
+                return;
+            }
+            all.fault().ifPresent(why -> terminal.say(terminal.bad(why)));
+            all.advice().forEach(line -> terminal.remark("warning: " + line));
+            if (diff) {
+                differences.print(terminal);
+            } else {
+                print(terminal, all);
+            }
+        });
+    }
+
+    private static void print(Terminal terminal, DiscoveredJson.Discovered all) {
+        PrintWriter out = terminal.out();
+        all.routes()
+                .forEach(route -> out.printf(
+                        "%s  %s%n", terminal.strong("%-36s".formatted(route.service())), RouteText.origin(route)));
+        // A sidecar of an earlier release reports neither passthrough routes nor ports.
+        List<DiscoveredJson.Passed> passed = Objects.requireNonNullElse(all.passed(), List.of());
+        List<DiscoveredJson.Port> ports = Objects.requireNonNullElse(all.ports(), List.of());
+        if (all.routes().isEmpty() && passed.isEmpty() && ports.stream().noneMatch(DiscoveredJson.Port::labelled)) {
+            terminal.say("no node offers anything");
+        }
+        printPassed(terminal, passed);
+        printPorts(terminal, ports);
+        if (!all.atHome().isEmpty()) {
+            out.printf("%nThis node's own, which the others do not serve:%n");
+            all.atHome().forEach(home -> {
+                out.printf("%s  %s%n", terminal.strong("%-36s".formatted(home.router())), home.rule());
+                terminal.say("  " + home.reason());
+            });
+        }
+        // A sidecar of an earlier release reports neither unserved routes nor hops.
+        printUnserved(terminal, Objects.requireNonNullElse(all.unserved(), List.of()));
+        printHops(terminal, Objects.requireNonNullElse(all.hops(), List.of()));
+    }
+
+    private static void printPassed(Terminal terminal, List<DiscoveredJson.Passed> passed) {
+        if (!passed.isEmpty()) {
+            terminal.out().printf("%nPassed through unopened:%n");
+        }
+        passed.forEach(one -> {
+            terminal.out()
+                    .printf(
+                            "%s  %s, for %s%s%n",
+                            terminal.strong("%-36s".formatted(one.host() + ":" + one.port())),
+                            one.servedBy().map(node -> "served by " + node).orElse("not served here"),
+                            one.rule(),
+                            one.servedBy().stream().toList().equals(one.nodes())
+                                    ? ""
+                                    : "; on " + String.join(", ", one.nodes()));
+            if (!one.reason().isEmpty()) {
+                terminal.say("  " + one.reason());
+            }
+        });
+    }
+
+    private static void printPorts(Terminal terminal, List<DiscoveredJson.Port> ports) {
+        if (!ports.isEmpty()) {
+            terminal.out().printf("%nFor the containers of every node:%n");
+        }
+        for (DiscoveredJson.Port port : ports) {
+            terminal.out()
+                    .printf(
+                            "%s  from %s by %s%s%n",
+                            terminal.strong("%-36s".formatted(port.service())),
+                            port.nodes().isEmpty() ? "no node" : String.join(", ", port.nodes()),
+                            port.labelled() ? "outrider.tcp" : "services.yaml",
+                            port.copies().map(word -> ", " + word).orElse(""));
+            ContainerAccessText.print(terminal, port.fromContainers());
+        }
+    }
+
+    private static void printUnserved(Terminal terminal, List<DiscoveredJson.Refused> unserved) {
+        if (!unserved.isEmpty()) {
+            terminal.out().printf("%nOf other nodes, which this node does not serve:%n");
+        }
+        unserved.forEach(route -> {
+            String name = terminal.strong("%-36s".formatted(route.scheme() + "://" + route.host()));
+            terminal.out().printf("%s  on %s by %s%n", name, route.node(), route.rule());
+            terminal.say("  " + route.reason());
+        });
+    }
+
+    private static void printHops(Terminal terminal, List<DiscoveredJson.Hop> hops) {
+        if (!hops.isEmpty()) {
+            terminal.out().printf("%nHops to the other nodes:%n");
+        }
+        hops.forEach(hop -> {
+            String name = terminal.strong("%-36s".formatted(hop.node() + ", " + hop.scheme()));
+            terminal.out()
+                    .printf(
+                            "%s  %s%n",
+                            name, hop.reason().isEmpty() ? "PROXY, with the visitor's address" : "by headers");
+            hop.detour().ifPresent(via -> terminal.say("  no direct link: the requests go by way of " + via));
+            if (!hop.reason().isEmpty()) {
+                terminal.say("  " + hop.reason());
+            }
+        });
+    }
+}

@@ -1,0 +1,27 @@
+package org.bolabaden.outrider.cli.nodes;
+
+import org.bolabaden.outrider.cli.command.BaseCommand;
+import picocli.CommandLine.Command;
+
+/** {@code outrider node}: the hosts of the fleet. */
+@Command(
+        name = "node",
+        description = "Lists the nodes, adds a host to the fleet over ssh, removes one, or changes an address.",
+        subcommands = {
+            NodeListCommand.class,
+            HostCommand.Add.class,
+            HostCommand.Remove.class,
+            HostCommand.Address.class,
+            HostCommand.Sync.class,
+            NodeEnterCommand.class,
+            NodeEraseCommand.class,
+            NodeStateCommand.class,
+            YamlFilterCommand.Keys.class,
+            YamlFilterCommand.Readdress.class
+        })
+public final class NodeCommand extends BaseCommand {
+    @Override
+    public Integer call() {
+        throw misused("no command given, expected list, add, remove, address or sync");
+    }
+}

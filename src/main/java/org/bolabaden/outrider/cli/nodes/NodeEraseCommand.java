@@ -1,0 +1,54 @@
+package org.bolabaden.outrider.cli.nodes;
+
+import org.bolabaden.outrider.cli.command.BaseCommand;
+import org.bolabaden.outrider.config.registry.Node;
+import org.bolabaden.outrider.config.registry.NodeName;
+import org.bolabaden.outrider.config.registry.Registry;
+import org.bolabaden.outrider.config.registry.edit.NodeLines;
+import org.bolabaden.outrider.config.registry.edit.RegistryEdit;
+import org.bolabaden.outrider.config.registry.running.MassRemovalGuard;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** The step of {@code outrider node remove} that takes the node out of the registry. A second run changes nothing. */
+@Command(
+        name = "erase",
+        hidden = true,
+        description = {
+            "Takes a node and its backends out of services.yaml and the files that it includes.",
+            "Exit code 1 if so many backends go that the sidecar holds the change."
+        })
+final class NodeEraseCommand extends BaseCommand {
+    @Parameters(paramLabel = "NODE")
+    private String name = "";
+
+    @Option(names = "--dry-run", description = "Only find out whether that can be done")
+    private boolean dryRun;
+
+    @Override
+    public Integer call() throws Exception {
+        RegistryEdit edit = new RegistryEdit(files());
+        Node node = edit.before().nodes().get(new NodeName(name));
+        if (node == null) {
+            return FINE;
+        }
+        NodeLines lines = new NodeLines(name, node.address());
+        edit.change((file, text) -> lines.erasedFrom(text));
+        Registry after = edit.after();
+        if (after.nodes().containsKey(node.name())) {
+            throw new IllegalArgumentException(
+                    name + " is the only node in its file; take it out of that file by hand");
+        }
+        if (dryRun) {
+            return FINE;
+        }
+        edit.write();
+        edit.texts()
+                .forEach((file, text) -> lines.servicesIn(text)
+                        .forEach(service -> terminal()
+                                .remark("warning: " + file + ": " + service + " has no backend but on " + name
+                                        + "; give it another one, or delete it")));
+        return MassRemovalGuard.suspect(edit.before(), after).isPresent() ? UNHEALTHY : FINE;
+    }
+}

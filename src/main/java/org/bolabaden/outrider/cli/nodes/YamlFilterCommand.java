@@ -1,0 +1,64 @@
+package org.bolabaden.outrider.cli.nodes;
+
+import io.quarkus.runtime.annotations.RegisterForReflection;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.StandardCharsets;
+import java.util.stream.Collectors;
+import org.bolabaden.outrider.cli.command.BaseCommand;
+import org.bolabaden.outrider.cli.terminal.Terminal;
+import org.bolabaden.outrider.config.registry.edit.AddressChange;
+import org.bolabaden.outrider.config.registry.edit.YamlKeys;
+import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
+
+/**
+ * A command that reads a YAML file from standard input for the scripts of helm-free-deploy. It needs no configuration and no sidecar, so
+ * the scripts can run it in a container without mounts.
+ */
+@Command
+@RegisterForReflection
+abstract class YamlFilterCommand extends BaseCommand {
+    abstract String filter(String file);
+
+    @Override
+    public Integer call() throws IOException {
+        try {
+            String file = StandardCharsets.UTF_8
+                    .newDecoder()
+                    .decode(ByteBuffer.wrap(System.in.readAllBytes()))
+                    .toString();
+            Terminal terminal = terminal();
+            terminal.print(filter(file.replaceFirst("^\uFEFF", "")));
+            terminal.out().flush();
+            return FINE;
+        } catch (CharacterCodingException | YamlEngineException unreadable) {
+            // The parser's message quotes the file, which may hold a secret.
+            throw new IOException("the file is no YAML in UTF-8; 'outrider lint' names the place");
+        }
+    }
+
+    @Command(name = "keys", hidden = true, description = "Prints each key and value of a YAML file on a line.")
+    static final class Keys extends YamlFilterCommand {
+        @Override
+        String filter(String file) {
+            return YamlKeys.of(file).stream().map(line -> line + "\n").collect(Collectors.joining());
+        }
+    }
+
+    @Command(name = "readdress", hidden = true, description = "Prints a YAML file with a node's new address.")
+    static final class Readdress extends YamlFilterCommand {
+        @Parameters(index = "0", paramLabel = "FORMER")
+        String from = "";
+
+        @Parameters(index = "1", paramLabel = "NEW")
+        String to = "";
+
+        @Override
+        String filter(String file) {
+            return new AddressChange(from, to).in(file);
+        }
+    }
+}

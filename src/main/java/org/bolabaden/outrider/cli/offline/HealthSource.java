@@ -1,0 +1,85 @@
+package org.bolabaden.outrider.cli.offline;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.cli.client.SidecarClient;
+import org.bolabaden.outrider.config.registry.BackendId;
+import org.bolabaden.outrider.config.registry.NodeSettings;
+import org.bolabaden.outrider.config.registry.Registry;
+import org.bolabaden.outrider.health.drain.Drains;
+import org.bolabaden.outrider.health.verdicts.Verdict;
+import org.bolabaden.outrider.plan.Plan;
+import org.bolabaden.outrider.plan.PlanInput;
+import org.bolabaden.outrider.plan.Planner;
+import org.bolabaden.outrider.report.api.ServiceJson;
+
+/**
+ * The health of backends for a command that makes a plan. Verdicts come from the running sidecar. A backend counts as
+ * healthy if the sidecar does not know it, or if no sidecar runs.
+ *
+ * @param verdicts a verdict for each backend of the registry
+ * @param fromSidecar whether a sidecar answered
+ */
+public record HealthSource(Map<BackendId, Verdict> verdicts, boolean fromSidecar) {
+    public static HealthSource ask(SidecarClient sidecar, Registry registry) throws IOException {
+        try {
+            return of(registry, Optional.of(sidecar.list("/api/v1/backends", ServiceJson.Backend.class)));
+        } catch (SidecarClient.NotRunningException notRunning) {
+            return of(registry, Optional.empty());
+        }
+    }
+
+    public static HealthSource of(Registry registry, Optional<List<ServiceJson.Backend>> response) {
+        Map<String, Verdict> known = new HashMap<>();
+        response.ifPresent(
+                backends -> backends.forEach(row -> known.put(row.service() + "/" + row.backend(), verdict(row))));
+        Map<BackendId, Verdict> verdicts = new HashMap<>();
+        registry.backends()
+                .forEach(backend -> verdicts.put(
+                        backend.id(),
+                        known.getOrDefault(
+                                backend.id().toString(),
+                                verdict(Verdict.Status.UP, "assumed healthy: it has not been checked"))));
+        return new HealthSource(verdicts, response.isPresent());
+    }
+
+    /** Returns the plan that this node would make now with this record's verdicts. */
+    public Plan plan(NodeSettings settings, Registry registry, Drains drains) {
+        return plan(settings, registry, verdicts, drains);
+    }
+
+    /** Returns the plan that this node would make now with the given verdicts. */
+    public static Plan plan(NodeSettings settings, Registry registry, Map<BackendId, Verdict> verdicts, Drains drains) {
+        return Planner.plan(
+                        1,
+                        PlanInput.judged(
+                                registry,
+                                settings.healthChecks().pool(),
+                                verdicts,
+                                PrimarySourceForCommands.of(registry, settings.stateDir()),
+                                drains,
+                                Instant.now()))
+                .plan();
+    }
+
+    public static Verdict verdict(Verdict.Status status, String reason) {
+        return new Verdict(status, Instant.now(), reason, Optional.empty());
+    }
+
+    private static Verdict verdict(ServiceJson.Backend response) {
+        return new Verdict(
+                Stream.of(Verdict.Status.values())
+                        .filter(status -> status.word().equals(response.status()))
+                        .findFirst()
+                        .orElse(Verdict.Status.UNVERIFIED),
+                Instant.now(),
+                response.reason(),
+                response.address().map(InetAddress::ofLiteral));
+    }
+}

@@ -1,0 +1,99 @@
+package org.bolabaden.outrider.cli.start;
+
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.bolabaden.outrider.cli.command.BaseCommand;
+import org.bolabaden.outrider.cli.importing.Finding;
+import org.bolabaden.outrider.cli.importing.Import;
+import org.bolabaden.outrider.cli.importing.RunningRouters;
+import org.bolabaden.outrider.cli.importing.ServicesText;
+import org.bolabaden.outrider.config.registry.NodeSettings;
+import org.bolabaden.outrider.config.registry.Registry;
+import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
+import org.bolabaden.outrider.config.registry.yaml.Problems;
+import org.bolabaden.outrider.config.registry.yaml.SourceFile;
+import org.bolabaden.outrider.fleet.docker.ComposeProgram;
+import org.bolabaden.outrider.fleet.docker.DockerApi;
+import org.bolabaden.outrider.fleet.traefik.TraefikApi;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code outrider import FILE} prints a services.yaml for Compose files, proxy files or running containers. */
+@Command(
+        name = "import",
+        description = {
+            "Prints a services.yaml for Compose files, Traefik's files, a haproxy.cfg, or the containers that run; with one that is there, what"
+                    + " it lacks.",
+            "Changes no file."
+        })
+public final class ImportCommand extends BaseCommand {
+    private static final Path INPUT = Path.of("-");
+
+    @Parameters(
+            arity = "0..*",
+            paramLabel = "FILE",
+            description = "Files of Compose, Traefik or HAProxy; - is standard input. Default: what Docker runs")
+    private List<Path> files = List.of();
+
+    @Option(names = "--node", paramLabel = "NAME", description = "The node that they run on (default: this one)")
+    private @Nullable String node;
+
+    @Option(
+            names = "--docker",
+            paramLabel = "SOCKET",
+            defaultValue = "/var/run/docker.sock",
+            description = "Docker's socket (default: ${DEFAULT-VALUE})")
+    private Path docker = Path.of("/var/run/docker.sock");
+
+    @Option(
+            names = "--traefik",
+            paramLabel = "URL",
+            description =
+                    "Traefik's API, for its entry points, names by its defaultRule and routers of its files (default: not asked)")
+    private @Nullable URI traefik;
+
+    @Override
+    public Integer call() throws Exception {
+        // Without this property, a JVM prints a warning when Netty uses sun.misc.Unsafe. SidecarClient sets it too.
+        System.setProperty("io.netty.noUnsafe", "true");
+        NodeSettings settings = files().settings();
+        RunningRouters routers =
+                traefik == null ? RunningRouters.NONE : RunningRouters.read(TraefikApi.at(traefik)::list);
+        Import reader = new Import(node == null ? settings.node().value() : node, routers);
+        List<Finding> findings = files.isEmpty()
+                ? reader.ofContainers(new DockerApi(docker).containers())
+                : reader.ofFiles(sources(), System.getenv(), ComposeProgram.INSTALLED);
+        terminal().print(ServicesText.of(findings, existing(settings)));
+        terminal().out().flush();
+        return FINE;
+    }
+
+    /**
+     * An empty services.yaml counts as missing, because a shell empties the file when the output is redirected to it.
+     */
+    private Registry existing(NodeSettings settings) throws IOException, ConfigurationException {
+        Path source = settings.source();
+        boolean empty = !Files.exists(source) || (Files.isRegularFile(source) && Files.size(source) == 0);
+        return empty ? Registry.EMPTY : files().registry(settings);
+    }
+
+    private List<SourceFile> sources() throws IOException, ConfigurationException {
+        Problems problems = new Problems();
+        List<SourceFile> sources = new ArrayList<>();
+        for (Path file : files) {
+            if (file.equals(INPUT)) {
+                sources.add(SourceFile.of(Path.of("standard input"), System.in.readNBytes(SourceFile.LARGEST)));
+            } else {
+                SourceFile.read(file, problems).ifPresent(sources::add);
+            }
+        }
+        problems.throwIfAny();
+        return sources;
+    }
+}

@@ -1,0 +1,80 @@
+package org.bolabaden.outrider.cli.text;
+
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import org.bolabaden.outrider.report.api.DrainsJson.Drain;
+import org.bolabaden.outrider.report.api.DrainsJson.DrainThere;
+
+/** Formats drains as text. */
+public final class DrainText {
+    private DrainText() {}
+
+    /** Describes a drain in one line: its target, start, reason and end. */
+    public static String sentence(Drain drain) {
+        return drain.kind() + " " + drain.target() + " is drained since " + seconds(drain.since())
+                + drain.reason().map(why -> ": " + why).orElse("")
+                + drain.until().map(end -> ", until " + seconds(end)).orElse("")
+                + (drain.forced() ? ", forced" : "")
+                + (drain.by().isEmpty() ? "" : ", by " + drain.by());
+    }
+
+    private static Instant seconds(Instant time) {
+        return time.truncatedTo(ChronoUnit.SECONDS);
+    }
+
+    /** Describes the traffic that the drained target still has in the proxies. */
+    public static String left(Drain drain) {
+        List<String> serving = drain.serving().orElse(List.of());
+        if (!serving.isEmpty()) {
+            return "still gets new sessions: " + String.join(", ", serving);
+        }
+        if (drain.sessions().isEmpty()) {
+            return "neither HAProxy nor Traefik tells how many sessions are left";
+        }
+        String behind = nodes(drain, peer -> peer.up() && !peer.inForce());
+        if (!behind.isEmpty()) {
+            return "not in force yet on " + behind;
+        }
+        String busy = nodes(drain, peer -> peer.up() && peer.serving());
+        if (!busy.isEmpty()) {
+            return "still gets new sessions on " + busy;
+        }
+        long sessions = sessions(drain);
+        String silent = nodes(drain, peer -> !peer.up());
+        return (sessions == 0
+                        ? "no session is left"
+                        : sessions + (sessions == 1 ? " session is left" : " sessions are left"))
+                + (silent.isEmpty() ? "" : "; not counted, because the sidecar does not answer: " + silent);
+    }
+
+    /** Counts the target's open sessions on this node and on all peers that answer. */
+    private static long sessions(Drain drain) {
+        return drain.sessions().orElse(0L)
+                + drain.peers().stream()
+                        .filter(DrainThere::up)
+                        .mapToLong(peer -> peer.sessions().orElse(0L))
+                        .sum();
+    }
+
+    private static String nodes(Drain drain, Predicate<DrainThere> which) {
+        return drain.peers().stream().filter(which).map(DrainThere::node).collect(Collectors.joining(", "));
+    }
+
+    /**
+     * Returns whether the target has no session in the proxies and can get no new one, on this node and on all peers that
+     * answer.
+     */
+    public static boolean isEmpty(Drain drain) {
+        return drain.sessions().isPresent() && isOut(drain);
+    }
+
+    /** Like {@link #isEmpty}, but also true if no proxy reports its sessions. */
+    public static boolean isOut(Drain drain) {
+        return drain.serving().orElse(List.of()).isEmpty()
+                && sessions(drain) == 0
+                && drain.peers().stream().noneMatch(peer -> peer.up() && (peer.serving() || !peer.inForce()));
+    }
+}

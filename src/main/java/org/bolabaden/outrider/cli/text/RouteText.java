@@ -1,0 +1,33 @@
+package org.bolabaden.outrider.cli.text;
+
+import java.time.temporal.ChronoUnit;
+import java.util.Optional;
+import org.bolabaden.outrider.config.registry.RouteGuard;
+import org.bolabaden.outrider.report.api.DiscoveredJson;
+
+/** Describes a route that containers' labels have brought. */
+public final class RouteText {
+    private RouteText() {}
+
+    /**
+     * Describes a route: the nodes that offer it, since when, its rule, and the nodes that run a different application
+     * under the same name.
+     */
+    public static String origin(DiscoveredJson.Route route) {
+        return "from " + String.join(", ", route.nodes()) + " since "
+                + route.since().truncatedTo(ChronoUnit.SECONDS)
+                + " by " + route.rule()
+                + route.copies().map(word -> ", " + word).orElse("")
+                + guard(route)
+                + (route.apart().isEmpty()
+                        ? ""
+                        : "; " + String.join(", ", route.apart()) + " has another application there");
+    }
+
+    private static String guard(DiscoveredJson.Route route) {
+        if (route.guard().equals(Optional.of(RouteGuard.LOGIN.word()))) {
+            return ", behind a login";
+        }
+        return route.login() ? ", behind a plugin or another access check" : "";
+    }
+}

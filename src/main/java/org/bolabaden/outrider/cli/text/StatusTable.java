@@ -1,0 +1,239 @@
+package org.bolabaden.outrider.cli.text;
+
+import java.io.PrintWriter;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.bolabaden.outrider.cli.terminal.Terminal;
+import org.bolabaden.outrider.health.verdicts.Isolation;
+import org.bolabaden.outrider.report.api.ServiceJson.Backend;
+import org.bolabaden.outrider.report.api.ServiceJson.Service;
+import org.bolabaden.outrider.report.api.StatusJson;
+import org.bolabaden.outrider.support.observe.Traffic;
+
+/** Prints the status as a table, with one line for each backend under its service. */
+public final class StatusTable {
+    public static final int MOST_CAUSES = 10;
+    private static final String HEADING = "SERVICE, BACKEND";
+
+    private final StatusJson.Status status;
+    private final List<Service> services;
+    private final String row;
+
+    public StatusTable(StatusJson.Status status, List<Service> services) {
+        this.status = status;
+        this.services = services.stream()
+                .sorted(Comparator.comparingInt(one -> one.serving().isEmpty() ? 0 : hasTrouble(one) ? 1 : 2))
+                .toList();
+        int widest = services.stream()
+                .flatMap(one -> one.backends().stream().map(backend -> name(one, backend)))
+                .mapToInt(String::length)
+                .reduce(HEADING.length(), Math::max);
+        row = "%-" + widest + "s  %-10s %-5s %6s %9s %4s  %s";
+    }
+
+    /**
+     * Returns the services that are down, then those with trouble, then the rest, each group in the registry's order.
+     */
+    public List<Service> services() {
+        return services;
+    }
+
+    public static boolean hasTrouble(Service service) {
+        return service.serving().isEmpty()
+                || service.panic().isPresent()
+                || service.backends().stream().anyMatch(StatusTable::isTrouble);
+    }
+
+    private static boolean isTrouble(Backend backend) {
+        return !backend.up() && !StatusJson.isAbsent(backend) && backend.muted().isEmpty();
+    }
+
+    public void print(Terminal terminal) {
+        printWithoutNotes(terminal);
+        printNotes(terminal);
+    }
+
+    /** Leaves out the notes on names that are not verified, since those have not failed. */
+    public void printFailed(Terminal terminal) {
+        printWithoutNotes(terminal);
+        status.overview().ifPresent(overview -> OverviewText.printNotes(terminal, overview, false));
+    }
+
+    private void printWithoutNotes(Terminal terminal) {
+        printHead(terminal, Integer.MAX_VALUE);
+        if (!services.isEmpty()) {
+            terminal.say("");
+            printServices(terminal);
+        }
+    }
+
+    /** Prints the notes of the overview, which stand apart from the verdict. */
+    public void printNotes(Terminal terminal) {
+        status.overview().ifPresent(overview -> OverviewText.printNotes(terminal, overview, true));
+    }
+
+    public void printServices(Terminal terminal) {
+        printHeadings(terminal);
+        services.forEach(service -> printService(terminal, service));
+    }
+
+    public void printHeadings(Terminal terminal) {
+        terminal.say(terminal.faint(row.formatted(HEADING, "HEALTH", "STATE", "WEIGHT", "CHECK", "FOR", "WHY")));
+    }
+
+    /** Prints the overall verdict, the state of the node, and at most the given number of causes. */
+    public void printHead(Terminal terminal, int causes) {
+        status.overview().ifPresent(overview -> OverviewText.printHeadline(terminal, overview));
+        PrintWriter out = terminal.out();
+        StatusJson.RegistryStatus registry = status.registry();
+        out.printf(
+                "%s  %s  config %s  haproxy %s  services %s  backends %s%s%n",
+                terminal.strong(status.node()),
+                status.status().equals("ok") ? terminal.good("ok") : terminal.bad("degraded"),
+                registry.version(),
+                haproxy(terminal, status.haproxy()),
+                count(status.services()),
+                count(status.backends()),
+                status.peers()
+                        .map(peers -> "  peers "
+                                + (peers.healthy() == peers.total() ? count(peers) : terminal.bad(count(peers))))
+                        .orElse(""));
+
+        registry.commit()
+                .ifPresent(commit -> out.println(terminal.faint("commit " + commit + " of branch "
+                        + registry.branch().orElse("") + ", fetched "
+                        + registry.fetchedAt().map(Instant::toString).orElse("never"))));
+        status.haproxy().steered().ifPresent(steered -> out.println(steered(steered, Math.max(causes, MOST_CAUSES))));
+        status.drains().forEach(drain -> out.println(terminal.strong(DrainText.sentence(drain))));
+        status.outputs().stream()
+                .filter(output -> output.state().equals("live"))
+                .forEach(output -> output.reason().ifPresent(note -> out.println(output.output() + ": " + note)));
+        status.overview()
+                .ifPresentOrElse(
+                        overview -> OverviewText.printCauses(terminal, overview, causes),
+                        () -> terminal.remark(
+                                "an earlier release of Outrider runs, which names no causes: restart it, or see 'outrider status --json'"));
+    }
+
+    /** Prints a warning if the node seems to be cut off from the network. */
+    public static void printIsolation(Terminal terminal, Optional<Isolation> isolation) {
+        isolation.ifPresent(cut ->
+                terminal.say(terminal.bad("this node seems cut off since " + cut.since() + ": " + cut.reason())));
+    }
+
+    private static String haproxy(Terminal terminal, StatusJson.HaproxyStatus haproxy) {
+        if (!haproxy.configured()) {
+            return terminal.faint("none");
+        }
+        return haproxy.up()
+                ? terminal.good(
+                        haproxy.version().orElse("") + " pid " + haproxy.pid().orElse(0L))
+                : terminal.bad("does not answer");
+    }
+
+    private static String steered(Map<String, String> backends, int most) {
+        return "Steered in HAProxy: "
+                + backends.entrySet().stream()
+                        .limit(most)
+                        .map(one -> one.getKey()
+                                + (one.getKey().equals(one.getValue()) ? "" : " (backend " + one.getValue() + ")"))
+                        .collect(Collectors.joining(", "))
+                + (backends.size() > most ? " and " + (backends.size() - most) + " more" : "");
+    }
+
+    private static String count(StatusJson.Counts counts) {
+        return counts.healthy() + "/" + counts.total();
+    }
+
+    /** Prints a service, and a line for each of its backends. */
+    public void printService(Terminal terminal, Service service) {
+        String name = service.name() + service.port().map(port -> ":" + port).orElse("");
+        terminal.say((service.serving().isEmpty() ? terminal.bad(name + down(service)) : terminal.strong(name))
+                + traffic(service));
+        printNotes(terminal, service.panic(), service.muted());
+        service.discovered().ifPresent(route -> terminal.say(terminal.faint("  " + RouteText.origin(route))));
+        PrimaryText.summary(terminal, service);
+        service.backends().forEach(backend -> {
+            boolean unseen = status.isolation().isPresent() && !backend.local();
+            String line = row.formatted(
+                    name(service, backend),
+                    unseen ? "unknown" : backend.out().isPresent() ? "out" : health(backend),
+                    backend.state(),
+                    backend.weight(),
+                    backend.lastCheck()
+                            .map(check -> "%.1f ms".formatted(check.totalMs()))
+                            .orElse("-"),
+                    since(backend),
+                    reason(backend));
+            terminal.say(unseen ? line : coloured(terminal, backend, line));
+        });
+    }
+
+    private static String name(Service service, Backend backend) {
+        return (backend.serving() ? "  → " : "    ")
+                + backend.backend()
+                + (backend.local() ? " (local)" : "")
+                + (PrimaryText.isPrimary(service, backend.backend()) ? " (primary)" : "");
+    }
+
+    private static String traffic(Service service) {
+        return service.traffic()
+                .filter(counted -> !counted.equals(Traffic.NONE))
+                .map(counted -> "  %d requests and %d errors in the last minute, %d sessions"
+                        .formatted(counted.requests(), counted.errors(), counted.sessions()))
+                .orElse("");
+    }
+
+    private static String coloured(Terminal terminal, Backend backend, String row) {
+        if (StatusJson.isAbsent(backend)) {
+            return terminal.faint(row);
+        }
+        return isTrouble(backend) ? terminal.bad(row) : backend.serving() ? terminal.good(row) : row;
+    }
+
+    /** Returns the end of a sentence that says that the service is down, and why. */
+    public static String down(Service service) {
+        return " is down: " + (service.healthy() == 0 ? "no healthy backend" : "no backend takes new sessions");
+    }
+
+    /** Prints a line if the service is in panic mode, and another if its events are muted. */
+    public static void printNotes(Terminal terminal, Optional<String> panic, Optional<String> muted) {
+        panic.ifPresent(
+                why -> terminal.say(terminal.bad("  panic: " + why + "; backends that are down get sessions too")));
+        muted.ifPresent(why -> terminal.say(terminal.faint("  events muted: " + why)));
+    }
+
+    /**
+     * Returns the reason for a backend's state. If the proxy has taken the backend out, that overrides Outrider's
+     * verdict.
+     */
+    private static String reason(Backend backend) {
+        return backend.out()
+                .map(proxy -> proxy.reason() + "; by our own checks it is " + health(backend))
+                .orElseGet(() -> backend.reason() + special(backend));
+    }
+
+    /** Returns the plan's reason if the backend's state or weight differs from what its verdict alone would give. */
+    private static String special(Backend backend) {
+        boolean ready = backend.state().equals("ready");
+        boolean whole = backend.weight() == backend.fullWeight();
+        return backend.up() == ready && (!ready || whole) ? "" : "; " + backend.planReason();
+    }
+
+    /** Returns the backend's status for a reader. The API calls a flapping backend {@code held}. */
+    public static String health(Backend backend) {
+        return backend.status().equals("held") ? "flapping" : backend.status();
+    }
+
+    /** Returns how long the backend has had its current status. */
+    public static String since(Backend backend) {
+        return backend.since()
+                .map(since -> OverviewText.lasting(Duration.between(since, Instant.now())))
+                .orElse("-");
+    }
+}

@@ -1,0 +1,38 @@
+package org.bolabaden.outrider.cli.text;
+
+import org.bolabaden.outrider.cli.terminal.Terminal;
+import org.bolabaden.outrider.report.api.NameJson;
+import org.bolabaden.outrider.report.overview.StepResult;
+import org.bolabaden.outrider.support.cause.VisitorStep;
+
+/** Prints the steps that a visitor of a name takes, each with its result. */
+public final class StepsText {
+
+    private StepsText() {}
+
+    public static void print(Terminal terminal, NameJson name) {
+        terminal.say(terminal.strong("A visitor of " + name.name() + " at this node:"));
+        for (StepResult step : name.steps()) {
+            String line = "%-14s%s".formatted(label(step.step()), step.text());
+            terminal.say(
+                    switch (step.result()) {
+                        case PASSED -> terminal.good("✓ ") + line;
+                        case FAILED -> terminal.bad("✕ " + line);
+                        case UNKNOWN -> terminal.faint("? " + line);
+                        case NOT_NEEDED -> terminal.faint("– " + line);
+                    });
+            step.next().ifPresent(remedy -> terminal.say("    → " + remedy));
+        }
+    }
+
+    private static String label(VisitorStep step) {
+        return switch (step) {
+            case DNS -> "DNS";
+            case CERTIFICATE -> "certificate";
+            case ROUTER -> "router here";
+            case HOP -> "hop";
+            case OWNER_ROUTER -> "router there";
+            case CONTAINER -> "container";
+        };
+    }
+}

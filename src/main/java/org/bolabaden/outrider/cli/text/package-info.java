@@ -1,0 +1,5 @@
+/** Prints the sidecar's answers for people, where several commands show the same thing. */
+@NullMarked
+package org.bolabaden.outrider.cli.text;
+
+import org.jspecify.annotations.NullMarked;

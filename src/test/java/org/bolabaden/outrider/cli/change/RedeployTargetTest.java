@@ -1,0 +1,81 @@
+package org.bolabaden.outrider.cli.change;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.IOException;
+import java.util.List;
+import org.bolabaden.outrider.cli.client.Json;
+import org.bolabaden.outrider.report.api.DiscoveredJson.Application;
+import org.bolabaden.outrider.report.api.ServiceJson.Service;
+import org.junit.jupiter.api.Test;
+
+/** Which backends are taken out while a container is replaced. */
+class RedeployTargetTest {
+    private final List<Service> services = List.of(
+            service("shop.example.org", "node1", "node2"),
+            service("shop.example.org_api", "node1"),
+            service("blog.example.org", "node1", "node3"),
+            service("wiki.example.org", "node2"),
+            service("redis-main", "node1", "node2"));
+    private final List<Application> applications = List.of(new Application(
+            "store-web", List.of("api@docker", "shop@docker"), List.of("shop.example.org", "shop.example.org_api")));
+
+    /** This node is node1. */
+    private static Service service(String name, String... nodes) {
+        StringBuilder backends = new StringBuilder();
+        for (String node : nodes) {
+            backends.append(backends.isEmpty() ? "" : ",")
+                    .append("""
+                    {"service": "%s", "backend": "%s:80", "node": "%s", "local": %b, "up": true, "state": "ready"}
+                    """.formatted(name, node, node, node.equals("node1")));
+        }
+        try {
+            return Json.read(
+                    new ObjectMapper().readTree("{\"name\": \"%s\", \"backends\": [%s]}".formatted(name, backends)),
+                    Service.class);
+        } catch (IOException wrong) {
+            throw new AssertionError(wrong);
+        }
+    }
+
+    private RedeployTarget find(String name) throws IOException {
+        return RedeployTarget.find(name, services, applications);
+    }
+
+    private List<String> taken(String name) throws IOException {
+        return find(name).backends().stream().map(RedeployTarget::id).toList();
+    }
+
+    @Test
+    void aContainerTakesAllServicesAlongThatItIsBehind() throws IOException {
+        for (String name : List.of("shop", "SHOP.example.org", "api@docker", "store", "store-web")) {
+            assertThat(taken(name)).containsExactly("shop.example.org/node1:80", "shop.example.org_api/node1:80");
+        }
+    }
+
+    @Test
+    void aServiceOfTheFileIsFoundByItsNameOrItsBeginning() throws IOException {
+        assertThat(taken("blog")).containsExactly("blog.example.org/node1:80");
+        assertThat(taken("redis-main")).containsExactly("redis-main/node1:80");
+    }
+
+    @Test
+    void whatNobodyElseServesIsNamed() throws IOException {
+        assertThat(find("shop").alone()).containsExactly("shop.example.org_api");
+        assertThat(find("shop").others()).containsExactly("node2");
+        assertThat(find("blog").alone()).isEmpty();
+    }
+
+    @Test
+    void whatIsNotHereOrNotClearIsSaidWithWhatThereIs() {
+        assertThatThrownBy(() -> find("wiki"))
+                .hasMessage("wiki.example.org does not run on this node but on node2: redeploy it there");
+        assertThatThrownBy(() -> find("forum"))
+                .hasMessageStartingWith("nothing on this node is called 'forum'; it has shop.example.org, ");
+        assertThatThrownBy(() -> RedeployTarget.find(
+                        "a", List.of(service("a.example.org", "node1"), service("a.example.net", "node1")), List.of()))
+                .hasMessage("'a' could be a.example.org, a.example.net: say which");
+    }
+}
