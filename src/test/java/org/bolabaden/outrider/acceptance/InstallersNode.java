@@ -13,9 +13,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.blackbox.Pki;
 import org.bolabaden.outrider.deployment.Deployment;
-import org.bolabaden.outrider.fleet.Daemon;
-import org.bolabaden.outrider.fleet.FleetNode;
-import org.bolabaden.outrider.fleet.InstalledNode;
+import org.bolabaden.outrider.endtoend.rig.Daemon;
+import org.bolabaden.outrider.endtoend.rig.FleetNode;
+import org.bolabaden.outrider.endtoend.rig.InstalledNode;
 
 /** A node that the installer has made, with its owner's settings, and a disk and a clock that a story can spoil. */
 final class InstallersNode extends Node {

@@ -6,9 +6,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.bolabaden.outrider.fleet.Fleet;
-import org.bolabaden.outrider.fleet.InstalledNode;
-import org.bolabaden.outrider.fleet.Installer;
+import org.bolabaden.outrider.endtoend.rig.Fleet;
+import org.bolabaden.outrider.endtoend.rig.InstalledNode;
+import org.bolabaden.outrider.endtoend.rig.Installer;
 
 /** The files that the installer writes with the profiles {@code edge} and {@code redis}. */
 final class InstallersSetUp implements SetUp {

@@ -9,9 +9,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.bolabaden.outrider.blackbox.Sidecar;
-import org.bolabaden.outrider.fleet.Daemon;
-import org.bolabaden.outrider.fleet.FleetNode;
-import org.bolabaden.outrider.fleet.NodeOutrider;
+import org.bolabaden.outrider.endtoend.rig.Daemon;
+import org.bolabaden.outrider.endtoend.rig.FleetNode;
+import org.bolabaden.outrider.endtoend.rig.NodeOutrider;
 
 /** A node of the stories, with two applications. */
 abstract class Node implements VisitedEdge {

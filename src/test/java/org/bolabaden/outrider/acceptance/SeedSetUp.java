@@ -13,8 +13,8 @@ import java.util.stream.IntStream;
 import org.bolabaden.outrider.blackbox.Artefact;
 import org.bolabaden.outrider.blackbox.SeedHost;
 import org.bolabaden.outrider.deployment.Deployment;
-import org.bolabaden.outrider.fleet.Fleet;
-import org.bolabaden.outrider.fleet.FleetNode;
+import org.bolabaden.outrider.endtoend.rig.Fleet;
+import org.bolabaden.outrider.endtoend.rig.FleetNode;
 
 /** The first user's files. Every line that differs from his document is in this class, with its reason. */
 final class SeedSetUp implements SetUp {

@@ -10,10 +10,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.apply.haproxy.HaproxyVersion;
 import org.bolabaden.outrider.blackbox.SeedHost;
-import org.bolabaden.outrider.fleet.Daemon;
-import org.bolabaden.outrider.fleet.FleetNode;
-import org.bolabaden.outrider.fleet.NodeOutrider;
-import org.bolabaden.outrider.fleet.NodeTraefik;
+import org.bolabaden.outrider.endtoend.rig.Daemon;
+import org.bolabaden.outrider.endtoend.rig.FleetNode;
+import org.bolabaden.outrider.endtoend.rig.NodeOutrider;
+import org.bolabaden.outrider.endtoend.rig.NodeTraefik;
 
 /** A node with the first user's files: a HAProxy without any socket, a Traefik without an API, and Redis on the first two nodes. */
 final class SeedsNode extends Node {

@@ -2,7 +2,7 @@ package org.bolabaden.outrider.acceptance;
 
 import java.io.IOException;
 import java.util.List;
-import org.bolabaden.outrider.fleet.Fleet;
+import org.bolabaden.outrider.endtoend.rig.Fleet;
 
 /** The files on which a {@link TestCluster} runs. */
 interface SetUp {

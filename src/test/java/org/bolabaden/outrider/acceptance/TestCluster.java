@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.blackbox.Namespaces;
 import org.bolabaden.outrider.blackbox.Pki;
 import org.bolabaden.outrider.config.distribution.GitRepository;
-import org.bolabaden.outrider.fleet.Fleet;
+import org.bolabaden.outrider.endtoend.rig.Fleet;
 
 /**
  * Three nodes of one {@link SetUp}, the public DNS and the certificate authority on the internet, and the visitors. The site is on node1 and node2,

@@ -15,7 +15,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
-import org.bolabaden.outrider.fleet.Fleet;
+import org.bolabaden.outrider.endtoend.rig.Fleet;
 import org.bolabaden.outrider.support.names.SilentAddress;
 import org.bolabaden.outrider.support.process.FreePorts;
 import org.bolabaden.outrider.support.tls.CheckTls;

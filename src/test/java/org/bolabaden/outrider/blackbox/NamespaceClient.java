@@ -7,8 +7,8 @@ import java.net.Socket;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.Map;
-import org.bolabaden.outrider.fleet.HttpMessage;
-import org.bolabaden.outrider.fleet.NamespaceSockets;
+import org.bolabaden.outrider.endtoend.rig.HttpMessage;
+import org.bolabaden.outrider.endtoend.rig.NamespaceSockets;
 
 /** Asks by plain HTTP from within a network namespace. It starts no program, since a test that waits asks many times a second. */
 final class NamespaceClient implements AutoCloseable {

@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 import org.assertj.core.api.SoftAssertions;
 import org.bolabaden.outrider.apply.dns.update.NamedServer;
 import org.bolabaden.outrider.cli.OutriderCommand;
-import org.bolabaden.outrider.fleet.StandInDocker;
+import org.bolabaden.outrider.endtoend.rig.StandInDocker;
 import org.bolabaden.outrider.health.probe.TestingHttpServer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

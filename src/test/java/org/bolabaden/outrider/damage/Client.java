@@ -6,12 +6,12 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.util.concurrent.Callable;
-import org.bolabaden.outrider.fleet.Answer;
-import org.bolabaden.outrider.fleet.Fleet;
-import org.bolabaden.outrider.fleet.FleetNode;
-import org.bolabaden.outrider.fleet.NamespaceSockets;
-import org.bolabaden.outrider.fleet.ReturningVisitor;
-import org.bolabaden.outrider.fleet.Visit;
+import org.bolabaden.outrider.endtoend.rig.Answer;
+import org.bolabaden.outrider.endtoend.rig.Fleet;
+import org.bolabaden.outrider.endtoend.rig.FleetNode;
+import org.bolabaden.outrider.endtoend.rig.NamespaceSockets;
+import org.bolabaden.outrider.endtoend.rig.ReturningVisitor;
+import org.bolabaden.outrider.endtoend.rig.Visit;
 
 /**
  * A visitor or a writing client at one node.

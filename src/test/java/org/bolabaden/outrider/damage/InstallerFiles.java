@@ -5,12 +5,12 @@ import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.fleet.Container;
-import org.bolabaden.outrider.fleet.Daemon;
-import org.bolabaden.outrider.fleet.Fleet;
-import org.bolabaden.outrider.fleet.FleetNode;
-import org.bolabaden.outrider.fleet.InstalledNode;
-import org.bolabaden.outrider.fleet.Installer;
+import org.bolabaden.outrider.endtoend.rig.Container;
+import org.bolabaden.outrider.endtoend.rig.Daemon;
+import org.bolabaden.outrider.endtoend.rig.Fleet;
+import org.bolabaden.outrider.endtoend.rig.FleetNode;
+import org.bolabaden.outrider.endtoend.rig.InstalledNode;
+import org.bolabaden.outrider.endtoend.rig.Installer;
 import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 
 /** Two installed nodes with what the how-to pages put on them: a site behind a login server, twins, a written site and a database. */

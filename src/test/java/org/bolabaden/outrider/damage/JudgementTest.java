@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.function.IntFunction;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
-import org.bolabaden.outrider.fleet.YamlFile;
+import org.bolabaden.outrider.endtoend.rig.YamlFile;
 import org.junit.jupiter.api.Test;
 
 /** The judge finds each kind of untruth, and allows what the bounds allow. */

@@ -4,8 +4,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.blackbox.Pki;
-import org.bolabaden.outrider.fleet.Daemon;
-import org.bolabaden.outrider.fleet.NodeOutrider;
+import org.bolabaden.outrider.endtoend.rig.Daemon;
+import org.bolabaden.outrider.endtoend.rig.NodeOutrider;
 
 /** What the owner of a set-up does to its programs. */
 final class Owner {

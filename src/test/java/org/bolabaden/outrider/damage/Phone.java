@@ -8,8 +8,8 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.bolabaden.outrider.blackbox.Sidecar;
-import org.bolabaden.outrider.fleet.FleetNode;
-import org.bolabaden.outrider.fleet.HttpMessage;
+import org.bolabaden.outrider.endtoend.rig.FleetNode;
+import org.bolabaden.outrider.endtoend.rig.HttpMessage;
 
 /** The first receiver of docs/status.md#get-a-message-on-your-phone, with an ntfy server on each node's loopback. */
 final class Phone {

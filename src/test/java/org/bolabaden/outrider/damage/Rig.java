@@ -17,11 +17,11 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.acceptance.NginxConfiguration;
 import org.bolabaden.outrider.blackbox.Artefact;
 import org.bolabaden.outrider.blackbox.Pki;
-import org.bolabaden.outrider.fleet.Daemon;
-import org.bolabaden.outrider.fleet.Fleet;
-import org.bolabaden.outrider.fleet.FleetNode;
-import org.bolabaden.outrider.fleet.NamespaceSockets;
-import org.bolabaden.outrider.fleet.YamlFile;
+import org.bolabaden.outrider.endtoend.rig.Daemon;
+import org.bolabaden.outrider.endtoend.rig.Fleet;
+import org.bolabaden.outrider.endtoend.rig.FleetNode;
+import org.bolabaden.outrider.endtoend.rig.NamespaceSockets;
+import org.bolabaden.outrider.endtoend.rig.YamlFile;
 
 /** A running set-up with its clients, its phone and the changes that can damage it. */
 final class Rig implements AutoCloseable {

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import java.util.Map;
 import java.util.TreeMap;
-import org.bolabaden.outrider.fleet.FleetNode;
+import org.bolabaden.outrider.endtoend.rig.FleetNode;
 
 /** One node's verdict, as its status page gets it. */
 record Said(JsonNode overview, Map<String, String> conditions) {

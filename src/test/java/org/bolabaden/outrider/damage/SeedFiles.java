@@ -6,7 +6,7 @@ import java.nio.file.Files;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.acceptance.SeedFleet;
 import org.bolabaden.outrider.blackbox.Pki;
-import org.bolabaden.outrider.fleet.FleetNode;
+import org.bolabaden.outrider.endtoend.rig.FleetNode;
 
 /** The first user's three nodes: a reload command, no socket, and a Traefik without an API. Their certificate is in a file. */
 final class SeedFiles {

@@ -12,10 +12,10 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.apply.haproxy.HaproxyVersion;
 import org.bolabaden.outrider.blackbox.Artefact;
 import org.bolabaden.outrider.blackbox.SeedHost;
-import org.bolabaden.outrider.fleet.Daemon;
-import org.bolabaden.outrider.fleet.FleetNode;
-import org.bolabaden.outrider.fleet.NodeOutrider;
-import org.bolabaden.outrider.fleet.YamlFile;
+import org.bolabaden.outrider.endtoend.rig.Daemon;
+import org.bolabaden.outrider.endtoend.rig.FleetNode;
+import org.bolabaden.outrider.endtoend.rig.NodeOutrider;
+import org.bolabaden.outrider.endtoend.rig.YamlFile;
 
 /**
  * The sidecar beside a hand-written haproxy.cfg: the files of helm-free-deploy/sidecar, with the servers of its example. Those all have

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.acceptance.FloatingAddress;
 import org.bolabaden.outrider.deployment.ManualPage.Example;
-import org.bolabaden.outrider.fleet.TypedCommand;
+import org.bolabaden.outrider.endtoend.rig.TypedCommand;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;

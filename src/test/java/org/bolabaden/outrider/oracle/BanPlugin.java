@@ -1,7 +1,7 @@
 package org.bolabaden.outrider.oracle;
 
-import org.bolabaden.outrider.fleet.FleetNode;
-import org.bolabaden.outrider.fleet.Source;
+import org.bolabaden.outrider.endtoend.rig.FleetNode;
+import org.bolabaden.outrider.endtoend.rig.Source;
 
 /** A local plugin for Traefik that answers 403 to one client address, as those do that ban addresses or countries. */
 final class BanPlugin {

@@ -16,13 +16,13 @@ import java.util.function.BooleanSupplier;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.fleet.Fleet;
-import org.bolabaden.outrider.fleet.FleetNode;
-import org.bolabaden.outrider.fleet.Installer;
-import org.bolabaden.outrider.fleet.NodeTraefik;
-import org.bolabaden.outrider.fleet.PassedSites;
-import org.bolabaden.outrider.fleet.Source;
-import org.bolabaden.outrider.fleet.Visitor;
+import org.bolabaden.outrider.endtoend.rig.Fleet;
+import org.bolabaden.outrider.endtoend.rig.FleetNode;
+import org.bolabaden.outrider.endtoend.rig.Installer;
+import org.bolabaden.outrider.endtoend.rig.NodeTraefik;
+import org.bolabaden.outrider.endtoend.rig.PassedSites;
+import org.bolabaden.outrider.endtoend.rig.Source;
+import org.bolabaden.outrider.endtoend.rig.Visitor;
 
 /** Three nodes, and beside them the one Traefik that has all their containers. It takes batches of set-ups in turn. */
 final class ComparedFleet implements AutoCloseable {

@@ -16,10 +16,10 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.fleet.Answer;
-import org.bolabaden.outrider.fleet.Source;
-import org.bolabaden.outrider.fleet.Visit;
-import org.bolabaden.outrider.fleet.Visitor;
+import org.bolabaden.outrider.endtoend.rig.Answer;
+import org.bolabaden.outrider.endtoend.rig.Source;
+import org.bolabaden.outrider.endtoend.rig.Visit;
+import org.bolabaden.outrider.endtoend.rig.Visitor;
 
 /**
  * Sends the probes of deployed set-ups to the one Traefik and to each node, and judges the answers.

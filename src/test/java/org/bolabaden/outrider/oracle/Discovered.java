@@ -1,7 +1,7 @@
 package org.bolabaden.outrider.oracle;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import org.bolabaden.outrider.fleet.FleetNode;
+import org.bolabaden.outrider.endtoend.rig.FleetNode;
 
 /**
  * What a node says at {@code /api/v1/discovered}. The oracle reads it only to know when a fleet has settled, and takes no excuse from it.

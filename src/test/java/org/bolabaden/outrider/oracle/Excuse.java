@@ -3,7 +3,7 @@ package org.bolabaden.outrider.oracle;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.fleet.Visit;
+import org.bolabaden.outrider.endtoend.rig.Visit;
 
 /**
  * Why a node may answer a request otherwise than the one Traefik. Each excuse follows from the generated installation and set-up, and

@@ -5,8 +5,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import org.bolabaden.outrider.fleet.LoginServer;
-import org.bolabaden.outrider.fleet.Source;
+import org.bolabaden.outrider.endtoend.rig.LoginServer;
+import org.bolabaden.outrider.endtoend.rig.Source;
 
 /** A request that a node answers wrongly. */
 record Finding(Kind kind, Exchange exchange) {

@@ -7,10 +7,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import org.bolabaden.outrider.fleet.BareProtocols;
-import org.bolabaden.outrider.fleet.Fleet;
-import org.bolabaden.outrider.fleet.FleetNode;
-import org.bolabaden.outrider.fleet.Visitor;
+import org.bolabaden.outrider.endtoend.rig.BareProtocols;
+import org.bolabaden.outrider.endtoend.rig.Fleet;
+import org.bolabaden.outrider.endtoend.rig.FleetNode;
+import org.bolabaden.outrider.endtoend.rig.Visitor;
 
 /** Asks each node for its {@link OwnContainers} before Outrider starts, and later expects the same answers. */
 final class HarmJudge implements AutoCloseable {

@@ -10,10 +10,10 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.fleet.BareProtocols;
-import org.bolabaden.outrider.fleet.Container;
-import org.bolabaden.outrider.fleet.FleetNode;
-import org.bolabaden.outrider.fleet.PassedSites;
+import org.bolabaden.outrider.endtoend.rig.BareProtocols;
+import org.bolabaden.outrider.endtoend.rig.Container;
+import org.bolabaden.outrider.endtoend.rig.FleetNode;
+import org.bolabaden.outrider.endtoend.rig.PassedSites;
 
 /**
  * The containers of one host in the two forms that Traefik reads: a file, and Docker's labels. A server is written

@@ -3,11 +3,11 @@ package org.bolabaden.outrider.oracle;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
 import java.util.List;
-import org.bolabaden.outrider.fleet.Answer;
-import org.bolabaden.outrider.fleet.FleetNode;
-import org.bolabaden.outrider.fleet.Source;
-import org.bolabaden.outrider.fleet.Visit;
-import org.bolabaden.outrider.fleet.Visitor;
+import org.bolabaden.outrider.endtoend.rig.Answer;
+import org.bolabaden.outrider.endtoend.rig.FleetNode;
+import org.bolabaden.outrider.endtoend.rig.Source;
+import org.bolabaden.outrider.endtoend.rig.Visit;
+import org.bolabaden.outrider.endtoend.rig.Visitor;
 
 /**
  * A set-up with one open container on each node. It is deployed together with a batch of set-ups, so a node that serves another

@@ -3,8 +3,8 @@ package org.bolabaden.outrider.oracle;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
-import org.bolabaden.outrider.fleet.Fleet;
-import org.bolabaden.outrider.fleet.LoginServer;
+import org.bolabaden.outrider.endtoend.rig.Fleet;
+import org.bolabaden.outrider.endtoend.rig.LoginServer;
 
 /** Draws the middlewares of a router or a service: shapes that public Compose files have, and any of Traefik's reference. */
 final class Middlewares {

@@ -15,8 +15,8 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.blackbox.Artefact;
-import org.bolabaden.outrider.fleet.Fleet;
-import org.bolabaden.outrider.fleet.NodeTraefik;
+import org.bolabaden.outrider.endtoend.rig.Fleet;
+import org.bolabaden.outrider.endtoend.rig.NodeTraefik;
 
 /** Runs rounds. Of each symptom it shrinks and reports one finding. */
 final class Oracle {

@@ -4,8 +4,8 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.fleet.Source;
-import org.bolabaden.outrider.fleet.Visit;
+import org.bolabaden.outrider.endtoend.rig.Source;
+import org.bolabaden.outrider.endtoend.rig.Visit;
 
 /**
  * Draws set-ups whose names other nodes can only pass through: TCP routers, and hosts that ask for a client certificate. Each host is one

@@ -1,7 +1,7 @@
 package org.bolabaden.outrider.oracle;
 
-import org.bolabaden.outrider.fleet.Source;
-import org.bolabaden.outrider.fleet.Visit;
+import org.bolabaden.outrider.endtoend.rig.Source;
+import org.bolabaden.outrider.endtoend.rig.Visit;
 
 /** A request, and where it comes from. */
 record Probe(Source source, Visit visit) {

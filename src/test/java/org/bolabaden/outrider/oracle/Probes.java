@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
-import org.bolabaden.outrider.fleet.Source;
-import org.bolabaden.outrider.fleet.Visit;
+import org.bolabaden.outrider.endtoend.rig.Source;
+import org.bolabaden.outrider.endtoend.rig.Visit;
 
 /** Draws the requests for a router: its example from each source, with a login, with forged headers, with Outrider's own, with odd bytes, and some that go astray. */
 record Probes(Dice dice, Installation installation) {

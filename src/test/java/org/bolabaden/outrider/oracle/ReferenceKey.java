@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
-import org.bolabaden.outrider.fleet.NodeTraefik;
+import org.bolabaden.outrider.endtoend.rig.NodeTraefik;
 
 /**
  * A key of Traefik's dynamic configuration, as the program of a release declares it.

@@ -7,7 +7,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import java.util.List;
 import java.util.Set;
-import org.bolabaden.outrider.fleet.LoginServer;
+import org.bolabaden.outrider.endtoend.rig.LoginServer;
 
 /**
  * Draws middlewares from the reference of the running Traefik: any kind, with any of its keys. A key gets a value that makes sense if

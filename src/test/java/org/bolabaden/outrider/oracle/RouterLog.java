@@ -9,7 +9,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
-import org.bolabaden.outrider.fleet.FleetNode;
+import org.bolabaden.outrider.endtoend.rig.FleetNode;
 
 /** Tells by the access log of the one Traefik which router took a request. */
 final class RouterLog {

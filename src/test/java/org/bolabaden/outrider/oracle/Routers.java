@@ -2,7 +2,7 @@ package org.bolabaden.outrider.oracle;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
-import org.bolabaden.outrider.fleet.Visit;
+import org.bolabaden.outrider.endtoend.rig.Visit;
 
 /** Draws a router around a rule, with what belongs to it: entry points, TLS, priority, middlewares, service and child routers. */
 final class Routers {

@@ -1,7 +1,7 @@
 package org.bolabaden.outrider.oracle;
 
 import java.util.List;
-import org.bolabaden.outrider.fleet.Visit;
+import org.bolabaden.outrider.endtoend.rig.Visit;
 
 /**
  * A router's rule, and a request that it takes.

@@ -6,7 +6,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.fleet.Visit;
+import org.bolabaden.outrider.endtoend.rig.Visit;
 
 /** Draws set-ups for an installation. Most are one container; the others share host names between containers and nodes. */
 final class SetUps {

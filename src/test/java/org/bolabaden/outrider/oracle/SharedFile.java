@@ -4,9 +4,9 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
-import org.bolabaden.outrider.fleet.FleetNode;
-import org.bolabaden.outrider.fleet.LoginServer;
-import org.bolabaden.outrider.fleet.Source;
+import org.bolabaden.outrider.endtoend.rig.FleetNode;
+import org.bolabaden.outrider.endtoend.rig.LoginServer;
+import org.bolabaden.outrider.endtoend.rig.Source;
 
 /** The file that every host has in its dynamic directory: TLS options, middlewares for all, and routers without a named host. */
 final class SharedFile {

@@ -6,10 +6,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.fleet.Fleet;
-import org.bolabaden.outrider.fleet.FleetNode;
-import org.bolabaden.outrider.fleet.NodeTraefik;
-import org.bolabaden.outrider.fleet.Source;
+import org.bolabaden.outrider.endtoend.rig.Fleet;
+import org.bolabaden.outrider.endtoend.rig.FleetNode;
+import org.bolabaden.outrider.endtoend.rig.NodeTraefik;
+import org.bolabaden.outrider.endtoend.rig.Source;
 
 /**
  * The static configuration of one host's Traefik.

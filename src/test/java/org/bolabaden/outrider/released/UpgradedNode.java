@@ -16,7 +16,7 @@ import org.bolabaden.outrider.blackbox.DescribedAnswers;
 import org.bolabaden.outrider.blackbox.Namespaces;
 import org.bolabaden.outrider.blackbox.Pki;
 import org.bolabaden.outrider.blackbox.Sidecar;
-import org.bolabaden.outrider.fleet.NodeTraefik;
+import org.bolabaden.outrider.endtoend.rig.NodeTraefik;
 
 /**
  * Today's build on a copy of a recorded node's files, at the node's address and at the time of the record. No peer, Docker or

@@ -17,7 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.bolabaden.outrider.apply.proxyfiles.StartedFiles;
 import org.bolabaden.outrider.config.registry.CertificatePlaces;
-import org.bolabaden.outrider.fleet.Fleet;
+import org.bolabaden.outrider.endtoend.rig.Fleet;
 import org.bolabaden.outrider.fleet.certificates.CertificateReport;
 import org.bolabaden.outrider.fleet.certificates.CertificateReportJson;
 import org.bolabaden.outrider.support.files.DirectoryListing;

@@ -26,7 +26,7 @@ import org.bolabaden.outrider.apply.render.model.TemplateModelBuilder;
 import org.bolabaden.outrider.config.registry.HopNames;
 import org.bolabaden.outrider.config.registry.NodeSettings.Template;
 import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
-import org.bolabaden.outrider.fleet.HttpMessage;
+import org.bolabaden.outrider.endtoend.rig.HttpMessage;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.support.process.FreePorts;
 import org.junit.jupiter.api.AfterAll;

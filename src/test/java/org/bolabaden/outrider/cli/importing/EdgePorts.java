@@ -1,9 +1,9 @@
 package org.bolabaden.outrider.cli.importing;
 
-import org.bolabaden.outrider.fleet.Answer;
-import org.bolabaden.outrider.fleet.LoopbackNetwork;
-import org.bolabaden.outrider.fleet.Visit;
-import org.bolabaden.outrider.fleet.Visitor;
+import org.bolabaden.outrider.endtoend.rig.Answer;
+import org.bolabaden.outrider.endtoend.rig.LoopbackNetwork;
+import org.bolabaden.outrider.endtoend.rig.Visit;
+import org.bolabaden.outrider.endtoend.rig.Visitor;
 import org.bolabaden.outrider.support.process.FreePorts;
 
 /** The ports of loopback that stand for a proxy's ports 80 and 443. */

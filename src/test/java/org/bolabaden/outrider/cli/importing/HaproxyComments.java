@@ -8,7 +8,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.bolabaden.outrider.config.registry.HostClaim;
 import org.bolabaden.outrider.config.registry.Service;
-import org.bolabaden.outrider.fleet.Visit;
+import org.bolabaden.outrider.endtoend.rig.Visit;
 
 /** Decides whether the import of a haproxy.cfg said a difference. A comment counts only for the kind of difference that it names. */
 record HaproxyComments(ImportedRegistry imported) {

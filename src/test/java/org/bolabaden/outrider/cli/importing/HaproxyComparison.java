@@ -10,9 +10,9 @@ import java.util.Map;
 import java.util.function.IntPredicate;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
-import org.bolabaden.outrider.fleet.Answer;
-import org.bolabaden.outrider.fleet.LoopbackNetwork;
-import org.bolabaden.outrider.fleet.Visitor;
+import org.bolabaden.outrider.endtoend.rig.Answer;
+import org.bolabaden.outrider.endtoend.rig.LoopbackNetwork;
+import org.bolabaden.outrider.endtoend.rig.Visitor;
 import org.bolabaden.outrider.support.process.FreePorts;
 
 /**

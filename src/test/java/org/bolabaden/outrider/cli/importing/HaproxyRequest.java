@@ -2,7 +2,7 @@ package org.bolabaden.outrider.cli.importing;
 
 import java.util.ArrayList;
 import java.util.List;
-import org.bolabaden.outrider.fleet.Visit;
+import org.bolabaden.outrider.endtoend.rig.Visit;
 import org.bolabaden.outrider.oracle.Dice;
 
 /**

@@ -14,9 +14,9 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.fleet.Container;
-import org.bolabaden.outrider.fleet.LoopbackNetwork;
-import org.bolabaden.outrider.fleet.StandInDocker;
+import org.bolabaden.outrider.endtoend.rig.Container;
+import org.bolabaden.outrider.endtoend.rig.LoopbackNetwork;
+import org.bolabaden.outrider.endtoend.rig.StandInDocker;
 import org.bolabaden.outrider.fleet.traefik.TraefikProcess;
 
 /** A real Traefik with one static configuration, which runs one original after the other from its labels and its dynamic file. */

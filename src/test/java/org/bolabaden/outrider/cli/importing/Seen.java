@@ -3,7 +3,7 @@ package org.bolabaden.outrider.cli.importing;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import org.bolabaden.outrider.fleet.Answer;
+import org.bolabaden.outrider.endtoend.rig.Answer;
 
 /**
  * What is compared of a visitor's answer. All refusals are alike, from a closed connection to 401, 404 and 503. Redirects are compared

@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.regex.Pattern;
-import org.bolabaden.outrider.fleet.Visit;
+import org.bolabaden.outrider.endtoend.rig.Visit;
 
 /** Decides whether an import has said a difference: by a comment of the right kind, about the router or the service of the request. */
 record TraefikComments(TraefikOriginal original, ImportedRegistry imported) {

@@ -11,11 +11,11 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.fleet.Answer;
-import org.bolabaden.outrider.fleet.LoginServer;
-import org.bolabaden.outrider.fleet.LoopbackNetwork;
-import org.bolabaden.outrider.fleet.Visit;
-import org.bolabaden.outrider.fleet.Visitor;
+import org.bolabaden.outrider.endtoend.rig.Answer;
+import org.bolabaden.outrider.endtoend.rig.LoginServer;
+import org.bolabaden.outrider.endtoend.rig.LoopbackNetwork;
+import org.bolabaden.outrider.endtoend.rig.Visit;
+import org.bolabaden.outrider.endtoend.rig.Visitor;
 import org.bolabaden.outrider.support.process.FreePorts;
 
 /** Sends the same requests to an original on Traefik, and to its import on both of Outrider's edges. */

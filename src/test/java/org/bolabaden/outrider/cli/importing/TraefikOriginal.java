@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
 import org.bolabaden.outrider.config.registry.yaml.SourceFile;
-import org.bolabaden.outrider.fleet.LoopbackNetwork;
+import org.bolabaden.outrider.endtoend.rig.LoopbackNetwork;
 import org.bolabaden.outrider.fleet.docker.ComposeProgram;
 
 /**

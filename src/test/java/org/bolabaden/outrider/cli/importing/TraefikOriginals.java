@@ -12,7 +12,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
-import org.bolabaden.outrider.fleet.LoginServer;
+import org.bolabaden.outrider.endtoend.rig.LoginServer;
 import org.bolabaden.outrider.oracle.Dice;
 
 /** Generates the files of a Traefik: routers in labels and in a file that share few hosts and paths, so that they compete. */

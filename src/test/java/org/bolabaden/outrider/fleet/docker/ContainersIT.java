@@ -10,7 +10,7 @@ import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.bolabaden.outrider.blackbox.Sidecar;
-import org.bolabaden.outrider.fleet.StandInDocker;
+import org.bolabaden.outrider.endtoend.rig.StandInDocker;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 

@@ -20,7 +20,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.fleet.Fleet;
+import org.bolabaden.outrider.endtoend.rig.Fleet;
 import org.bolabaden.outrider.support.time.Deadline;
 
 /** Gives a round to one Traefik and to a fleet of two, and compares the names that get a certificate. */

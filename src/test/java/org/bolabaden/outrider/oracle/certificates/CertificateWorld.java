@@ -16,11 +16,11 @@ import javax.net.ssl.SSLSocket;
 import javax.net.ssl.SSLSocketFactory;
 import org.bolabaden.outrider.acceptance.Authority;
 import org.bolabaden.outrider.blackbox.Pki;
-import org.bolabaden.outrider.fleet.Fleet;
-import org.bolabaden.outrider.fleet.FleetNode;
-import org.bolabaden.outrider.fleet.InstalledNode;
-import org.bolabaden.outrider.fleet.Installer;
-import org.bolabaden.outrider.fleet.NamespaceSockets;
+import org.bolabaden.outrider.endtoend.rig.Fleet;
+import org.bolabaden.outrider.endtoend.rig.FleetNode;
+import org.bolabaden.outrider.endtoend.rig.InstalledNode;
+import org.bolabaden.outrider.endtoend.rig.Installer;
+import org.bolabaden.outrider.endtoend.rig.NamespaceSockets;
 import org.bolabaden.outrider.support.tls.HostRoots;
 
 /** Installed nodes with a round's containers, in a network with their own name servers and their own Pebble. */

@@ -1,8 +1,8 @@
 package org.bolabaden.outrider.oracle.certificates;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import org.bolabaden.outrider.fleet.FleetNode;
-import org.bolabaden.outrider.fleet.YamlFile;
+import org.bolabaden.outrider.endtoend.rig.FleetNode;
+import org.bolabaden.outrider.endtoend.rig.YamlFile;
 
 /** How the owner has changed the entry points of the installer's traefik.yml. One Traefik has one kind, so each round has one. */
 enum EntryPoints {

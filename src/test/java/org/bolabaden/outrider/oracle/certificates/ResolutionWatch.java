@@ -15,7 +15,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.LockSupport;
-import org.bolabaden.outrider.fleet.NamespaceSockets;
+import org.bolabaden.outrider.endtoend.rig.NamespaceSockets;
 
 /** Asks the provider ten times a second for the names that had an address at the beginning, and notes each that has none. */
 final class ResolutionWatch {

@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.bolabaden.outrider.config.registry.Copies;
 import org.bolabaden.outrider.config.registry.DiscoveryRules;
-import org.bolabaden.outrider.fleet.StandInDocker;
+import org.bolabaden.outrider.endtoend.rig.StandInDocker;
 import org.bolabaden.outrider.fleet.traefik.TraefikProcess;
 import org.bolabaden.outrider.fleet.traefik.model.ApiAdapter;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;

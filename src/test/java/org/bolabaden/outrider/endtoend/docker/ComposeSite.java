@@ -1,0 +1,179 @@
+package org.bolabaden.outrider.endtoend.docker;
+
+import static org.awaitility.Awaitility.await;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.LongSummaryStatistics;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * A site whose Compose project gets one command again and again, under visitors.
+ *
+ * @param nodes the node where the command is typed, that of the second copy, and one without a copy
+ */
+record ComposeSite(DockerHosts hosts, ComposeCommand command, int copies, List<DockerHost> nodes) {
+
+    /** The port of a second Traefik on each host, which has the same containers and knows nothing of Outrider. */
+    static final int ALONE = 8443;
+
+    private static final Duration PATIENCE = Duration.ofMinutes(3);
+    private static final int MILLIS_APART = 100;
+    private static final int IN_A_ROW = 15;
+
+    record Visit(long began, String door, String outcome) {
+
+        boolean failed() {
+            return !outcome.startsWith("200 served by");
+        }
+    }
+
+    /** The requests from a command's start until the site had settled. */
+    record Run(List<Visit> visits) {
+
+        long lost(String door) {
+            return failures(door).getCount();
+        }
+
+        /** Returns the time from the first failed request to the last. */
+        long millisOut(String door) {
+            LongSummaryStatistics failed = failures(door);
+            return failed.getCount() == 0 ? 0 : failed.getMax() - failed.getMin() + MILLIS_APART;
+        }
+
+        private LongSummaryStatistics failures(String door) {
+            return visits.stream()
+                    .filter(visit -> visit.door().equals(door) && visit.failed())
+                    .mapToLong(Visit::began)
+                    .summaryStatistics();
+        }
+    }
+
+    private String name() {
+        return command.word() + copies;
+    }
+
+    String host() {
+        return name() + "." + Internet.DOMAIN;
+    }
+
+    List<String> doors() {
+        return nodes.stream().map(node -> node.address() + ":443").toList();
+    }
+
+    String alone() {
+        return nodes.getFirst().address() + ":" + ALONE;
+    }
+
+    /** No label names Traefik's service, so Traefik names it after the project. */
+    void start() {
+        nodes.subList(0, copies).forEach(node -> node.sh("""
+                mkdir -p /run/sites/%1$s; cd /run/sites/%1$s
+                cat >compose.yaml <<'END'
+                services:
+                  web:
+                    image: ${IMAGE:-site:0}
+                    hostname: %3$s
+                    command: [sh, -c, "sleep ${DELAY:-0}; exec nginx -g 'daemon off;'"]
+                    expose: [80]
+                    labels:
+                      traefik.enable: true
+                      traefik.http.routers.%1$s.rule: Host(`%2$s`)
+                END
+                docker compose up -d 2>&1
+                """.formatted(name(), host(), node.name())));
+    }
+
+    void awaitServed() {
+        for (DockerHost node : nodes) {
+            await(host() + " at " + node)
+                    .atMost(PATIENCE)
+                    .pollDelay(Duration.ZERO)
+                    .pollInterval(Duration.ofSeconds(1))
+                    .until(() -> node.api("/api/v1/backends")
+                                    .valueStream()
+                                    .filter(one -> one.path("service").asText().equals(host()))
+                                    .filter(one -> one.path("status").asText().equals("up"))
+                                    .count()
+                            == copies);
+        }
+    }
+
+    List<Run> measure(int runs) throws IOException {
+        Path stop = hosts.directory().resolve(name() + ".stop");
+        Stream<String> words = Stream.of(
+                "/usr/bin/python3", "src/test/resources/docker/visitors.py", host(), stop.toString(), alone());
+        Process visitors = hosts.network()
+                .start(
+                        DockerHosts.VISITOR,
+                        log(),
+                        Stream.concat(words, doors().stream()).toArray(String[]::new));
+        List<Long> marks = new ArrayList<>();
+        try {
+            marks.add(settled());
+            for (int run = 1; run <= runs; run++) {
+                nodes.getFirst().sh("exec 2>&1; cd /run/sites/%s; RUN=%d; %s".formatted(name(), run, command.script));
+                marks.add(settled());
+            }
+        } finally {
+            Files.createFile(stop);
+            visitors.onExit().join();
+        }
+        List<Visit> all = visits();
+        all.stream()
+                .filter(visit -> copies > 1 && visit.failed() && !visit.door().equals(alone()))
+                .forEach(visit -> System.out.printf(
+                        "lost: %s %s at %s: %s%n",
+                        Instant.ofEpochMilli(visit.began()), host(), visit.door(), visit.outcome()));
+        return IntStream.range(0, runs)
+                .mapToObj(run -> new Run(all.stream()
+                        .filter(visit -> visit.began() >= marks.get(run) && visit.began() < marks.get(run + 1))
+                        .toList()))
+                .toList();
+    }
+
+    /** Waits until every Traefik answers steadily, and the own node from its own container. Returns that time. */
+    private long settled() {
+        long from = System.currentTimeMillis();
+        await(host() + " settles")
+                .atMost(PATIENCE)
+                .pollInterval(Duration.ofMillis(300))
+                .until(() -> {
+                    List<Visit> newest = visits().reversed().stream()
+                            .filter(visit -> visit.began() >= from)
+                            .toList();
+                    return Stream.concat(doors().stream(), Stream.of(alone())).allMatch(door -> isSteady(door, newest));
+                });
+        return System.currentTimeMillis();
+    }
+
+    private boolean isSteady(String door, List<Visit> newest) {
+        String server = door.equals(doors().getFirst()) ? nodes.getFirst().name() : "";
+        return newest.stream()
+                        .filter(visit -> visit.door().equals(door))
+                        .takeWhile(visit -> !visit.failed() && visit.outcome().endsWith(server))
+                        .count()
+                >= IN_A_ROW;
+    }
+
+    private Path log() {
+        return hosts.directory().resolve(name() + ".visits");
+    }
+
+    private List<Visit> visits() throws IOException {
+        String text = Files.readString(log());
+        return text.substring(0, text.lastIndexOf('\n') + 1)
+                .lines()
+                .map(line -> line.split(" ", 3))
+                .map(words -> new Visit(Long.parseLong(words[0]), words[1], words[2]))
+                .sorted(Comparator.comparingLong(Visit::began))
+                .toList();
+    }
+}

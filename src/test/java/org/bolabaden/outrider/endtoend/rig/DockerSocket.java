@@ -1,0 +1,140 @@
+package org.bolabaden.outrider.endtoend.rig;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.BufferedInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
+import java.net.StandardProtocolFamily;
+import java.net.UnixDomainSocketAddress;
+import java.nio.channels.Channels;
+import java.nio.channels.ServerSocketChannel;
+import java.nio.channels.SocketChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.BiFunction;
+
+/** The socket of a {@link StandInDocker}. It speaks HTTP, keeps the event streams, and knows nothing of containers. */
+final class DockerSocket {
+    private final Path file;
+    private final BiFunction<HttpMessage, String, HttpMessage> api;
+    private final List<OutputStream> eventReaders = new ArrayList<>();
+    private final Queue<String> asked = new ConcurrentLinkedQueue<>();
+    private volatile Optional<String> rawAnswer = Optional.empty();
+    private Optional<String> firstEvent = Optional.empty();
+    private ServerSocketChannel listener;
+
+    /** Creates the socket for an API that gets each request, and its path without version and query. */
+    DockerSocket(Path file, BiFunction<HttpMessage, String, HttpMessage> api) {
+        this.file = file;
+        this.api = api;
+    }
+
+    Path file() {
+        return file;
+    }
+
+    List<String> asked() {
+        return List.copyOf(asked);
+    }
+
+    void answerRaw(String text) {
+        rawAnswer = Optional.of(text);
+    }
+
+    synchronized void listen() {
+        try {
+            Files.createDirectories(file.getParent());
+            Files.deleteIfExists(file);
+            listener = ServerSocketChannel.open(StandardProtocolFamily.UNIX).bind(UnixDomainSocketAddress.of(file));
+            Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-rw----"));
+        } catch (IOException failed) {
+            throw new UncheckedIOException(failed);
+        }
+        ServerSocketChannel bound = listener;
+        Thread.startVirtualThread(() -> accept(bound));
+    }
+
+    private void accept(ServerSocketChannel bound) {
+        try {
+            while (true) {
+                SocketChannel connection = bound.accept();
+                Thread.startVirtualThread(() -> serve(connection));
+            }
+        } catch (IOException closed) {
+            // The socket was closed.
+        }
+    }
+
+    private void serve(SocketChannel connection) {
+        try (connection) {
+            InputStream in = new BufferedInputStream(Channels.newInputStream(connection));
+            OutputStream out = Channels.newOutputStream(connection);
+            while (true) {
+                HttpMessage request = HttpMessage.readFrom(in, false);
+                asked.add(request.method() + " " + request.path().replaceFirst("\\?.*", ""));
+                String path = request.path().replaceAll("^/v[0-9.]+|\\?.*", "");
+                if (path.equals("/events")) {
+                    subscribe(out);
+                } else if (rawAnswer.isPresent()) {
+                    out.write(rawAnswer.get().getBytes(UTF_8));
+                    return;
+                } else {
+                    api.apply(request, path).writeTo(out);
+                }
+            }
+        } catch (IOException gone) {
+            // The client closed its connection.
+        }
+    }
+
+    private synchronized void subscribe(OutputStream reader) throws IOException {
+        reader.write("HTTP/1.1 200 OK\r\nContent-Type: application/json\r\nTransfer-Encoding: chunked\r\n\r\n"
+                .getBytes(UTF_8));
+        eventReaders.add(reader);
+        firstEvent.ifPresent(event -> send(reader, event));
+    }
+
+    synchronized void beginNewStreamsWith(String event) {
+        firstEvent = Optional.of(event);
+    }
+
+    synchronized void tell(String event) {
+        eventReaders.removeIf(reader -> !send(reader, event));
+    }
+
+    private static boolean send(OutputStream reader, String event) {
+        String line = event + "\n";
+        try {
+            reader.write(
+                    "%x\r\n%s\r\n".formatted(line.getBytes(UTF_8).length, line).getBytes(UTF_8));
+            return true;
+        } catch (IOException closed) {
+            return false;
+        }
+    }
+
+    synchronized void endEventStreams() throws IOException {
+        for (OutputStream reader : eventReaders) {
+            reader.close();
+        }
+        eventReaders.clear();
+    }
+
+    synchronized void close() {
+        try {
+            listener.close();
+            endEventStreams();
+        } catch (IOException failed) {
+            throw new UncheckedIOException(failed);
+        }
+    }
+}

@@ -1,0 +1,120 @@
+package org.bolabaden.outrider.endtoend.rig;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.bolabaden.outrider.acceptance.Authority;
+import org.bolabaden.outrider.acceptance.PublicDns;
+
+/** Nodes without a certificate, a Pebble that they order from, and a BIND in which shop.example.org leads to all of them, and at-NODE.example.org to one. */
+public final class FleetWithAuthority implements AutoCloseable {
+    public static final String SHOP = "shop.example.org";
+    public static final String DIRECTORY = "https://" + PublicDns.ADDRESS + ":14000/dir";
+
+    private static final String HOST = "internet";
+
+    public final Fleet fleet;
+    public final PublicDns dns;
+    public final Authority authority;
+
+    public FleetWithAuthority(Path directory, int count) throws IOException {
+        fleet = new Fleet(directory, count);
+        fleet.network().host(HOST, 53);
+        String records = fleet.nodes().stream()
+                .map(node -> "shop IN A %2$s\nat-%1$s IN A %2$s".formatted(node.name(), node.privateAddress()))
+                .collect(Collectors.joining("\n"));
+        dns = new PublicDns(fleet.network(), HOST, directory, Map.of("example.org", records));
+        authority = new Authority(fleet.network(), HOST, directory, Duration.ofDays(45));
+        serveShop("");
+        Path resolver = Files.writeString(directory.resolve("resolv.conf"), "nameserver " + PublicDns.ADDRESS + "\n");
+        for (FleetNode node : fleet.nodes()) {
+            node.unlabel("tls");
+            node.outrider().unset("discovery").set("traefik", "{http_entrypoint: web, https_entrypoint: websecure}");
+            node.outrider().mounting("--bind " + resolver + " /etc/resolv.conf");
+        }
+    }
+
+    public void serveShop(String aliases) {
+        // A check that times out on a busy machine would fail requests, whatever the certificates do.
+        fleet.services("http: {%s: {%s check: {type: tcp, interval: 10s, timeout: 8s}, backends: ['127.0.0.1:%d']}}"
+                .formatted(SHOP, aliases.isEmpty() ? "" : "aliases: [" + aliases + "],", EchoApplication.PORT));
+    }
+
+    public void letOrder(FleetNode node) {
+        node.outrider()
+                .set(
+                        "certificates",
+                        "{email: admin@example.org, directory: '%s', ca_file: %s}"
+                                .formatted(DIRECTORY, authority.own()));
+    }
+
+    /**
+     * Requests the shop from that node with curl, trusting only the test authority. Returns the status or curl's error.
+     */
+    public String visit(FleetNode node) {
+        return Commands.on(
+                        fleet,
+                        Fleet.VISITORS,
+                        List.of(
+                                "curl",
+                                "-sS",
+                                "-m",
+                                "60",
+                                "--noproxy",
+                                "*",
+                                "-o",
+                                "/dev/null",
+                                "-w",
+                                "%{http_code}",
+                                "--cacert",
+                                authority.root().toString(),
+                                "--connect-to",
+                                "::" + node.publicAddress() + ":",
+                                "https://" + SHOP + "/"))
+                .text()
+                .strip();
+    }
+
+    public void awaitTrusted(FleetNode node) {
+        Reports.eventually(() -> assertThat(visit(node)).as(this::logs).isEqualTo("200"));
+    }
+
+    String shownBy(FleetNode node) throws IOException {
+        try (Visitor visitor = fleet.newVisitor(Source.STRANGER)) {
+            return visitor.fingerprintAt(node.publicAddress(), Visit.of("https://" + SHOP + "/"));
+        }
+    }
+
+    /** Waits until all nodes show one certificate that is not that one, and returns its fingerprint. */
+    public String awaitAllShowAnother(String before) throws IOException {
+        Reports.eventually(() -> {
+            Set<String> shown = new HashSet<>();
+            for (FleetNode node : fleet.nodes()) {
+                shown.add(shownBy(node));
+            }
+            assertThat(shown).as(this::logs).hasSize(1).doesNotContain(before);
+        });
+        return shownBy(fleet.node(1));
+    }
+
+    /** The nodes' events about certificates. */
+    public String logs() {
+        return fleet.nodes().stream()
+                .flatMap(node -> node.outrider().log().lines())
+                .filter(line -> line.contains("certificate") || !line.contains("\"level\":\"info\""))
+                .collect(Collectors.joining("\n"));
+    }
+
+    @Override
+    public void close() {
+        fleet.close();
+    }
+}

@@ -1,0 +1,28 @@
+package org.bolabaden.outrider.endtoend.rig;
+
+import java.util.List;
+import java.util.function.Consumer;
+
+/**
+ * A mistake that a user has made and asked about in public. Only its kind comes from that thread; the names and values are the test's own.
+ *
+ * @param name selects the mistake, and is the name of its container and the first part of its host
+ * @param thread the address of the thread
+ * @param making makes the mistake on healthy nodes
+ * @param words what the first cause must say
+ * @param remedy does what the cause says, and fails if the cause does not say it
+ */
+public record Mistake(String name, String thread, Consumer<MistakenOwner> making, List<String> words, Remedy remedy) {
+    static Mistake of(String name, String githubThread, Consumer<MistakenOwner> making) {
+        return new Mistake(name, "https://github.com/" + githubThread, making, List.of(), Remedy.AS_PRINTED);
+    }
+
+    Mistake namedBy(String... expected) {
+        return new Mistake(name, thread, making, List.of(expected), remedy);
+    }
+
+    /** For a remedy that is no label or command to copy. */
+    Mistake mendedBy(Remedy other) {
+        return new Mistake(name, thread, making, words, other);
+    }
+}

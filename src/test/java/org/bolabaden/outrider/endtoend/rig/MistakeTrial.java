@@ -1,0 +1,110 @@
+package org.bolabaden.outrider.endtoend.rig;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+import javax.net.ssl.X509TrustManager;
+import org.awaitility.core.ConditionTimeoutException;
+import org.awaitility.core.ThrowingRunnable;
+
+/**
+ * Makes a mistake, waits for its cause, follows the remedy, and waits until all is well.
+ *
+ * @param trust the authorities of the fleet's visitors
+ * @param patience how long each wait may take
+ */
+public record MistakeTrial(Fleet fleet, X509TrustManager trust, Duration patience) {
+    private static final Duration LOOK = Duration.ofMillis(500);
+    private static final Duration VISIT = Duration.ofSeconds(10);
+
+    /**
+     * How a mistake went.
+     *
+     * @param named the time until the first cause named it; empty if it never did
+     * @param mended the time from the remedy until all was well; empty if it never was
+     * @param told the first cause, or what went wrong
+     */
+    public record Outcome(Mistake mistake, Optional<Duration> named, Optional<Duration> mended, String told) {}
+
+    public Outcome run(Mistake mistake, MistakenOwner owner) {
+        Optional<Duration> named = Optional.empty();
+        String told = "";
+        try {
+            mistake.making().accept(owner);
+            Instant made = Instant.now();
+            JsonNode cause = awaitCause(owner.node(), mistake.words());
+            named = Optional.of(Duration.between(made, Instant.now()));
+            told = text(cause);
+            mistake.remedy().follow(owner, told);
+            Instant typed = Instant.now();
+            owner.hosts().forEach(this::awaitServed);
+            awaitWell();
+            return new Outcome(mistake, named, Optional.of(Duration.between(typed, Instant.now())), told);
+        } catch (AssertionError | ConditionTimeoutException missed) {
+            Throwable why = Objects.requireNonNullElse(missed.getCause(), missed);
+            return new Outcome(mistake, named, Optional.empty(), (told + "\n" + why.getMessage()).strip());
+        }
+    }
+
+    private JsonNode awaitCause(FleetNode node, List<String> words) {
+        AtomicReference<JsonNode> first = new AtomicReference<>();
+        eventually(() -> {
+            JsonNode overview = Reports.overview(node);
+            first.set(overview.path("causes").path(0));
+            assertThat(text(first.get())).as(overview.path("headline").asText()).contains(words);
+        });
+        return first.get();
+    }
+
+    private static String text(JsonNode cause) {
+        return "%s: %s → %s"
+                .formatted(
+                        cause.path("title").asText(),
+                        cause.path("why").asText(),
+                        cause.path("next").asText());
+    }
+
+    /** Waits until each node shows a trusted certificate and passes a visitor with the login on to a container. */
+    public void awaitServed(String host) {
+        Visit visit = Visit.of("https://" + host + "/").loggedIn();
+        for (FleetNode node : fleet.nodes()) {
+            eventually(() -> {
+                Answer answer = fleet.visitor(Source.STRANGER).askOnce(node.publicAddress(), visit, VISIT, trust);
+                assertThat(answer.status())
+                        .as(() -> host + " at " + node + ": " + answer + "; " + causes(node))
+                        .isEqualTo(200);
+            });
+        }
+    }
+
+    public void awaitWell() {
+        for (FleetNode node : fleet.nodes()) {
+            eventually(() -> assertThat(Reports.headline(node))
+                    .as(() -> node + ": " + causes(node))
+                    .isEqualTo("All is well"));
+        }
+    }
+
+    private static List<String> causes(FleetNode node) {
+        return Reports.overview(node)
+                .path("causes")
+                .valueStream()
+                .map(MistakeTrial::text)
+                .toList();
+    }
+
+    private void eventually(ThrowingRunnable assertions) {
+        await().atMost(patience)
+                .pollDelay(Duration.ZERO)
+                .pollInterval(LOOK)
+                .pollInSameThread()
+                .untilAsserted(assertions);
+    }
+}

@@ -1,0 +1,81 @@
+package org.bolabaden.outrider.endtoend.rig;
+
+import static org.awaitility.Awaitility.await;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+
+/** A node's HAProxy, on the file that Outrider renders. Its start waits for that file. */
+public final class NodeHaproxy extends Daemon {
+    /** HAProxy does not start without a listener, and the rendered file may have none. */
+    private static final String OWN = """
+            frontend own
+              mode http
+              timeout client 5s
+              bind 127.0.0.1:8404
+              http-request return status 204
+            """;
+
+    private Optional<Path> program = Optional.empty();
+
+    NodeHaproxy(FleetNode node) {
+        super(node, "haproxy");
+    }
+
+    /** Another program than the installed one. */
+    public NodeHaproxy program(Path other) {
+        program = Optional.of(other);
+        return this;
+    }
+
+    public Path rendered() {
+        return path("/etc/haproxy/conf.d/outrider.cfg", "haproxy/tcp.cfg");
+    }
+
+    public Path socket() {
+        return path("/run/haproxy/admin.sock", "admin.sock");
+    }
+
+    public Path masterSocket() {
+        return path("/run/haproxy/master.sock", "master.sock");
+    }
+
+    private Path path(String installed, String otherwise) {
+        return node().isInstalled()
+                ? node().installed().pathOf("haproxy", installed)
+                : node().directory().resolve(otherwise);
+    }
+
+    /** An installed node's HAProxy, which is also the one in Outrider's image. */
+    Path installedProgram() {
+        return program.orElseGet(node().installed()::haproxy);
+    }
+
+    @Override
+    List<String> prepare() {
+        await("HAProxy's file on " + node().name())
+                .atMost(Daemon.PATIENCE)
+                .failFast(() -> {
+                    if (!Files.exists(rendered()) && !node().outrider().isRunning()) {
+                        throw new AssertionError(
+                                "Outrider does not run: " + node().outrider().log());
+                    }
+                })
+                .until(() -> Files.exists(rendered()));
+        if (node().isInstalled()) {
+            return node().installed().command("haproxy", Image.haproxy(installedProgram()));
+        }
+        String own = node().write("own.cfg", OWN).toString();
+        return List.of(
+                program.map(Path::toString).orElse("haproxy"),
+                "-W",
+                "-S",
+                masterSocket().toString(),
+                "-f",
+                own,
+                "-f",
+                rendered().getParent().toString());
+    }
+}

@@ -1,0 +1,76 @@
+package org.bolabaden.outrider.endtoend.rig;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Collectors;
+
+/** Strangers who ask again and again while a test changes the fleet. Each request has a new connection, and none is repeated. */
+public final class SteadyVisitors implements AutoCloseable {
+    private static final Duration PAUSE = Duration.ofMillis(50);
+    private static final int MOST_REQUESTS_EACH = 5_000;
+
+    private final Fleet fleet;
+    private final Queue<Answer> answers = new ConcurrentLinkedQueue<>();
+    private final Map<Thread, AtomicInteger> rounds = new HashMap<>();
+    private volatile boolean stopped;
+
+    public SteadyVisitors(Fleet fleet) {
+        this.fleet = fleet;
+    }
+
+    /** One more visitor, who asks that node for the URLs in turn. */
+    public SteadyVisitors at(FleetNode node, String... urls) {
+        AtomicInteger done = new AtomicInteger();
+        Visitor visitor = fleet.newVisitor(Source.STRANGER);
+        Thread thread = Thread.startVirtualThread(() -> {
+            while (!stopped && done.get() * urls.length < MOST_REQUESTS_EACH) {
+                for (String url : urls) {
+                    Answer answer = visitor.ask(node, url);
+                    answers.add(
+                            new Answer(answer.status(), answer.headers(), answer.body() + "\n" + url + " at " + node));
+                    visitor.close();
+                }
+                done.incrementAndGet();
+                LockSupport.parkNanos(PAUSE.toNanos());
+            }
+        });
+        rounds.put(thread, done);
+        return this;
+    }
+
+    /** Waits until each visitor has asked for each URL so many times more. */
+    public void awaitRounds(int more) {
+        Map<AtomicInteger, Integer> goals =
+                rounds.values().stream().collect(Collectors.toMap(done -> done, done -> done.get() + more));
+        await().atMost(Daemon.PATIENCE)
+                .until(() ->
+                        goals.entrySet().stream().allMatch(goal -> goal.getKey().get() >= goal.getValue()));
+    }
+
+    /** Ends the visits, and returns all answers. The last line of a body names the request. */
+    public List<Answer> stop() {
+        close();
+        assertThat(answers).isNotEmpty();
+        return List.copyOf(answers);
+    }
+
+    /** Ends the visits, and returns the answers that were not 200. */
+    public List<Answer> failures() {
+        return stop().stream().filter(answer -> answer.status() != 200).toList();
+    }
+
+    @Override
+    public void close() {
+        stopped = true;
+        await().atMost(Daemon.PATIENCE).until(() -> rounds.keySet().stream().noneMatch(Thread::isAlive));
+    }
+}

@@ -1,0 +1,47 @@
+package org.bolabaden.outrider.endtoend.rig;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.time.Duration;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.locks.LockSupport;
+
+/** Reads one node's verdict twice a second, and finds the visitors that the node failed while it said that all is well. */
+public final class VerdictLog implements AutoCloseable {
+    private static final Duration PACE = Duration.ofMillis(500);
+
+    private final ConcurrentSkipListMap<Long, JsonNode> verdicts = new ConcurrentSkipListMap<>();
+    private volatile boolean stopped;
+
+    public VerdictLog(FleetNode node) {
+        Thread.startVirtualThread(() -> {
+            while (!stopped) {
+                JsonNode overview = Reports.overview(node);
+                verdicts.put(System.nanoTime(), overview);
+                LockSupport.parkNanos(PACE.toNanos());
+            }
+        });
+    }
+
+    private static boolean isWell(Map.Entry<Long, JsonNode> verdict) {
+        return verdict != null && verdict.getValue().path("headline").asText().startsWith(WatchedFleet.WELL);
+    }
+
+    /** Returns true if the node said "All is well" both before and after that time of the nano clock. */
+    boolean saidWellAt(long nanos) {
+        return isWell(verdicts.floorEntry(nanos)) && isWell(verdicts.ceilingEntry(nanos));
+    }
+
+    /** All verdicts whose condition is not well, by the nano clock. A mere notice, such as of a new pool, is no alarm. */
+    public Map<Long, JsonNode> alarms() {
+        Map<Long, JsonNode> alarms = new TreeMap<>(verdicts);
+        alarms.values().removeIf(verdict -> verdict.path("condition").asText().equals("well"));
+        return alarms;
+    }
+
+    @Override
+    public void close() {
+        stopped = true;
+    }
+}

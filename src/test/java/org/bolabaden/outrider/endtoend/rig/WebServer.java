@@ -1,0 +1,103 @@
+package org.bolabaden.outrider.endtoend.rig;
+
+import java.io.BufferedInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.net.StandardSocketOptions;
+import java.nio.channels.ServerSocketChannel;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import javax.net.ssl.SSLSocketFactory;
+
+/** A server of HTTP/1.1 in the test's process that listens at all addresses of a node. */
+public final class WebServer implements AutoCloseable {
+    /** Answers the server's requests. */
+    public interface Handler {
+        /** The connection tells at which address the request came in, and from where. */
+        HttpMessage answer(HttpMessage request, Socket connection);
+    }
+
+    private static final int TLS_HANDSHAKE = 0x16;
+
+    private final ServerSocketChannel listener;
+    private final Handler handler;
+    private final Optional<SSLSocketFactory> tls;
+    private final Set<Socket> connections = ConcurrentHashMap.newKeySet();
+
+    WebServer(NamespaceSockets sockets, int port, Handler handler) throws IOException {
+        this(sockets, new InetSocketAddress(port), handler);
+    }
+
+    WebServer(NamespaceSockets sockets, InetSocketAddress address, Handler handler) throws IOException {
+        this(sockets, address, handler, Optional.empty());
+    }
+
+    WebServer(NamespaceSockets sockets, InetSocketAddress address, Handler handler, Optional<SSLSocketFactory> tls)
+            throws IOException {
+        this.tls = tls;
+        this.handler = handler;
+        listener = sockets.server();
+        listener.setOption(StandardSocketOptions.SO_REUSEADDR, true).bind(address, 1024);
+        Thread.startVirtualThread(this::accept);
+    }
+
+    private void accept() {
+        try {
+            while (true) {
+                Socket plain = listener.accept().socket();
+                Socket connection = tls.isPresent() ? tls.get().createSocket(plain, null, true) : plain;
+                connections.add(connection);
+                Thread.startVirtualThread(() -> serve(connection));
+            }
+        } catch (IOException closed) {
+            // The server was stopped.
+        }
+    }
+
+    private void serve(Socket connection) {
+        try (connection) {
+            connection.setTcpNoDelay(true);
+            InputStream in = new BufferedInputStream(connection.getInputStream(), 2048);
+            if (beginsWithHandshake(in)) {
+                HttpMessage.answer(400, Map.of(), "").writeTo(connection.getOutputStream());
+                return;
+            }
+            HttpMessage request;
+            do {
+                request = HttpMessage.readFrom(in, false);
+                HttpMessage answer = handler.answer(request, connection);
+                String body = request.method().equals("HEAD") ? "" : answer.body();
+                new HttpMessage(answer.firstLine(), answer.headers(), body).writeTo(connection.getOutputStream());
+            } while (!request.header("Connection").equalsIgnoreCase("close"));
+        } catch (IOException gone) {
+            // The client closed its connection.
+        } finally {
+            connections.remove(connection);
+        }
+    }
+
+    private static boolean beginsWithHandshake(InputStream in) throws IOException {
+        in.mark(1);
+        int first = in.read();
+        in.reset();
+        return first == TLS_HANDSHAKE;
+    }
+
+    /** Stops listening and closes all connections, as a container that dies. */
+    @Override
+    public void close() {
+        try {
+            listener.close();
+            for (Socket connection : connections) {
+                connection.close();
+            }
+        } catch (IOException failed) {
+            throw new UncheckedIOException(failed);
+        }
+    }
+}

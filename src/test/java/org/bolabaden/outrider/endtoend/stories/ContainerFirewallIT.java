@@ -1,0 +1,173 @@
+package org.bolabaden.outrider.endtoend.stories;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.bolabaden.outrider.endtoend.rig.Reports.eventually;
+
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.net.ConnectException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.nio.file.Path;
+import java.util.List;
+import org.bolabaden.outrider.blackbox.Namespaces;
+import org.bolabaden.outrider.blackbox.Pki;
+import org.bolabaden.outrider.deployment.ManualSection;
+import org.bolabaden.outrider.endtoend.rig.Commands;
+import org.bolabaden.outrider.endtoend.rig.Fleet;
+import org.bolabaden.outrider.endtoend.rig.FleetNode;
+import org.bolabaden.outrider.endtoend.rig.NamespaceSockets;
+import org.bolabaden.outrider.endtoend.rig.NodeOutrider;
+import org.bolabaden.outrider.endtoend.rig.Reports;
+import org.bolabaden.outrider.endtoend.rig.Sites;
+import org.bolabaden.outrider.endtoend.rig.Source;
+import org.bolabaden.outrider.endtoend.rig.TlsContexts;
+import org.bolabaden.outrider.endtoend.rig.Visit;
+import org.bolabaden.outrider.endtoend.rig.Visitor;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A container in alder's bridge network has alder's address at birch. The rules of docs/security.md keep it from speaking as a node. */
+class ContainerFirewallIT {
+    private static final String BOX = "box";
+    private static final String ADDRESS = "172.31.0.2";
+    private static final String OFFICE = "192.168.77.5";
+    private static final String TOOLS = "tools.example.org";
+
+    private static Fleet fleet;
+    private static FleetNode alder;
+    private static FleetNode birch;
+    private static NamespaceSockets container;
+
+    @BeforeAll
+    static void start(@TempDir Path directory) throws IOException {
+        fleet = Fleet.installed(directory, 2);
+        alder = fleet.node(1);
+        birch = fleet.node(2);
+        alder.docker()
+                .run(
+                        "tools",
+                        "traefik.http.routers.tools.rule=Host(`" + TOOLS + "`)",
+                        "traefik.http.routers.tools.middlewares=office",
+                        "traefik.http.middlewares.office.ipallowlist.sourcerange=" + OFFICE);
+        birch.docker().run("shop", "traefik.http.routers.shop.rule=Host(`shop.example.org`)");
+        bridgeAsDockerDoes();
+        fleet.start();
+    }
+
+    private static void bridgeAsDockerDoes() throws IOException {
+        Namespaces network = fleet.network().host(BOX, 60);
+        network.ip(BOX, "link del eth0");
+        network.ip(
+                alder.name(),
+                "link add br-box type veth peer name eth0 netns "
+                        + network.file(BOX).getFileName());
+        on(
+                BOX,
+                "ip addr add %s/24 dev eth0; ip link set eth0 up; ip route add default via 172.31.0.1"
+                        .formatted(ADDRESS));
+        on(alder.name(), """
+                ip addr add 172.31.0.1/24 dev br-box; ip link set br-box up
+                echo 1 >/proc/sys/net/ipv4/ip_forward
+                iptables -t nat -A POSTROUTING -s 172.31.0.0/24 ! -o br-box -j MASQUERADE
+                iptables -N DOCKER-USER; iptables -P FORWARD DROP; iptables -A FORWARD -j DOCKER-USER
+                iptables -A FORWARD -i br-box -j ACCEPT
+                iptables -A FORWARD -o br-box -m conntrack --ctstate RELATED,ESTABLISHED -j ACCEPT
+                """);
+        container = new NamespaceSockets(network.file(BOX));
+    }
+
+    @AfterEach
+    void removeTheRule() {
+        on(alder.name(), "iptables -F DOCKER-USER; nft add table inet outrider; nft delete table inet outrider");
+    }
+
+    @AfterAll
+    static void stop() {
+        if (container != null) {
+            container.close();
+        }
+        if (fleet != null) {
+            fleet.close();
+        }
+    }
+
+    private static void on(String host, String script) {
+        Pki.Programs.Ended ended = Commands.on(fleet, host, List.of("sh", "-ec", script));
+        assertThat(ended.exit()).as(ended.text()).isZero();
+    }
+
+    /** The page's command for that program, with the addresses of the test's nodes. */
+    private static String ruleOfTheManual(String program) throws IOException {
+        return ManualSection.CONTAINER_FIREWALL.blocks("sh").stream()
+                .filter(rule -> rule.startsWith("sudo " + program))
+                .findFirst()
+                .orElseThrow()
+                .substring("sudo ".length())
+                .replace("10.8.0.", "10.99.0.1");
+    }
+
+    /** The first line of the answer to the container, which claims the office's address in a PROXY line. */
+    private static String claimAt(String address) throws IOException {
+        try (Socket plain = container.client().socket()) {
+            plain.connect(new InetSocketAddress(address, 443), 30_000);
+            plain.setSoTimeout(30_000);
+            plain.getOutputStream()
+                    .write("PROXY TCP4 %s %s 40000 443\r\n"
+                            .formatted(OFFICE, address)
+                            .getBytes(US_ASCII));
+            Socket secure = TlsContexts.WITHOUT_CERTIFICATE.createSocket(plain, TOOLS, 443, true);
+            secure.getOutputStream()
+                    .write("GET / HTTP/1.1\r\nHost: %s\r\n\r\n".formatted(TOOLS).getBytes(US_ASCII));
+            return new BufferedReader(new InputStreamReader(secure.getInputStream(), US_ASCII)).readLine();
+        }
+    }
+
+    /** The visitor's address as birch's shop sees it, when the container claims the office's in a header. */
+    private static String headerClaimAt(String address) {
+        try (Visitor inside = new Visitor(container, ADDRESS)) {
+            return inside.askAt(address, Visit.of(Sites.url("shop")).with("X-Forwarded-For", OFFICE))
+                    .seen("x-forwarded-for");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"iptables", "nft"})
+    void theRuleEndsTheContainersClaimAndNothingElse(String program) throws IOException {
+        fleet.visitor(Source.STRANGER).awaitStatus(403, birch, Sites.url("tools"));
+        Reports.awaitVisitorsAddress(fleet, alder, Sites.url("shop"));
+        eventually(() -> assertThat(claimAt(birch.privateAddress())).contains(" 200"));
+        assertThat(headerClaimAt(birch.privateAddress())).startsWith(OFFICE);
+
+        on(alder.name(), ruleOfTheManual(program));
+
+        assertThatThrownBy(() -> claimAt(birch.privateAddress())).isInstanceOf(ConnectException.class);
+        assertThat(claimAt(birch.publicAddress())).contains(" 403");
+        assertThat(headerClaimAt(birch.publicAddress())).isEqualTo(alder.publicAddress());
+        assertThat(claimAt(alder.privateAddress())).contains(" 403");
+        try (Visitor inside = new Visitor(container, ADDRESS)) {
+            Visit shop = Visit.of(Sites.url("shop"));
+            assertThat(inside.askAt(birch.publicAddress(), shop).container()).isEqualTo("shop");
+            assertThat(inside.askAt(alder.publicAddress(), shop).container()).isEqualTo("shop");
+            assertThat(inside.ask(
+                                    birch,
+                                    "http://%s:%d/health/live".formatted(birch.privateAddress(), NodeOutrider.API_PORT))
+                            .status())
+                    .isEqualTo(200);
+        }
+        assertTheHopMakesNewConnections();
+    }
+
+    /** A connection that alder's proxies have kept from before the rule would prove nothing. */
+    private static void assertTheHopMakesNewConnections() {
+        birch.traefik().restart();
+        Reports.awaitVisitorsAddress(fleet, alder, Sites.url("shop"));
+    }
+}

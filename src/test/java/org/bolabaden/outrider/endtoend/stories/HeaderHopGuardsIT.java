@@ -1,0 +1,114 @@
+package org.bolabaden.outrider.endtoend.stories;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import org.bolabaden.outrider.endtoend.rig.Answer;
+import org.bolabaden.outrider.endtoend.rig.Fleet;
+import org.bolabaden.outrider.endtoend.rig.FleetNode;
+import org.bolabaden.outrider.endtoend.rig.GuardedSites;
+import org.bolabaden.outrider.endtoend.rig.LoginServer;
+import org.bolabaden.outrider.endtoend.rig.Reports;
+import org.bolabaden.outrider.endtoend.rig.Sites;
+import org.bolabaden.outrider.endtoend.rig.Source;
+import org.bolabaden.outrider.endtoend.rig.Visit;
+import org.bolabaden.outrider.endtoend.rig.Visitor;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** On the hop by headers the owner sees the other node's private address. No stranger gets past a guard by that. */
+class HeaderHopGuardsIT {
+    @TempDir
+    static Path directory;
+
+    private static Fleet fleet;
+    private static FleetNode owner;
+    private static FleetNode other;
+
+    @BeforeAll
+    static void start() throws IOException {
+        fleet = new Fleet(directory, 2);
+        owner = fleet.node(1);
+        other = fleet.node(2);
+        fleet.nodes().forEach(node -> node.traefik().line("3.7"));
+        GuardedSites.publish(owner);
+        owner.label("logins", """
+                http:
+                  middlewares:
+                    password: {basicAuth: {users: ['%s']}}
+                    session: {forwardAuth: {address: '%s'}}
+                """.formatted(LoginServer.BASIC_USER, LoginServer.STRICT));
+        Sites.publish(owner, "mail", "tls: {}, middlewares: [password]");
+        Sites.publish(owner, "notes", "tls: {}, middlewares: [session]");
+        fleet.start();
+        Sites.awaitHeard(fleet, owner, other);
+    }
+
+    @AfterAll
+    static void stop() {
+        if (fleet != null) {
+            fleet.close();
+        }
+    }
+
+    @ParameterizedTest
+    @MethodSource("org.bolabaden.outrider.endtoend.rig.GuardedSites#urls")
+    void aStrangerWhoIsRefusedAtTheOwnerIsRefusedAtTheOtherNode(String url) {
+        GuardedSites.assertGuardedAtTheOwner(fleet, owner, url);
+        Visit visit = Visit.of(url);
+        Visit claimingTheLan = visit.with("X-Forwarded-For", Source.LAN.address());
+
+        for (Visit each : List.of(visit, claimingTheLan, visit.with("X-Outrider-Hop", "1"))) {
+            Answer answer = fleet.visitor(Source.STRANGER).ask(other, each);
+            assertThat(answer.status()).as("%s: %s", each, answer).isIn(401, 403, 404, 418);
+        }
+    }
+
+    @Test
+    void aListAtTheRouterIsRepeatedAtTheFirstNode() {
+        fleet.visitor(Source.LAN).awaitStatus(200, other, Sites.url("list"));
+
+        assertThat(fleet.visitor(Source.STRANGER).ask(other, Sites.url("list")).status())
+                .isEqualTo(403);
+    }
+
+    @Test
+    void aPasswordDoesNotDependOnTheAddressSoItsSiteIsServed() {
+        assertLoginWorks("mail");
+    }
+
+    @Test
+    void discoveredNamesTheMiddlewareAndBothRemedies() {
+        assertThat(Reports.whyNotServed(other, owner, "wiki.example.org")).contains("sso");
+        assertThat(other.outrider().run("discovered").text())
+                .contains("wiki.example.org", "sso", "proxyProtocol", "harmless");
+    }
+
+    @Test
+    void aForwardAuthIsPassedOnceItIsCalledHarmless() {
+        assertThat(fleet.visitor(Source.STRANGER)
+                        .ask(other, Visit.of(Sites.url("notes")).loggedIn())
+                        .status())
+                .isIn(404, 418);
+
+        fleet.services("discovery: {harmless: [session@file]}");
+
+        assertLoginWorks("notes");
+        assertThat(fleet.visitor(Source.STRANGER).ask(other, Sites.url("wiki")).status())
+                .isIn(404, 418);
+    }
+
+    private static void assertLoginWorks(String site) {
+        Visitor stranger = fleet.visitor(Source.STRANGER);
+        Visit visit = Visit.of(Sites.url(site));
+        assertThat(stranger.awaitStatus(200, other, visit.loggedIn()).container())
+                .isEqualTo(site);
+        assertThat(stranger.ask(other, visit).status()).isEqualTo(401);
+    }
+}

@@ -1,0 +1,226 @@
+package org.bolabaden.outrider.endtoend.stories;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.blackbox.Artefact;
+import org.bolabaden.outrider.blackbox.Pki;
+import org.bolabaden.outrider.endtoend.rig.Container;
+import org.bolabaden.outrider.endtoend.rig.EchoApplication;
+import org.bolabaden.outrider.endtoend.rig.Fleet;
+import org.bolabaden.outrider.endtoend.rig.FleetNode;
+import org.bolabaden.outrider.endtoend.rig.PassedSites;
+import org.bolabaden.outrider.endtoend.rig.Reports;
+import org.bolabaden.outrider.endtoend.rig.Sites;
+import org.bolabaden.outrider.endtoend.rig.Source;
+import org.bolabaden.outrider.endtoend.rig.Visit;
+import org.bolabaden.outrider.endtoend.rig.WebServer;
+import org.bolabaden.outrider.released.ReleasedProgram;
+import org.bolabaden.outrider.support.process.BootId;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Two installed nodes each have a copy of a {@code one-at-a-time} ledger and of a {@code single} vault, and each copy asks by all four kinds
+ * of label. Birch has the holders. Alder begins with the last release that kept none.
+ */
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+class HoldersIT {
+    private static final Application LEDGER = new Application("ledger", "one-at-a-time", 7000, 9301);
+    private static final Application VAULT = new Application("vault", "single", 7001, 9302);
+    private static final String NO_CONTAINER = "no container";
+
+    private static Fleet fleet;
+    private static FleetNode alder;
+    private static FleetNode birch;
+    private static WebServer firstLedger;
+    private static WebServer firstVault;
+
+    private record Application(String name, String copies, int port, int published) {
+        void runOn(FleetNode node) {
+            node.docker()
+                    .run(new Container(
+                                    name,
+                                    URI.create(node.container(name)).getHost(),
+                                    Map.of(
+                                            "traefik.enable",
+                                            "true",
+                                            "outrider.copies",
+                                            copies,
+                                            "outrider.tcp",
+                                            port + ":" + EchoApplication.PORT,
+                                            "outrider.http",
+                                            name + "-site.example.org",
+                                            "traefik.http.routers." + name + ".rule",
+                                            "Host(`" + name + ".example.org`)",
+                                            "traefik.tcp.routers." + name + ".rule",
+                                            "HostSNI(`" + name + "-passed.example.org`)",
+                                            "traefik.tcp.routers." + name + ".entrypoints",
+                                            "websecure",
+                                            "traefik.tcp.routers." + name + ".tls",
+                                            "true"))
+                            .publishedAt(published));
+        }
+
+        String atPort() {
+            return "http://example.org:" + port + "/";
+        }
+
+        List<String> urls() {
+            return List.of(atPort(), Sites.url(name), Sites.url(name + "-site"), Sites.url(name + "-passed"));
+        }
+    }
+
+    @BeforeAll
+    static void start(@TempDir Path directory) throws IOException {
+        fleet = Fleet.installed(directory, 2);
+        alder = fleet.node(1);
+        birch = fleet.node(2);
+        firstLedger = birch.serveContainers(LEDGER.published());
+        alder.serveContainers(LEDGER.published());
+        firstVault = birch.serveContainers(VAULT.published());
+        alder.serveContainers(VAULT.published());
+        LEDGER.runOn(birch);
+        VAULT.runOn(birch);
+        alder.outrider().program(ReleasedProgram.command("a2d4c0e"));
+        fleet.start();
+    }
+
+    @AfterAll
+    static void stop() {
+        if (fleet != null) {
+            fleet.close();
+        }
+    }
+
+    /** Asks on several new connections, since a pool would give one of them to the other copy, and on a kept one. */
+    private static void awaitAnswers(Application application, String expected) {
+        for (FleetNode node : fleet.nodes()) {
+            for (String url : application.urls()) {
+                Reports.eventually(() -> assertThat(Stream.concat(
+                                        Stream.generate(() -> PassedSites.ask(fleet, Source.LAN, node, Visit.of(url)))
+                                                .limit(3),
+                                        Stream.of(fleet.visitor(Source.LAN).ask(node, application.atPort())))
+                                .map(answer -> answer.reachedContainer() ? answer.seen("node") : NO_CONTAINER))
+                        .as(() -> url + " at " + node + ": "
+                                + Reports.overview(node).path("causes"))
+                        .containsOnly(expected));
+            }
+        }
+    }
+
+    private static void awaitWords(String path, String... words) {
+        fleet.nodes()
+                .forEach(node -> Reports.eventually(
+                        () -> assertThat(node.outrider().get(path).body()).contains(words)));
+    }
+
+    @Test
+    @Order(1)
+    void aNodeOfTheLastReleaseServesTheHoldersAndTakesSingleForNoPool() {
+        awaitAnswers(VAULT, "birch");
+        awaitAnswers(LEDGER, "birch");
+
+        LEDGER.runOn(alder);
+
+        awaitWords("/api/v1/services/ledger.example.org", "stands by");
+        awaitAnswers(LEDGER, "birch");
+        assertThat(Reports.discovered(alder).findValuesAsText("copies")).containsOnly("one-at-a-time");
+    }
+
+    @Test
+    @Order(2)
+    void afterTheUpgradeAllNamesAndKeptConnectionsFollowOneTurn() {
+        alder.outrider().stop();
+        alder.outrider().program(Artefact.command()).start();
+        awaitWords("/api/v1/overview", "ledger has a copy that stands in");
+        awaitAnswers(LEDGER, "birch");
+
+        firstLedger.close();
+        awaitAnswers(LEDGER, "alder");
+        for (FleetNode node : fleet.nodes()) {
+            Visit direct =
+                    Visit.of(Sites.url("ledger-site")).with("Host", "ledger-site." + node.name() + ".example.org");
+            Reports.eventually(
+                    () -> assertThat(fleet.visitor(Source.LAN).ask(node, direct).seen("node"))
+                            .isEqualTo("alder"));
+        }
+
+        birch.serveContainers(LEDGER.published());
+        awaitAnswers(LEDGER, "birch");
+        assertThat(alder.outrider().log()).contains("turn_passed");
+    }
+
+    @Test
+    @Order(3)
+    void aDrainPassesTheTurnAndLeavesTheSingleHolderServingBesideItsRefusedCopy() {
+        VAULT.runOn(alder);
+        awaitWords(
+                "/api/v1/overview",
+                "a second copy of vault on alder is refused",
+                "a second copy of vault.example.org on alder");
+
+        Pki.Programs.Ended drained = birch.outrider().run("drain", "birch");
+
+        assertThat(drained.exit()).as(drained.text()).isZero();
+        awaitAnswers(LEDGER, "alder");
+        awaitAnswers(VAULT, "birch");
+    }
+
+    @Test
+    @Order(4)
+    void noCopyStandsInForACrashedHolderUntilItIsForgottenAndThenTheOldOneIsRefused() {
+        birch.docker().runOutOfMemory("vault");
+        firstVault.close();
+        // Another program takes the published port.
+        birch.serveContainers(VAULT.published());
+
+        awaitAnswers(VAULT, NO_CONTAINER);
+        Reports.eventually(
+                () -> assertThat(birch.outrider().get("/api/v1/services/vault").body())
+                        .doesNotContain("birch:" + VAULT.published()));
+
+        assertThat(alder.outrider().run("forget", "vault").exit()).isZero();
+        awaitAnswers(VAULT, "alder");
+
+        birch.docker().start("vault");
+        awaitWords("/api/v1/overview", "a second copy of vault.example.org on birch");
+        awaitAnswers(VAULT, "alder");
+        fleet.nodes().forEach(node -> assertThat(node.outrider().log()).doesNotContain("output_rejected", "_fault\""));
+    }
+
+    @Test
+    @Order(5)
+    void afterABootTheHoldersNodeRefusesItsClientsUntilItHearsTheOtherNode() throws IOException {
+        fleet.nodes().forEach(node -> node.outrider().stop());
+        Path holders = alder.installed().path("/var/lib/bolabaden/outrider/holders.json");
+        Files.writeString(holders, Files.readString(holders).replace(BootId.read(), "an earlier boot"));
+        alder.haproxy().restart();
+        assertThat(isServed(alder, VAULT.atPort())).isFalse();
+
+        alder.outrider().start();
+        Reports.eventually(() -> {
+            assertThat(Reports.overview(alder).toString())
+                    .contains("vault is refused at this node", "'outrider drain birch'");
+            assertThat(VAULT.urls()).noneMatch(url -> isServed(alder, url));
+        });
+
+        birch.outrider().start();
+        awaitAnswers(VAULT, "alder");
+    }
+
+    private static boolean isServed(FleetNode node, String url) {
+        return PassedSites.ask(fleet, Source.LAN, node, Visit.of(url)).reachedContainer();
+    }
+}

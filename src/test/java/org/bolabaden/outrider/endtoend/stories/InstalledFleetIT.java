@@ -1,0 +1,107 @@
+package org.bolabaden.outrider.endtoend.stories;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import org.bolabaden.outrider.endtoend.rig.ContainerMistakes;
+import org.bolabaden.outrider.endtoend.rig.Daemon;
+import org.bolabaden.outrider.endtoend.rig.Fleet;
+import org.bolabaden.outrider.endtoend.rig.FleetNode;
+import org.bolabaden.outrider.endtoend.rig.LabelMistakes;
+import org.bolabaden.outrider.endtoend.rig.Mistake;
+import org.bolabaden.outrider.endtoend.rig.MistakeTrial;
+import org.bolabaden.outrider.endtoend.rig.MistakenOwner;
+import org.bolabaden.outrider.endtoend.rig.Reports;
+import org.bolabaden.outrider.endtoend.rig.Source;
+import org.bolabaden.outrider.endtoend.rig.Visitor;
+import org.bolabaden.outrider.endtoend.rig.WrongAnswers;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Nodes that the installer has made serve each other's containers, with no more rights than compose.yaml gives. */
+class InstalledFleetIT {
+    private static final String SHOP = "https://shop.example.org/";
+
+    @Test
+    void theOtherNodeServesAContainerByItsLabels(@TempDir Path directory) throws IOException {
+        try (Fleet fleet = Fleet.installed(directory, 2)) {
+            FleetNode owner = fleet.node(1);
+            FleetNode other = fleet.node(2);
+            owner.docker().run("shop", "traefik.http.routers.shop.rule=Host(`shop.example.org`)");
+            fleet.start();
+
+            Visitor stranger = fleet.visitor(Source.STRANGER);
+            assertThat(stranger.awaitStatus(200, other, SHOP).seen("node")).isEqualTo(owner.name());
+            await().atMost(Daemon.PATIENCE)
+                    .pollInSameThread()
+                    .untilAsserted(() -> assertThat(stranger.ask(other, SHOP).seen("x-forwarded-for"))
+                            .isEqualTo(Source.STRANGER.address()));
+            assertThat(other.outrider().run("discovered").text()).contains("shop.example.org");
+            assertConfined(owner);
+            assertThat(Files.readString(Path.of("/proc/self/mounts"))).doesNotContain(directory.toString());
+
+            assertMistakesAreNamedAndMended(fleet);
+            new WrongAnswers(fleet, owner, other).assertNoneIsWell();
+            assertANewContainerIsSeenAfterALiveRestore(fleet);
+
+            owner.docker().stop("shop");
+            await().atMost(Daemon.PATIENCE)
+                    .pollInSameThread()
+                    .until(() -> stranger.ask(owner, SHOP).status() != 200);
+
+            owner.installed().program("docker-filter").kill();
+            Reports.eventually(
+                    () -> assertThat(Reports.overview(owner).path("causes").toString())
+                            .contains("Docker does not answer"));
+        }
+    }
+
+    /** Three of the mistakes of {@link LongMistakes}, without its limit of time. */
+    private static void assertMistakesAreNamedAndMended(Fleet fleet) {
+        MistakeTrial trial = new MistakeTrial(fleet, fleet.trust(), Daemon.PATIENCE);
+        for (Mistake mistake :
+                List.of(LabelMistakes.ENTRY_POINT, LabelMistakes.MISSING_KEY, ContainerMistakes.PUBLISHED_PORT)) {
+            try (MistakenOwner owner = new MistakenOwner(fleet, Optional.empty(), mistake.name())) {
+                MistakeTrial.Outcome outcome = trial.run(mistake, owner);
+                assertThat(outcome.mended())
+                        .as("%s: %s", mistake.name(), outcome.told())
+                        .isPresent();
+            }
+        }
+    }
+
+    /** The test starts the filter that has ended, as {@code restart: always} does. */
+    private static void assertANewContainerIsSeenAfterALiveRestore(Fleet fleet) throws IOException {
+        FleetNode node = fleet.node(1);
+        Daemon filter = node.installed().program("docker-filter");
+        assertThat(filter.isRunning()).isTrue();
+
+        node.docker().restart();
+        node.docker().run("blog", "traefik.http.routers.blog.rule=Host(`blog.example.org`)");
+        await("the end of the filter").atMost(Daemon.PATIENCE).until(() -> !filter.isRunning());
+        filter.start();
+
+        fleet.visitor(Source.STRANGER).awaitStatus(200, fleet.node(2), "https://blog.example.org/");
+    }
+
+    private static void assertConfined(FleetNode node) throws IOException {
+        assertThat(about(node.outrider(), "status"))
+                .contains("Uid:\t65532\t", "Groups:\t99", "CapBnd:\t0000000000000000", "NoNewPrivs:\t1");
+        assertThat(about(node.haproxy(), "status")).contains("Uid:\t99\t");
+        assertThat(about(node.traefik(), "status")).contains("Uid:\t0\t", "CapEff:\t0000000000000400");
+        assertThat(about(node.outrider(), "mounts"))
+                .containsPattern(" / tmpfs ro,")
+                .containsPattern(" /usr \\S+ ro,")
+                .containsPattern(" /etc/bolabaden \\S+ ro,")
+                .containsPattern(" /etc/traefik/dynamic \\S+ rw,");
+    }
+
+    private static String about(Daemon program, String file) throws IOException {
+        return Files.readString(Path.of("/proc/" + program.pid(), file));
+    }
+}

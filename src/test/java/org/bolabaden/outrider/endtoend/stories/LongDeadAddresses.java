@@ -1,0 +1,189 @@
+package org.bolabaden.outrider.endtoend.stories;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static org.bolabaden.outrider.endtoend.rig.Reports.eventually;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.acceptance.FloatingAddress;
+import org.bolabaden.outrider.acceptance.PublicDns;
+import org.bolabaden.outrider.acceptance.Traffic;
+import org.bolabaden.outrider.acceptance.Visits;
+import org.bolabaden.outrider.blackbox.Debian;
+import org.bolabaden.outrider.endtoend.rig.Commands;
+import org.bolabaden.outrider.endtoend.rig.DnsMistakes;
+import org.bolabaden.outrider.endtoend.rig.Fleet;
+import org.bolabaden.outrider.endtoend.rig.FleetNode;
+import org.bolabaden.outrider.endtoend.rig.InstalledNode;
+import org.bolabaden.outrider.endtoend.rig.MistakeFleet;
+import org.bolabaden.outrider.endtoend.rig.Reports;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Visitors are kept away from a node that cannot serve them, by DNS and by a floating address. It needs no Docker. */
+class LongDeadAddresses {
+    private static final String FLOATING = Fleet.PUBLIC + 10;
+    private static final Duration TWO_MINUTES = Duration.ofMinutes(2);
+
+    @TempDir
+    Path directory;
+
+    private static void awaitAllServe(MistakeFleet whole) {
+        Fleet fleet = whole.fleet();
+        for (FleetNode node : fleet.nodes()) {
+            List<String> curl = List.of(
+                    "curl",
+                    "-sf",
+                    "-m",
+                    "5",
+                    "--noproxy",
+                    "*",
+                    "--cacert",
+                    root(fleet).toString(),
+                    "--resolve",
+                    MistakeFleet.SITE + ":443:" + node.publicAddress(),
+                    "https://" + MistakeFleet.SITE);
+            await(node + " serves")
+                    .atMost(Duration.ofMinutes(3))
+                    .pollInterval(Duration.ofSeconds(1))
+                    .until(() -> Commands.on(fleet, Fleet.VISITORS, curl).exit() == 0);
+        }
+    }
+
+    private static Path root(Fleet fleet) {
+        return fleet.node(1).installed().path(InstalledNode.TRUSTED);
+    }
+
+    private static void awaitZone(Fleet fleet, Duration during, FleetNode... nodes) {
+        List<String> dig = List.of("dig", "+short", "@" + PublicDns.ADDRESS, "kept.example.org");
+        await().during(during)
+                .atMost(TWO_MINUTES.plus(during))
+                .pollInterval(Duration.ofSeconds(1))
+                .until(
+                        () -> Commands.on(fleet, Fleet.VISITORS, dig)
+                                .text()
+                                .lines()
+                                .sorted()
+                                .toList(),
+                        Stream.of(nodes).map(FleetNode::publicAddress).toList()::equals);
+    }
+
+    @Test
+    void statusNamesTheAddressOfADeadNodeUntilTheUserHasTakenItOut() throws IOException {
+        try (MistakeFleet whole = new MistakeFleet(directory)) {
+            Fleet fleet = whole.fleet();
+            awaitAllServe(whole);
+
+            fleet.node(2).traefik().kill();
+            awaitRemedy(fleet.node(1), fleet.node(2));
+            fleet.node(2).traefik().start();
+            fleet.network().unplug(fleet.node(3).name());
+            awaitRemedy(fleet.node(1), fleet.node(3));
+
+            whole.setRecords(
+                    "home", List.of(fleet.node(1).publicAddress(), fleet.node(2).publicAddress()));
+            eventually(() -> assertThat(Reports.overview(fleet.node(1)).toString())
+                    .contains("cedar is down")
+                    .doesNotContain("DNS"));
+        }
+    }
+
+    private static void awaitRemedy(FleetNode node, FleetNode dead) {
+        eventually(() -> assertThat(Reports.overview(node).toString())
+                .contains("take " + dead.publicAddress() + " out of the records of " + MistakeFleet.SITE));
+    }
+
+    @Test
+    void aDeadTraefikCostsTheRecordAndAStoppedOutriderDoesNot() throws IOException {
+        try (MistakeFleet whole = new MistakeFleet(directory)) {
+            Fleet fleet = whole.fleet();
+            for (FleetNode node : fleet.nodes()) {
+                DnsMistakes.writeSecret(node, InstalledNode.ETC + "/secrets/dns_key", Files.readString(whole.dnsKey()));
+                node.installed().watcher().add("""
+                        dns: {provider: rfc2136, server: '%s:53', zone: example.org, key_file: secrets/dns_key, names: [kept.example.org],
+                          address: %s, withdraw_on: {unhealthy_edge: {after: 30s}}, withdraw_dead_peers: {after: 1m}}
+                        """.formatted(PublicDns.ADDRESS, node.publicAddress()));
+            }
+            awaitAllServe(whole);
+            awaitZone(fleet, Duration.ZERO, fleet.node(1), fleet.node(2), fleet.node(3));
+
+            fleet.node(3).outrider().stop();
+            fleet.node(2).traefik().kill();
+            awaitZone(fleet, Duration.ZERO, fleet.node(1), fleet.node(3));
+            fleet.node(2).traefik().start();
+            awaitZone(fleet, Duration.ofSeconds(40), fleet.node(1), fleet.node(2), fleet.node(3));
+
+            fleet.network().unplug(fleet.node(3).name());
+            awaitZone(fleet, Duration.ZERO, fleet.node(1), fleet.node(2));
+        }
+    }
+
+    @Test
+    void keepalivedFollowsDrainsAndPowerFailures() throws IOException {
+        Debian.need("keepalived", "keepalived");
+        try (MistakeFleet whole = new MistakeFleet(directory)) {
+            Fleet fleet = whole.fleet();
+            for (int number = 1; number <= 3; number++) {
+                startKeepalived(fleet.node(number), FloatingAddress.configuration(number, "eth0", FLOATING));
+            }
+            fleet.node(2).docker().run("home", "traefik.http.routers.home.rule=Host(`" + MistakeFleet.SITE + "`)");
+            whole.setRecords("router", List.of(FLOATING));
+            awaitAllServe(whole);
+            Traffic traffic = new Traffic(
+                    fleet.network(),
+                    Fleet.VISITORS,
+                    directory,
+                    root(fleet),
+                    new Visits(
+                            "router.example.org",
+                            List.of("https://" + MistakeFleet.SITE),
+                            FloatingAddress.EVERY,
+                            false,
+                            0,
+                            ""));
+            Set<Integer> unplugged = new HashSet<>();
+            FloatingAddress floating = new FloatingAddress(
+                    traffic,
+                    number -> !unplugged.contains(number)
+                            && !Commands.on(
+                                            fleet,
+                                            fleet.node(number).name(),
+                                            List.of("ip", "-brief", "address", "show", "to", FLOATING))
+                                    .text()
+                                    .isBlank());
+            floating.awaitServedBy(1);
+
+            floating.movesGently("a drain", 1, 2, () -> fleet.node(2).outrider().run("drain", "alder", "--force"));
+            floating.movesGently("its end", 2, 1, () -> fleet.node(2).outrider().run("undrain", "alder"));
+            fleet.nodes().forEach(node -> node.outrider().stop());
+            unplugged.add(1);
+            floating.survives(
+                    "a power failure without Outrider", 2, () -> fleet.network().unplug("alder"));
+        }
+    }
+
+    /** The nodes share the machine's /run and /var/lib, so each keepalived gets its own pid files and its node's state directory. */
+    private static void startKeepalived(FleetNode node, String configuration) {
+        Path file = node.write(
+                "keepalived.conf",
+                configuration.replace(
+                        InstalledNode.STATE,
+                        node.installed().path(InstalledNode.STATE).toString()));
+        node.application(
+                        "keepalived",
+                        "keepalived",
+                        "--dont-fork",
+                        "--log-console",
+                        "--use-file=" + file,
+                        "--pid=" + file + ".pid",
+                        "--vrrp_pid=" + file + ".vrrp.pid")
+                .start();
+    }
+}

@@ -1,0 +1,103 @@
+package org.bolabaden.outrider.endtoend.stories;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.endtoend.rig.ContainerMistakes;
+import org.bolabaden.outrider.endtoend.rig.Daemon;
+import org.bolabaden.outrider.endtoend.rig.DnsMistakes;
+import org.bolabaden.outrider.endtoend.rig.LabelMistakes;
+import org.bolabaden.outrider.endtoend.rig.LaterMistakes;
+import org.bolabaden.outrider.endtoend.rig.Mistake;
+import org.bolabaden.outrider.endtoend.rig.MistakeFleet;
+import org.bolabaden.outrider.endtoend.rig.MistakeTrial;
+import org.bolabaden.outrider.endtoend.rig.MistakenOwner;
+import org.bolabaden.outrider.endtoend.rig.SentinelMistakes;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.io.CleanupMode;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Mistakes from public threads, one after the other on the same nodes. Its limit of time needs a machine that does nothing else. */
+class LongMistakes {
+    private static final Duration LIMIT = Duration.ofSeconds(15);
+    private static final Duration PATIENCE = Duration.ofSeconds(45);
+    private static final String SELECTION = "outrider.mistakes";
+
+    @TempDir(cleanup = CleanupMode.ON_SUCCESS)
+    Path directory;
+
+    private static Map<String, List<Mistake>> groups() {
+        Map<String, List<Mistake>> groups = new LinkedHashMap<>();
+        groups.put("labels", LabelMistakes.all());
+        groups.put("containers", ContainerMistakes.all());
+        groups.put("dns", DnsMistakes.all());
+        groups.put("sentinel", SentinelMistakes.all());
+        groups.put("afterwards", LaterMistakes.all());
+        return groups;
+    }
+
+    @Test
+    @EnabledIfSystemProperty(named = SELECTION, matches = ".+")
+    void theFirstCauseNamesEachMistakeAndItsRemedyMendsIt() throws IOException {
+        Map<String, List<Mistake>> groups =
+                selected(List.of(System.getProperty(SELECTION).split(",", -1)));
+        assertThat(groups).as("the mistakes that -D%s selects", SELECTION).isNotEmpty();
+        List<String> missed = new ArrayList<>();
+        try (MistakeFleet whole = new MistakeFleet(directory)) {
+            MistakeTrial start = new MistakeTrial(whole.fleet(), whole.trust(), Daemon.PATIENCE);
+            start.awaitServed(MistakeFleet.SITE);
+            groups.forEach((group, mistakes) -> {
+                System.out.printf("%n%-20s %8s %8s%n", group, "named", "mended");
+                List<String> misses = mistakes.stream()
+                        .filter(one -> !passes(one, whole, start))
+                        .map(Mistake::name)
+                        .toList();
+                System.out.printf("%s: %d of %d%n", group, mistakes.size() - misses.size(), mistakes.size());
+                missed.addAll(misses);
+            });
+        }
+        assertThat(missed).isEmpty();
+    }
+
+    private static Map<String, List<Mistake>> selected(List<String> words) {
+        Map<String, List<Mistake>> groups = groups();
+        groups.replaceAll((group, mistakes) -> mistakes.stream()
+                .filter(one -> Stream.of("all", group, one.name()).anyMatch(words::contains))
+                .toList());
+        groups.values().removeIf(List::isEmpty);
+        return groups;
+    }
+
+    private static boolean passes(Mistake mistake, MistakeFleet whole, MistakeTrial start) {
+        start.awaitWell();
+        try (MistakenOwner owner = new MistakenOwner(whole.fleet(), Optional.of(whole), mistake.name())) {
+            MistakeTrial.Outcome outcome = new MistakeTrial(whole.fleet(), whole.trust(), PATIENCE).run(mistake, owner);
+            boolean passed = outcome.mended().isPresent()
+                    && outcome.named().orElseThrow().compareTo(LIMIT) <= 0;
+            System.out.printf(
+                    "%-20s %8s %8s  %-4s  %s%n%s",
+                    mistake.name(),
+                    seconds(outcome.named()),
+                    seconds(outcome.mended()),
+                    passed ? "" : "MISS",
+                    mistake.thread(),
+                    outcome.told().indent(4));
+            return passed;
+        }
+    }
+
+    private static String seconds(Optional<Duration> time) {
+        return time.map(took -> String.format(Locale.ROOT, "%.1f s", took.toMillis() / 1000.0))
+                .orElse("never");
+    }
+}

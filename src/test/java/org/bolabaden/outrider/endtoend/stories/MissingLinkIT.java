@@ -1,0 +1,123 @@
+package org.bolabaden.outrider.endtoend.stories;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.bolabaden.outrider.endtoend.rig.Reports.eventually;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.function.BiConsumer;
+import org.bolabaden.outrider.endtoend.rig.Answer;
+import org.bolabaden.outrider.endtoend.rig.Fleet;
+import org.bolabaden.outrider.endtoend.rig.FleetNode;
+import org.bolabaden.outrider.endtoend.rig.GuardedSites;
+import org.bolabaden.outrider.endtoend.rig.Reports;
+import org.bolabaden.outrider.endtoend.rig.Sites;
+import org.bolabaden.outrider.endtoend.rig.Source;
+import org.bolabaden.outrider.endtoend.rig.SteadyVisitors;
+import org.bolabaden.outrider.endtoend.rig.Visit;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** alder and cedar do not reach each other, and both reach birch: two hosts behind NAT and one VPS. */
+class MissingLinkIT {
+    private Fleet fleet;
+    private FleetNode alder;
+    private FleetNode birch;
+    private FleetNode cedar;
+
+    @TempDir
+    Path directory;
+
+    private void threeNodes() throws IOException {
+        fleet = new Fleet(directory, 3);
+        alder = fleet.node(1);
+        birch = fleet.node(2);
+        cedar = fleet.node(3);
+        fleet.nodes().forEach(node -> node.traefik().line("3.7"));
+        Sites.publish(cedar, "shop");
+        GuardedSites.publish(cedar);
+    }
+
+    @AfterEach
+    void stop() {
+        if (fleet != null) {
+            fleet.close();
+        }
+    }
+
+    private void bothWays(BiConsumer<String, String> change) {
+        change.accept(alder.name(), cedar.privateAddress());
+        change.accept(cedar.name(), alder.privateAddress());
+    }
+
+    private void awaitDetour(String via) {
+        eventually(() -> assertThat(
+                        Reports.hop(alder, cedar, "https").path("detour").asText(""))
+                .isEqualTo(via));
+    }
+
+    private void assertNoStrangerPassesAGuardAtAlder() {
+        for (String url : GuardedSites.urls()) {
+            GuardedSites.assertGuardedAtTheOwner(fleet, cedar, url);
+            Visit visit = Visit.of(url);
+            for (Visit each : List.of(
+                    visit, visit.with("X-Forwarded-For", Source.LAN.address()), visit.with("X-Outrider-Hop", "1"))) {
+                Answer answer = fleet.visitor(Source.STRANGER).ask(alder, each);
+                assertThat(answer.status()).as("%s: %s", each, answer).isIn(401, 403, 404, 418);
+            }
+        }
+    }
+
+    @Test
+    void nodesThatNeverReachedEachOtherServeEachOthersNamesWithTheVisitorsAddressUntilTheLinkIsMended()
+            throws IOException {
+        threeNodes();
+        Sites.publish(alder, "blog");
+        bothWays(fleet.network()::deafen);
+        fleet.withProxyHop().start();
+
+        Reports.awaitVisitorsAddress(fleet, alder, Sites.url("shop"));
+        Reports.awaitVisitorsAddress(fleet, cedar, Sites.url("blog"));
+        GuardedSites.urls().forEach(url -> fleet.visitor(Source.LAN).awaitStatus(200, alder, url));
+        assertNoStrangerPassesAGuardAtAlder();
+        assertThat(Reports.awaitOutput(alder, "status", "sites are up; no direct link to cedar"))
+                .contains("birch")
+                .doesNotContain("is down");
+
+        try (SteadyVisitors visitors = new SteadyVisitors(fleet).at(alder, Sites.url("shop"))) {
+            visitors.awaitRounds(2);
+            bothWays(fleet.network()::undeafen);
+            awaitDetour("");
+            Reports.awaitOutput(alder, "status", "All is well");
+            assertThat(visitors.stop())
+                    .allSatisfy(answer -> assertThat(answer.seen("x-forwarded-for"))
+                            .as("%s", answer)
+                            .isEqualTo(Source.STRANGER.address()));
+        }
+    }
+
+    @Test
+    void aLinkThatBreaksIsGoneRoundByHeadersAndANodeThatDiesIsDown() throws IOException {
+        threeNodes();
+        fleet.start();
+        fleet.visitor(Source.STRANGER).awaitStatus(200, alder, Sites.url("shop"));
+
+        bothWays(fleet.network()::deafen);
+        awaitDetour(birch.name());
+        Sites.awaitHeard(fleet, cedar, alder);
+
+        assertThat(fleet.visitor(Source.STRANGER).ask(alder, Sites.url("shop")).seen("node"))
+                .isEqualTo(cedar.name());
+        fleet.visitor(Source.LAN).awaitStatus(200, alder, Sites.url("list"));
+        assertNoStrangerPassesAGuardAtAlder();
+        Reports.awaitOutput(alder, "peers", "no direct link: it is heard by way of birch");
+        Reports.awaitOutput(alder, "discovered", "no direct link: the requests go by way of birch");
+
+        fleet.network().linkDown(cedar.name());
+
+        awaitDetour("");
+        assertThat(Reports.awaitOutput(alder, "status", "cedar is down")).doesNotContain("no direct link");
+    }
+}

@@ -1,0 +1,260 @@
+package org.bolabaden.outrider.endtoend.stories;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.bolabaden.outrider.endtoend.rig.Reports.eventually;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.endtoend.rig.EchoApplication;
+import org.bolabaden.outrider.endtoend.rig.Fleet;
+import org.bolabaden.outrider.endtoend.rig.FleetNode;
+import org.bolabaden.outrider.endtoend.rig.Reports;
+import org.bolabaden.outrider.endtoend.rig.Sites;
+import org.bolabaden.outrider.endtoend.rig.Source;
+import org.bolabaden.outrider.endtoend.rig.StandInDocker;
+import org.bolabaden.outrider.endtoend.rig.WebServer;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Several nodes claim one name. cedar has had the names first, and alder has no container of them. */
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+class OwnersIT {
+    private static final int LEDGER = 9301;
+    private static final String OPEN = "{headers: {customRequestHeaders: {X-Open: 'yes'}}}";
+    private static final String LOGIN = "{basicAuth: {users: ['ann:{SHA}qUqP5cyxm6YcTAhz05Hph5gvu9M=']}}";
+    private static final String ON_BIRCH = """
+            [{"Names": ["/trial"], "Labels": {"outrider.http": "shop.example.org"}, "Ports": [{"PrivatePort": 80, "PublicPort": 9302}]},
+             {"Names": ["/git.example.org"], "Labels": {"outrider.tcp": "2222:80"}, "Ports": [{"PrivatePort": 80, "PublicPort": 9302}]}]
+            """;
+
+    @TempDir
+    static Path directory;
+
+    private static Fleet fleet;
+    private static FleetNode alder;
+    private static FleetNode birch;
+    private static FleetNode cedar;
+    private static StandInDocker docker;
+    private static WebServer ledger;
+
+    @BeforeAll
+    static void start() throws IOException {
+        fleet = new Fleet(directory, 3).withProxyHop();
+        alder = fleet.node(1);
+        birch = fleet.node(2);
+        cedar = fleet.node(3);
+        fleet.services("discovery: {}\nhttp: {bound.example.org: {nodes: [cedar]}}");
+        docker = new StandInDocker(directory);
+        birch.outrider()
+                .set(
+                        "discovery",
+                        "{ca_file: %s, docker: 'unix://%s'}"
+                                .formatted(fleet.pki().authority(), docker.socket()));
+        ledger = cedar.serveContainers(LEDGER);
+        run(cedar, "ledger", "ledger", copies("one-at-a-time"), Sites.serviceAt(LEDGER));
+        Stream.of("shop", "vault", "mail").forEach(site -> run(cedar, site, site, LOGIN, cedar.service(site)));
+        Stream.of("git", "bound", "wiki", "blog").forEach(site -> run(cedar, site, site, OPEN, cedar.service(site)));
+        fleet.start();
+        List.of(alder, birch).forEach(node -> Reports.awaitVisitorsAddress(fleet, node, Sites.url("git")));
+    }
+
+    @AfterAll
+    static void stop() throws IOException {
+        if (fleet != null) {
+            fleet.close();
+            docker.close();
+        }
+    }
+
+    private static String copies(String word) {
+        return "{headers: {customRequestHeaders: {X-Outrider-Copies: %s}}}".formatted(word);
+    }
+
+    private static void run(FleetNode node, String site, String serviceName, String middleware, String service) {
+        node.label(site, """
+                http:
+                  routers: {%1$s: {rule: 'Host(`%1$s.example.org`)', service: %2$s, middlewares: [%1$s], tls: {}}}
+                  middlewares: {%1$s: %3$s}
+                  services: {%2$s: %4$s}
+                """.formatted(site, serviceName, middleware, service));
+    }
+
+    /** For ten requests at each of the nodes: the node whose container answered, or else the status. */
+    private static List<String> answers(String site, FleetNode... asked) {
+        return Stream.of(asked)
+                .flatMap(node -> Stream.generate(
+                                () -> fleet.visitor(Source.STRANGER).ask(node, Sites.url(site)))
+                        .limit(10))
+                .map(answer -> answer.reachedContainer() ? answer.seen("node") : String.valueOf(answer.status()))
+                .toList();
+    }
+
+    private static void awaitAnswers(String expected, String site, FleetNode... asked) {
+        eventually(() -> assertThat(answers(site, asked)).containsOnly(expected));
+    }
+
+    private static long told(FleetNode node, String event, String host) {
+        return node.outrider()
+                .log()
+                .lines()
+                .filter(line -> line.contains(event) && line.contains(host))
+                .count();
+    }
+
+    @Test
+    void outridersOwnLabelsTakeNoNameThatTraefiksLabelsHadFirst() throws IOException {
+        birch.serveContainers(9302);
+        docker.runs(ON_BIRCH).endEventStreams();
+
+        eventually(() ->
+                assertThat(told(alder, "route_contested", "shop.example.org")).isOne());
+        Sites.awaitHeard(fleet, birch, alder);
+
+        assertThat(answers("shop", alder, birch, cedar)).containsOnly("401");
+        assertThat(answers("git", alder, birch, cedar)).containsOnly("cedar");
+        assertThat(alder.outrider().get("/api/v1/services").body()).contains("git.example.org-2222");
+    }
+
+    @Test
+    void withOneAtATimeAllNodesUseTheSameCopyAndFailOverTogether() {
+        run(birch, "ledger", "ledger-spare", copies("one-at-a-time"), birch.service("ledger"));
+        eventually(() -> assertThat(Reports.discovered(alder).toString()).contains("\"nodes\":[\"cedar\",\"birch\"]"));
+        Sites.awaitHeard(fleet, birch, alder);
+        awaitAnswers("cedar", "ledger", alder, birch, cedar);
+
+        ledger.close();
+        awaitAnswers("birch", "ledger", alder, birch, cedar);
+
+        cedar.serveContainers(LEDGER);
+        awaitAnswers("cedar", "ledger", alder, birch, cedar);
+        assertThat(told(alder, "route_pooled", "ledger.example.org")).isZero();
+    }
+
+    @Test
+    void aCopyThatLacksTheLoginGetsNoVisitorOfAnotherNode() {
+        run(birch, "mail", "mail", OPEN, birch.service("mail"));
+        eventually(
+                () -> assertThat(alder.outrider().get("/api/v1/status").body()).contains("mail.example.org: {nodes"));
+        Sites.awaitHeard(fleet, birch, cedar);
+
+        assertThat(answers("mail", alder, cedar)).containsOnly("401");
+        assertThat(alder.outrider().log()).contains("with a login", "give both the same login");
+
+        birch.unlabel("mail");
+        eventually(() ->
+                assertThat(told(alder, "route_settled", "mail.example.org")).isOne());
+    }
+
+    @Test
+    void aCopyWithTheBouncerButWithoutTheLoginGetsNoVisitorOfAnotherNodeEvenWhileTheOwnerRestarts() {
+        String photos = """
+                http:
+                  routers: {photos: {rule: 'Host(`photos.example.org`)', service: photos, middlewares: [%s], tls: {}}}
+                  middlewares: {bouncer: {forwardAuth: {address: 'http://127.0.0.1:%d/'}}, staff: %s}
+                  services: {photos: %s}
+                """;
+        cedar.label("photos", photos.formatted("bouncer, staff", EchoApplication.PORT, LOGIN, cedar.service("photos")));
+        awaitAnswers("401", "photos", alder);
+
+        birch.label("photos", photos.formatted("bouncer", EchoApplication.PORT, LOGIN, birch.service("photos")));
+        eventually(() ->
+                assertThat(told(alder, "route_contested", "photos.example.org")).isOne());
+        Sites.awaitHeard(fleet, birch, alder);
+        assertThat(answers("photos", alder, cedar)).containsOnly("401");
+
+        cedar.unlabel("photos");
+        eventually(() ->
+                assertThat(told(alder, "route_lost", "photos.example.org")).isOne());
+        Sites.awaitHeard(fleet, cedar, alder);
+        assertThat(answers("photos", alder, cedar)).doesNotContain("birch");
+    }
+
+    @Test
+    @Order(Integer.MAX_VALUE - 1)
+    void theFirstCopyKeepsItsTurnWhenItsNodeLosesItsState() throws IOException {
+        run(cedar, "books", "books", copies("one-at-a-time"), cedar.service("books"));
+        awaitAnswers("cedar", "books", alder);
+        run(birch, "books", "books", copies("one-at-a-time"), birch.service("books"));
+        Sites.awaitHeard(fleet, birch, alder);
+        awaitAnswers("cedar", "books", birch);
+
+        cedar.outrider().stop();
+        Files.move(cedar.directory().resolve("state"), cedar.directory().resolve("lost-state"));
+        cedar.outrider().start();
+
+        Sites.awaitHeard(fleet, cedar, alder);
+        Sites.awaitHeard(fleet, cedar, birch);
+        Sites.awaitHeard(fleet, birch, cedar);
+        assertThat(answers("books", alder, birch, cedar)).containsOnly("cedar");
+    }
+
+    @Test
+    void aCopyOutsideOfTheHostsNodesGetsNoVisitorOfAnyNode() {
+        run(birch, "bound", "bound", OPEN, birch.service("bound"));
+        eventually(() -> assertThat(Reports.whyNotServed(alder, birch, "bound.example.org"))
+                .contains("to cedar"));
+
+        Sites.awaitHeard(fleet, cedar, birch);
+
+        assertThat(answers("bound", alder, birch, cedar)).containsOnly("cedar");
+    }
+
+    @Test
+    void aCopyForThisNodeOnlyIsNotReplacedByAnotherNodes() {
+        List.of(birch, cedar)
+                .forEach(node -> run(node, "logs", "logs", copies("this-node-only"), node.service("logs")));
+        awaitAnswers("birch", "logs", birch);
+        awaitAnswers("cedar", "logs", cedar);
+
+        birch.unlabel("logs");
+        Sites.awaitHeard(fleet, cedar, birch);
+
+        eventually(() -> assertThat(answers("logs", alder, birch)).doesNotContain("birch", "cedar"));
+    }
+
+    @Test
+    void aSecondCopyWithoutAWordIsToldOnce() {
+        run(birch, "wiki", "wiki", OPEN, birch.service("wiki"));
+        Reports.awaitOutput(alder, "status", "wiki.example.org is now load-balanced across nodes", "one-at-a-time");
+
+        birch.unlabel("wiki");
+        awaitAnswers("cedar", "wiki", birch);
+        run(birch, "wiki", "wiki", OPEN, birch.service("wiki"));
+        eventually(() -> assertThat(answers("wiki", alder)).contains("birch", "cedar"));
+
+        assertThat(told(alder, "route_pooled", "wiki.example.org")).isOne();
+    }
+
+    @Test
+    @Order(Integer.MAX_VALUE)
+    void aDeadNodesNameGoesToItsRescueAndItsGuardedNameToNoEarlierClaim() {
+        Stream.of("vault", "blog").forEach(site -> run(birch, site, site + "-other", OPEN, birch.service(site)));
+        eventually(() ->
+                assertThat(told(alder, "route_contested", "blog.example.org")).isOne());
+        eventually(() ->
+                assertThat(told(alder, "route_contested", "vault.example.org")).isOne());
+        Sites.awaitHeard(fleet, cedar, alder);
+        Sites.awaitHeard(fleet, cedar, birch);
+        cedar.outrider().kill();
+        eventually(() -> assertThat(told(alder, "peer_down", "cedar")).isPositive());
+        Sites.awaitHeard(fleet, birch, alder);
+        assertThat(answers("blog", alder)).as("while only its Outrider is dead").containsOnly("cedar");
+
+        cedar.traefik().kill();
+        awaitAnswers("birch", "blog", alder);
+        run(birch, "shop", "shop-rescue", OPEN, birch.service("shop"));
+
+        awaitAnswers("birch", "shop", alder, birch);
+        assertThat(answers("vault", alder)).doesNotContain("birch");
+        assertThat(alder.outrider().get("/api/v1/status").body()).contains("{vault.example.org: {nodes: [birch]}}");
+        assertThat(told(alder, "route_moved", "shop.example.org")).isOne();
+    }
+}

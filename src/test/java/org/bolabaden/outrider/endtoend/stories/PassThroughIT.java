@@ -1,0 +1,442 @@
+package org.bolabaden.outrider.endtoend.stories;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.bolabaden.outrider.endtoend.rig.Answer;
+import org.bolabaden.outrider.endtoend.rig.Commands;
+import org.bolabaden.outrider.endtoend.rig.EchoApplication;
+import org.bolabaden.outrider.endtoend.rig.Fleet;
+import org.bolabaden.outrider.endtoend.rig.FleetNode;
+import org.bolabaden.outrider.endtoend.rig.NodeTraefik;
+import org.bolabaden.outrider.endtoend.rig.PassedSites;
+import org.bolabaden.outrider.endtoend.rig.Reports;
+import org.bolabaden.outrider.endtoend.rig.Sites;
+import org.bolabaden.outrider.endtoend.rig.Source;
+import org.bolabaden.outrider.endtoend.rig.Visit;
+import org.bolabaden.outrider.endtoend.rig.WebServer;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** TCP routers and hosts with client certificates on three nodes without HAProxy, whose Traefiks are 3.0, 3.6 and 3.7. */
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+class PassThroughIT {
+    private static final String TRUSTS = ", " + NodeTraefik.TRUSTS_PROXY + "}";
+
+    @TempDir
+    static Path directory;
+
+    private static Fleet fleet;
+    private static FleetNode alder;
+    private static FleetNode birch;
+    private static FleetNode cedar;
+
+    @BeforeAll
+    static void start() throws IOException {
+        fleet = new Fleet(directory, 3);
+        alder = fleet.node(1);
+        birch = fleet.node(2);
+        cedar = fleet.node(3);
+        alder.traefik().line("3.0").entryPoints(entryPoints("db: {address: ':5432'" + TRUSTS));
+        birch.traefik().entryPoints(entryPoints("postgres: {address: ':5432'" + TRUSTS));
+        cedar.traefik().line("3.7").entryPoints(entryPoints("dns: {address: ':53/udp'}"));
+        fleet.nodes().forEach(node -> node.label("visitors", PassedSites.tlsOptions(fleet)));
+        fleet.nodes().forEach(PassThroughIT::publishKinds);
+        fleet.start();
+    }
+
+    private static String[] entryPoints(String further) {
+        return new String[] {"web: {address: ':80'}", "websecure: {address: ':443', asDefault: true" + TRUSTS, further};
+    }
+
+    /** The names end in the node's number: one with the node's name in it would be the node's own. */
+    private static void publishKinds(FleetNode node) {
+        int number = fleet.nodes().indexOf(node) + 1;
+        String plain = PassedSites.address(node, "plain", false);
+        PassedSites.publish(node, "store" + number);
+        PassedSites.publish(node, "raw" + number, "", "tls: {}", plain);
+        PassedSites.publish(node, "list" + number, "", "tls: {}, middlewares: [list" + number + "-lan]", plain);
+        PassedSites.publish(node, "rule" + number, " && ClientIP(`10.99.0.48/28`)", "tls: {}", plain);
+        Sites.publish(node, "card" + number, "tls: {options: visitors}");
+    }
+
+    @AfterAll
+    static void stop() {
+        if (fleet != null) {
+            fleet.close();
+        }
+    }
+
+    private static Answer ask(Source source, FleetNode node, Visit visit) {
+        return PassedSites.ask(fleet, source, node, visit);
+    }
+
+    private static String outcome(Answer answer) {
+        return answer.reachedContainer()
+                ? answer.toString()
+                : "refused " + (answer.status() == 418 ? 404 : answer.status());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"store,200,200", "raw,200,200", "list,0,200", "rule,404,200", "card,0,0", "card+,200,200"})
+    void everyNodeAnswersAsTheOwnerDoes(String kind, int stranger, int lan) {
+        for (int number = 1; number <= 3; number++) {
+            FleetNode owner = fleet.node(number);
+            Visit bare = Visit.of(Sites.url(kind.replace("+", "") + number));
+            Visit visit = kind.endsWith("+") ? bare.withCertificate() : bare;
+            Map.of(Source.STRANGER, stranger, Source.LAN, lan)
+                    .forEach((source, status) -> Reports.eventually(() -> {
+                        Answer right = ask(source, owner, visit);
+                        assertThat(right.status() == 418 ? 404 : right.status())
+                                .as("%s at its owner", visit)
+                                .isEqualTo(status);
+                        fleet.nodes()
+                                .forEach(node -> assertThat(outcome(ask(source, node, visit)))
+                                        .as(() -> source + ", " + visit + " at " + node + ": "
+                                                + Reports.discovered(node).path("passed"))
+                                        .isEqualTo(outcome(right)));
+                    }));
+        }
+    }
+
+    @Test
+    void aPassedNameIsWellOnceItsRouterIsReadBack() {
+        for (FleetNode node : fleet.nodes()) {
+            Reports.eventually(
+                    () -> assertThat(node.outrider().json("/api/v1/page").path("services"))
+                            .filteredOn(row -> row.path("name").asText().matches("raw[123][.]example[.]org"))
+                            .extracting(row -> row.path("condition").asText())
+                            .containsExactly("well", "well", "well"));
+        }
+    }
+
+    @Test
+    void aConnectionThatIsReusedForAPassedHostGets421() {
+        Sites.publish(birch, "wiki");
+        for (FleetNode node : fleet.nodes()) {
+            int other = (fleet.nodes().indexOf(node) + 1) % 3 + 1;
+            for (String site : List.of(
+                    "card" + other, "store" + other, "store" + (fleet.nodes().indexOf(node) + 1))) {
+                Visit reused = Visit.of(Sites.url("wiki")).with("Host", site + ".example.org");
+
+                fleet.visitor(Source.STRANGER).awaitStatus(421, node, reused);
+            }
+        }
+    }
+
+    @Test
+    void anotherPortIsServedWhereANodeHasAnEntryPointThere() {
+        PassedSites.publish(alder, "sql", "", "entryPoints: [db], tls: {}", PassedSites.address(alder, "sql", false));
+
+        Reports.eventually(() -> assertThat(ask(Source.STRANGER, birch, Visit.of("https://sql.example.org:5432/"))
+                        .container())
+                .isEqualTo("sql"));
+        PassedSites.awaitReason(cedar, "sql", "no entry point at port 5432");
+        assertThat(ask(Source.STRANGER, birch, Visit.of(Sites.url("sql"))).reachedContainer())
+                .isFalse();
+    }
+
+    @Test
+    void discoveredListsWhatIsPassedAndWhyTheRestStaysAtHome() {
+        cedar.label("kept", """
+                tcp:
+                  routers:
+                    ssh: {rule: 'HostSNI(`*`)', entryPoints: [web], service: store3}
+                    tenants: {rule: 'HostSNIRegexp(`^t[0-9]+[.]example[.]org$`)', tls: {}, service: store3}
+                    mine: {rule: 'HostSNI(`store.cedar.example.org`)', tls: {}, service: store3}
+                udp:
+                  routers: {resolver: {entryPoints: [dns], service: resolver}}
+                  services: {resolver: {loadBalancer: {servers: [{address: '127.0.0.1:5353'}]}}}
+                """);
+        Reports.eventually(() ->
+                assertThat(Reports.discovered(cedar).path("at_home").toString()).contains("resolver"));
+        PassedSites.awaitServed(fleet, cedar, "store1", alder);
+
+        String text = Reports.awaitOutput(cedar, "discovered", "resolver@file", "ssh@file");
+
+        assertThat(text)
+                .containsPattern("store1.example.org:443 +served by alder")
+                .containsPattern("ssh@file .*\n.*without TLS")
+                .containsPattern("tenants@file .*\n.*server names that it does not name")
+                .containsPattern("mine@file .*\n.*name in it")
+                .containsPattern("resolver@file .*\n.*UDP router")
+                .doesNotContain("card3@file", "store3@file");
+    }
+
+    @Test
+    void anHttpNameOfAnotherNodeDoesNotTakeALocalTcpRouters() {
+        PassedSites.publish(birch, "mail");
+        PassedSites.awaitServed(fleet, cedar, "mail", birch);
+
+        Sites.publish(alder, "mail");
+        Sites.awaitHeard(fleet, alder, birch);
+
+        assertThat(ask(Source.STRANGER, birch, Visit.of(Sites.url("mail"))).seen("node"))
+                .isEqualTo("birch");
+        assertThat(Reports.whyNotServed(birch, alder, "mail.example.org")).contains("a TCP router of this node");
+        PassedSites.awaitServed(fleet, cedar, "mail", alder);
+
+        alder.unlabel("mail");
+
+        PassedSites.awaitServed(fleet, cedar, "mail", birch);
+        PassedSites.awaitServed(fleet, alder, "mail", birch);
+    }
+
+    @Test
+    void aTcpRouterDoesNotGetTheNameThatAnotherNodeKeepsForVisitorsWithACertificate() {
+        alder.label("badge", """
+                http:
+                  middlewares: {badge: {headers: {customRequestHeaders: {X-Outrider-Copies: this-node-only}}}}
+                  routers: {badge: {rule: 'Host(`badge.example.org`)', tls: {options: visitors}, service: badge, middlewares: [badge]}}
+                  services: {badge: %s}
+                """.formatted(alder.service("badge")));
+        Sites.awaitHeard(fleet, alder, cedar);
+
+        PassedSites.publish(birch, "badge", "", "tls: {}", PassedSites.address(birch, "badge", false));
+
+        PassedSites.awaitReason(cedar, "badge", "a router of alder takes the same name");
+        assertThat(ask(Source.STRANGER, cedar, Visit.of(Sites.url("badge"))).reachedContainer())
+                .isFalse();
+    }
+
+    @Test
+    void aServiceOfServicesYamlDoesNotGoRoundTheListOfATcpRouter() {
+        PassedSites.publish(
+                birch, "safe", "", "tls: {}, middlewares: [safe-lan]", PassedSites.address(birch, "safe", false));
+        Reports.eventually(() -> assertThat(
+                        ask(Source.LAN, cedar, Visit.of(Sites.url("safe"))).container())
+                .isEqualTo("safe"));
+
+        fleet.services(
+                "discovery: {}\nhttp: {safe.example.org: {backends: ['%1$s']}, written.example.org: {backends: ['%1$s']}}"
+                        .formatted("birch:" + EchoApplication.PORT));
+
+        fleet.visitor(Source.STRANGER).awaitStatus(200, birch, Sites.url("written"));
+        assertThat(ask(Source.STRANGER, birch, Visit.of(Sites.url("safe"))).reachedContainer())
+                .isFalse();
+        assertThat(ask(Source.LAN, birch, Visit.of(Sites.url("safe"))).container())
+                .isEqualTo("safe");
+        assertThat(birch.outrider().log()).contains("your TCP router 'safe@file'");
+
+        // A later test counts connections, to which the checks of these services would add.
+        fleet.services("discovery: {}\nallow_shrink: true");
+        fleet.nodes()
+                .forEach(node -> Reports.eventually(
+                        () -> assertThat(node.outrider().rendered()).content().doesNotContain("written.example.org")));
+    }
+
+    @Test
+    void aCopyWithoutTheAddressListDoesNotStandInForTheOwner() {
+        WebServer first = alder.serveContainers(9101);
+        PassedSites.publish(alder, "vault", "", "tls: {}, middlewares: [vault-lan]", "127.0.0.1:9101");
+        Reports.eventually(() -> assertThat(
+                        ask(Source.LAN, cedar, Visit.of(Sites.url("vault"))).seen("node"))
+                .isEqualTo("alder"));
+        PassedSites.publish(birch, "vault", "", "tls: {}", PassedSites.address(birch, "vault", false));
+        PassedSites.awaitServed(fleet, birch, "vault", birch);
+
+        first.close();
+        Sites.awaitHeard(fleet, birch, cedar);
+        Sites.awaitHeard(fleet, alder, cedar);
+
+        assertThat(PassedSites.entry(cedar, "vault").path("nodes").toString())
+                .contains("alder")
+                .doesNotContain("birch");
+        assertThat(ask(Source.STRANGER, cedar, Visit.of(Sites.url("vault"))).reachedContainer())
+                .isFalse();
+    }
+
+    @Test
+    void twinsFailOverWhenTheFirstStopsListeningAndWhenItsRouterGoes() {
+        WebServer first = alder.serveContainers(9100);
+        PassedSites.publish(alder, "cache", "", "tls: {}", "127.0.0.1:9100");
+        PassedSites.awaitServed(fleet, cedar, "cache", alder);
+        PassedSites.publish(birch, "cache", "", "tls: {}", PassedSites.address(birch, "cache", false));
+        Reports.eventually(() ->
+                assertThat(PassedSites.entry(alder, "cache").path("nodes")).hasSize(2));
+        Sites.awaitHeard(fleet, birch, cedar);
+        PassedSites.awaitServed(fleet, cedar, "cache", alder);
+
+        first.close();
+        PassedSites.awaitServed(fleet, cedar, "cache", birch);
+        PassedSites.awaitServed(fleet, alder, "cache", birch);
+
+        alder.serveContainers(9100);
+        PassedSites.awaitServed(fleet, alder, "cache", alder);
+        PassedSites.awaitServed(fleet, cedar, "cache", alder);
+
+        alder.unlabel("cache");
+        PassedSites.awaitServed(fleet, cedar, "cache", birch);
+        PassedSites.awaitServed(fleet, alder, "cache", birch);
+    }
+
+    @Test
+    void statusExplainAndDrainsKnowAPassedName() {
+        PassedSites.publish(alder, "files");
+        PassedSites.awaitServed(fleet, cedar, "files", alder);
+        assertThat(cedar.outrider().run("drain", "files.example.org/alder:443").text())
+                .contains("no other backend is healthy");
+        PassedSites.publish(birch, "files");
+        Sites.awaitHeard(fleet, birch, cedar);
+        Sites.awaitHeard(fleet, birch, alder);
+        assertThat(cedar.outrider().run("explain", "files.example.org").text())
+                .containsPattern("→ alder:443 .*passed through")
+                .containsPattern("birch:443 .*stands by");
+        assertThat(cedar.outrider().run("status", "--all").text()).contains("files.example.org:443");
+
+        assertThat(cedar.outrider()
+                        .run("drain", "files.example.org/alder:443", "--wait")
+                        .exit())
+                .isZero();
+
+        assertThat(List.of(birch, cedar))
+                .allSatisfy(node -> assertThat(ask(Source.STRANGER, node, Visit.of(Sites.url("files")))
+                                .seen("node"))
+                        .isEqualTo("birch"));
+        PassedSites.awaitServed(fleet, alder, "files", birch);
+        assertThat(birch.outrider()
+                        .run("undrain", "files.example.org/alder:443")
+                        .exit())
+                .isZero();
+        PassedSites.awaitServed(fleet, cedar, "files", alder);
+    }
+
+    @Test
+    void explainNamesTraefiksReasonForARouterThatItRefuses() {
+        birch.label(
+                "typo",
+                "tcp: {routers: {typo: {rule: 'HostSNI(`typo.example.org`)', entryPoints: [https], tls: {}, service: store2}}}");
+
+        Reports.eventually(() -> assertThat(
+                        birch.outrider().run("explain", "typo.example.org").text())
+                .contains("Traefik on birch says of typo@file", "entryPoint \"https\" doesn't exist"));
+        birch.unlabel("typo");
+    }
+
+    @Test
+    void withOneAtATimeTheStandbysNodePassesItsOwnVisitorsOnToo() {
+        WebServer first = alder.serveContainers(9102);
+        PassedSites.publish(alder, "books", "", "tls: {}", "127.0.0.1:9102");
+        PassedSites.awaitServed(fleet, cedar, "books", alder);
+        birch.label("turns", """
+                http:
+                  middlewares: {turns: {headers: {customRequestHeaders: {X-Outrider-Copies: one-at-a-time}}}}
+                  routers: {turns: {rule: 'Host(`books.example.org`)', entryPoints: [web], service: noop@internal, middlewares: [turns]}}
+                """);
+        PassedSites.publish(birch, "books", "", "tls: {}", PassedSites.address(birch, "books", false));
+        Reports.eventually(() ->
+                assertThat(PassedSites.entry(birch, "books").path("nodes")).hasSize(2));
+        Sites.awaitHeard(fleet, birch, alder);
+        fleet.nodes().forEach(node -> PassedSites.awaitServed(fleet, node, "books", alder));
+        assertThat(PassedSites.entry(birch, "books").path("served_by").asText()).isEqualTo("alder");
+
+        first.close();
+        fleet.nodes().forEach(node -> PassedSites.awaitServed(fleet, node, "books", birch));
+
+        alder.serveContainers(9102);
+        fleet.nodes().forEach(node -> PassedSites.awaitServed(fleet, node, "books", alder));
+    }
+
+    @Test
+    void theNodeThatServicesYamlNamesGetsTheConnectionsOfAllNodes() {
+        PassedSites.publish(alder, "ledger");
+        PassedSites.awaitServed(fleet, cedar, "ledger", alder);
+        PassedSites.publish(birch, "ledger");
+
+        fleet.services("discovery: {}\nhttp: {ledger.example.org: {nodes: [birch]}}");
+
+        fleet.nodes().forEach(node -> PassedSites.awaitServed(fleet, node, "ledger", birch));
+        Reports.eventually(() -> assertThat(Reports.whyNotServed(cedar, alder, "ledger.example.org"))
+                .contains("services.yaml gives ledger.example.org to birch"));
+    }
+
+    @Test
+    @Order(Order.DEFAULT + 1)
+    void aTwinTakesOverFromADeadTraefikAndNoNameIsPassedToOneThatIgnoresTheAddress() {
+        PassedSites.publish(birch, "queue");
+        PassedSites.awaitServed(fleet, alder, "queue", birch);
+        PassedSites.publish(cedar, "queue");
+        Reports.eventually(() ->
+                assertThat(PassedSites.entry(alder, "queue").path("nodes")).hasSize(2));
+
+        birch.traefik().kill();
+        PassedSites.awaitServed(fleet, alder, "queue", cedar);
+
+        // It reads the header, and takes the sender for the visitor.
+        birch.traefik()
+                .entryPoints(
+                        "websecure: {address: ':443', proxyProtocol: {trustedIPs: [192.0.2.1]}}",
+                        "postgres: {address: ':5432'" + TRUSTS)
+                .start();
+        PassedSites.awaitReason(alder, "list2", "--entryPoints.websecure.proxyProtocol.trustedIPs=10.99.0.11,");
+        Reports.eventually(() -> assertThat(
+                        ask(Source.LAN, alder, Visit.of(Sites.url("list2"))).status())
+                .isZero());
+        Reports.eventually(() -> assertThat(Reports.whyNotServed(alder, birch, "list2.example.org"))
+                .contains("proxyProtocol.trustedIPs=192.0.2.1,10.99.0.11,"));
+    }
+
+    @Test
+    @Order(Order.DEFAULT + 2)
+    void noConnectionLoopsWhateverTheNodesBelieve() {
+        birch.traefik()
+                .entryPoints(entryPoints("postgres: {address: ':5432'" + TRUSTS))
+                .restart();
+        PassedSites.publish(alder, "moved");
+        PassedSites.publish(alder, "both");
+        PassedSites.publish(birch, "both");
+        PassedSites.awaitServed(fleet, cedar, "moved", alder);
+        Reports.eventually(() -> List.of(alder, birch)
+                .forEach(node -> assertThat(PassedSites.entry(node, "both").path("nodes"))
+                        .hasSize(2)));
+        cedar.outrider().kill();
+
+        // cedar goes on believing in alder.
+        alder.unlabel("moved");
+        PassedSites.publish(birch, "moved");
+        PassedSites.awaitServed(fleet, cedar, "moved", birch);
+
+        // Each twin goes on believing in the other, and alder in birch.
+        Commands.iptables(fleet, alder, "-I INPUT -s 10.99.0.12 -p tcp -m multiport --ports 9180 -j DROP");
+        Commands.iptables(fleet, birch, "-I INPUT -s 10.99.0.11 -p tcp -m multiport --ports 9180 -j DROP");
+        List.of(alder, birch).forEach(node -> node.unlabel("both"));
+        birch.unlabel("moved");
+        List.of(alder, birch).forEach(node -> PassedSites.awaitReason(node, "both", "has not agreed"));
+        fleet.nodes().forEach(node -> node.outrider().kill());
+
+        for (String site : List.of("moved", "both")) {
+            for (FleetNode node : fleet.nodes()) {
+                long before = connectionsAccepted();
+                assertThat(ask(Source.STRANGER, node, Visit.of(Sites.url(site))).reachedContainer())
+                        .isFalse();
+                assertThat(connectionsAccepted() - before)
+                        .as("%s at %s", site, node)
+                        .isBetween(1L, 3L);
+            }
+        }
+        PassedSites.awaitServed(fleet, cedar, "store1", alder);
+        fleet.nodes()
+                .forEach(node -> assertThat(node.traefik().log().lines())
+                        .noneMatch(line ->
+                                line.contains(" ERR ") && line.matches(".*(outrider-passed|routerName=:passed).*")));
+    }
+
+    /** By all nodes together, as their kernels count them. */
+    private static long connectionsAccepted() {
+        return fleet.nodes().stream()
+                .map(node -> Commands.on(fleet, node.name(), List.of("grep", "^Tcp: [0-9]", "/proc/net/snmp"))
+                        .text())
+                .mapToLong(counters -> Long.parseLong(counters.split(" ")[6]))
+                .sum();
+    }
+}

@@ -1,0 +1,194 @@
+package org.bolabaden.outrider.endtoend.stories;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.bolabaden.outrider.endtoend.rig.Reports.eventually;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Phaser;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.endtoend.rig.Answer;
+import org.bolabaden.outrider.endtoend.rig.Commands;
+import org.bolabaden.outrider.endtoend.rig.Fleet;
+import org.bolabaden.outrider.endtoend.rig.FleetNode;
+import org.bolabaden.outrider.endtoend.rig.GuardedSites;
+import org.bolabaden.outrider.endtoend.rig.HttpMessage;
+import org.bolabaden.outrider.endtoend.rig.NodeTraefik;
+import org.bolabaden.outrider.endtoend.rig.Reports;
+import org.bolabaden.outrider.endtoend.rig.Sites;
+import org.bolabaden.outrider.endtoend.rig.Source;
+import org.bolabaden.outrider.endtoend.rig.SteadyVisitors;
+import org.bolabaden.outrider.endtoend.rig.Visitor;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** When the PROXY hop cannot be used, birch says why, serves what is safe by headers, and lets no stranger past a guard. */
+class ProxyHopFailuresIT {
+    private static final String OPEN = Sites.url("shop");
+    private static final String[] GUARDED = {Sites.url("list"), Sites.url("nas"), Sites.url("wiki")};
+    private static final String GATEWAY = "172.17.0.1";
+
+    private Fleet fleet;
+    private FleetNode owner;
+    private FleetNode other;
+
+    @BeforeEach
+    void twoNodes(@TempDir Path directory) throws IOException {
+        fleet = new Fleet(directory, 2).withProxyHop();
+        owner = fleet.node(1);
+        other = fleet.node(2);
+        fleet.nodes().forEach(node -> node.traefik().line("3.7"));
+        GuardedSites.publish(owner);
+        Sites.publish(owner, "shop");
+    }
+
+    @AfterEach
+    void stop() {
+        if (fleet != null) {
+            fleet.close();
+        }
+    }
+
+    private void startWithTheHop() {
+        fleet.start();
+        Reports.awaitVisitorsAddress(fleet, other, OPEN);
+        fleet.visitor(Source.LAN).awaitStatus(200, other, Sites.url("nas"));
+    }
+
+    private void assertServedByHeaders() {
+        Reports.awaitHop(other, owner, "headers");
+        fleet.visitor(Source.STRANGER).awaitStatus(200, other, OPEN);
+        for (String url : GUARDED) {
+            assertThat(fleet.visitor(Source.STRANGER).ask(other, url).status())
+                    .as(url)
+                    .isNotEqualTo(200);
+        }
+    }
+
+    private String reason() {
+        return Reports.hop(other, owner, "https").path("reason").asText();
+    }
+
+    @Test
+    void statusSaysThatHaproxyIsDeadAndTheHopReturnsWithIt() {
+        startWithTheHop();
+
+        other.haproxy().kill();
+
+        assertThat(Reports.awaitOutput(other, "status", "HAProxy does not answer at 127.0.0.1:9444"))
+                .contains("this node does not serve all names of the other nodes");
+        assertServedByHeaders();
+        other.haproxy().start();
+        Reports.awaitVisitorsAddress(fleet, other, OPEN);
+    }
+
+    @Test
+    void noRequestFailsForKeptConnectionsThatTheOwnerHasLost() throws IOException {
+        int kept = 20;
+        Phaser together = new Phaser(kept);
+        owner.serve(8111, (request, connection) -> {
+            if (request.path().equals("/together")) {
+                together.arriveAndAwaitAdvance();
+            }
+            return HttpMessage.answer(200, Map.of(), "");
+        });
+        Sites.publish(owner, "busy", "tls: {}", Sites.serviceAt(8111));
+        Sites.publish(other, "local");
+        startWithTheHop();
+        fleet.visitor(Source.STRANGER).awaitStatus(200, other, Sites.url("busy"));
+        try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            IntStream.range(0, kept).forEach(any -> threads.execute(() -> askAnew(Sites.url("busy") + "together")));
+        }
+
+        List<String> ports = portsOfKeptConnections();
+        assertThat(ports).hasSizeGreaterThanOrEqualTo(kept);
+        ports.forEach(port -> Commands.iptables(
+                fleet, owner, "-A INPUT -p tcp --dport 443 --sport " + port + " -j REJECT --reject-with tcp-reset"));
+
+        // A new Traefik has no kept connection to HAProxy, and sends no request again that fails on a new one.
+        other.traefik().restart();
+        eventually(() -> assertThat(askAnew(Sites.url("local"))).isEqualTo(200));
+
+        assertThat(Stream.generate(() -> askAnew(Sites.url("busy"))).limit(kept))
+                .containsOnly(200);
+    }
+
+    private int askAnew(String url) {
+        try (Visitor visitor = fleet.newVisitor(Source.STRANGER)) {
+            return visitor.ask(other, url).status();
+        }
+    }
+
+    private List<String> portsOfKeptConnections() {
+        List<String> command = List.of("ss", "-Htn", "state", "established", "dst", owner.privateAddress() + ":443");
+        return Commands.on(fleet, other.name(), command)
+                .text()
+                .lines()
+                .map(line -> line.split(" +")[2].replaceFirst(".*:", ""))
+                .toList();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {NodeTraefik.TRUSTS_HEADERS, "proxyProtocol: {trustedIPs: [192.0.2.1]}"})
+    void anOwnerThatStopsTrustingTheNodesLetsNoStrangerInForAMoment(String keys) {
+        startWithTheHop();
+        try (SteadyVisitors strangers = new SteadyVisitors(fleet)) {
+            Stream.of(GUARDED).forEach(url -> strangers.at(other, url));
+            strangers.awaitRounds(2);
+
+            owner.traefik()
+                    .entryPoints("web: {address: ':80'}", "websecure: {address: ':443', " + keys + "}")
+                    .restart();
+            assertServedByHeaders();
+            strangers.awaitRounds(5);
+
+            assertThat(strangers.stop()).filteredOn(Answer::reachedContainer).isEmpty();
+        }
+        assertThat(reason()).contains("proxyProtocol");
+    }
+
+    @Test
+    void aTraefikThatCannotReachTheListenerGoesByHeadersAndTheRemedyIsNamed() {
+        // As in a bridge network, Traefik alone cannot reach the node's loopback address.
+        other.traefik().through("setpriv", "--regid", "4242", "--clear-groups");
+        Commands.iptables(
+                fleet,
+                other,
+                "-A OUTPUT -p tcp --dport 9444 -m owner --gid-owner 4242 -j REJECT --reject-with tcp-reset");
+
+        fleet.start();
+
+        eventually(() -> assertThat(reason()).contains("hop_bind"));
+        assertServedByHeaders();
+        eventually(() -> assertThat(other.outrider().run("lint").text()).contains("hop_bind"));
+    }
+
+    @Test
+    void masqueradingIsReportedAndTrustingTheGatewayIsNeverAdvised() {
+        Commands.iptables(
+                fleet,
+                owner,
+                "-t nat -A INPUT -s " + other.privateAddress() + " -p tcp --dport 443 -j SNAT --to-source " + GATEWAY);
+
+        fleet.start();
+
+        eventually(() -> assertThat(reason()).containsIgnoringCase("masquerad"));
+        assertServedByHeaders();
+        eventually(() -> assertThat(other.outrider().run("lint").text()).containsIgnoringCase("masquerad"));
+        for (FleetNode node : fleet.nodes()) {
+            for (String command : List.of("lint", "discovered", "status")) {
+                assertThat(node.outrider().run(command).text())
+                        .doesNotContainPattern("(trustedIPs:? ?\\[[^]]*|[Aa]dd )172\\.1[67]\\.");
+            }
+        }
+    }
+}

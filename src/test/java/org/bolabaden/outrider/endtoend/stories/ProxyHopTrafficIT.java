@@ -1,0 +1,187 @@
+package org.bolabaden.outrider.endtoend.stories;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Base64;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Random;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.endtoend.rig.Answer;
+import org.bolabaden.outrider.endtoend.rig.Connection;
+import org.bolabaden.outrider.endtoend.rig.Curl;
+import org.bolabaden.outrider.endtoend.rig.Fleet;
+import org.bolabaden.outrider.endtoend.rig.FleetNode;
+import org.bolabaden.outrider.endtoend.rig.GrpcEcho;
+import org.bolabaden.outrider.endtoend.rig.NamespaceSockets;
+import org.bolabaden.outrider.endtoend.rig.Reports;
+import org.bolabaden.outrider.endtoend.rig.Sites;
+import org.bolabaden.outrider.endtoend.rig.Source;
+import org.bolabaden.outrider.endtoend.rig.StreamApplication;
+import org.bolabaden.outrider.endtoend.rig.Visit;
+import org.bolabaden.outrider.endtoend.rig.Visitor;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Every kind of traffic passes the PROXY hop with the visitor's own address, and only Traefik can use HAProxy's listener. */
+class ProxyHopTrafficIT {
+    private static final String STRANGER = Source.STRANGER.address();
+
+    @TempDir
+    static Path directory;
+
+    private static Fleet fleet;
+    private static FleetNode owner;
+    private static FleetNode other;
+    private static GrpcEcho grpc;
+
+    @BeforeAll
+    static void start() throws IOException {
+        fleet = new Fleet(directory, 2).withProxyHop();
+        owner = fleet.node(1);
+        other = fleet.node(2);
+        grpc = new GrpcEcho(fleet, owner);
+        owner.serve(StreamApplication.PORT, new StreamApplication());
+        Sites.publish(owner, "shop");
+        Sites.publish(owner, "stream", "tls: {}", Sites.serviceAt(StreamApplication.PORT));
+        Sites.publish(owner, "grpc", "tls: {}", Sites.serviceAt(GrpcEcho.PORT).replace("http:", "h2c:"));
+        fleet.start();
+        Reports.awaitVisitorsAddress(fleet, other, Sites.url("shop"));
+        Reports.awaitVisitorsAddress(fleet, other, Sites.url("stream"));
+        Sites.awaitHeard(fleet, owner, other);
+    }
+
+    @AfterAll
+    static void stop() {
+        if (fleet != null) {
+            grpc.close();
+            fleet.close();
+        }
+    }
+
+    @Test
+    void grpcStreamsBothWaysAndEndsWithItsTrailers() throws Exception {
+        for (FleetNode node : fleet.nodes()) {
+            assertThat(grpc.talk(node, "grpc.example.org", "one", "two"))
+                    .as(node.name())
+                    .containsExactly("echo of one", "echo of two", "OUT_OF_RANGE: no more, visitor " + STRANGER);
+        }
+    }
+
+    @Test
+    void aWebSocketIsOpenedAndCarriesFrames() throws IOException {
+        Visit handshake = upgradeTo("websocket")
+                .with("Sec-WebSocket-Version", "13")
+                .with("Sec-WebSocket-Key", "dGhlIHNhbXBsZSBub25jZQ==");
+
+        Answer answer = assertEchoes(handshake, HexFormat.of().parseHex("818537fa213d7f9f4d5158"));
+
+        assertThat(answer.headers()).containsEntry("sec-websocket-accept", "s3pPLMBiTxaQ9kYGzzhZRbK+xOo=");
+    }
+
+    @Test
+    void anUpgradeToAnotherProtocolWorks() throws IOException {
+        assertEchoes(upgradeTo("mesh-control-protocol").by("POST"), new byte[] {0, 1, 2, -1, '\r', '\n'});
+    }
+
+    private static Visit upgradeTo(String protocol) {
+        return Visit.of(Sites.url("stream")).with("Connection", "Upgrade").with("Upgrade", protocol);
+    }
+
+    private static Answer assertEchoes(Visit upgrade, byte[] bytes) throws IOException {
+        try (NamespaceSockets sockets = new NamespaceSockets(fleet.network().file(Fleet.VISITORS));
+                Connection connection = new Connection(sockets, STRANGER, other.publicAddress(), upgrade)) {
+            Answer answer = connection.exchange(upgrade);
+            assertThat(answer.status()).as(answer.body()).isEqualTo(101);
+            assertThat(answer.headers()).containsEntry("seen-visitor", STRANGER);
+            assertThat(connection.exchange(bytes)).isEqualTo(bytes);
+            assertThat(connection.exchange(bytes)).isEqualTo(bytes);
+            return answer;
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"--http2, Expect:", "--http1.1, Expect: 100-continue", "--http1.1, Transfer-Encoding: chunked"})
+    void anUploadOf24MegabytesArrivesWhole(String version, String header) throws IOException {
+        byte[] random = new byte[18_000_000];
+        new Random(1).nextBytes(random);
+        String text = Base64.getEncoder().encodeToString(random);
+        Path file = Files.writeString(directory.resolve("upload"), text);
+
+        Answer answer =
+                Curl.ask(fleet, other.publicAddress(), "stream", version, "-H", header, "--data-binary", "@" + file);
+
+        assertThat(answer.seen("digest")).as(answer.toString()).isEqualTo(StreamApplication.digest(text));
+    }
+
+    @Test
+    void aVisitorByIpv6IsSeenWithHisAddress() {
+        fleet.network().ip(Fleet.VISITORS, "addr add 2001:db8::99/64 dev eth0 nodad");
+        fleet.network().ip(other.name(), "addr add 2001:db8::12/64 dev eth0 nodad");
+
+        Answer answer = Curl.ask(fleet, "[2001:db8::12]", "shop");
+
+        assertThat(answer.seen("x-forwarded-for")).as(answer.toString()).isEqualTo("2001:db8::99");
+    }
+
+    @Test
+    void twentyVisitorsAtOnceNeverGetAnothersAddress() throws IOException {
+        List<String> addresses = IntStream.range(100, 120)
+                .mapToObj(number -> Fleet.PUBLIC + number)
+                .toList();
+        addresses.forEach(address -> fleet.network().address(Fleet.VISITORS, address));
+        try (NamespaceSockets sockets = new NamespaceSockets(fleet.network().file(Fleet.VISITORS));
+                ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            List<CompletableFuture<Set<String>>> seen = addresses.stream()
+                    .map(address -> CompletableFuture.supplyAsync(() -> seenAs(new Visitor(sockets, address)), threads))
+                    .toList();
+
+            assertThat(seen.stream().map(CompletableFuture::join).toList())
+                    .isEqualTo(addresses.stream().map(Set::of).toList());
+        }
+    }
+
+    private static Set<String> seenAs(Visitor visitor) {
+        try (visitor) {
+            return Stream.generate(() -> visitor.ask(other, Sites.url("shop")))
+                    .limit(50)
+                    .map(answer -> answer.status() == 200 ? answer.seen("x-forwarded-for") : answer.toString())
+                    .collect(Collectors.toSet());
+        }
+    }
+
+    @Test
+    void theListenerRefusesALocalProgramThatHasNoKey() {
+        Answer passed = fleet.visitor(Source.STRANGER).ask(other, Sites.url("shop"));
+        Visit visit = Visit.of("http://shop.example.org:9444/")
+                .with("Host", "shop.example.org")
+                .with("X-Forwarded-For", Source.LAN.address());
+        // An application must not learn the key from the headers that it gets.
+        for (String header : passed.body()
+                .lines()
+                .filter(line -> line.startsWith("x-outrider-"))
+                .toList()) {
+            visit = visit.with(header.split("=", 2)[0], header.split("=", 2)[1]);
+        }
+
+        try (Visitor local = other.visitor("127.0.0.1")) {
+            assertThat(local.askAt("127.0.0.1", visit).status()).isEqualTo(403);
+        }
+        assertThat(fleet.visitor(Source.LAN).ask(other, visit).status())
+                .as("from another host")
+                .isZero();
+    }
+}

@@ -1,0 +1,308 @@
+package org.bolabaden.outrider.endtoend.stories;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static org.bolabaden.outrider.endtoend.rig.Reports.eventually;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.apply.haproxy.HaproxyVersion;
+import org.bolabaden.outrider.blackbox.Pki;
+import org.bolabaden.outrider.endtoend.rig.Answer;
+import org.bolabaden.outrider.endtoend.rig.Daemon;
+import org.bolabaden.outrider.endtoend.rig.Fleet;
+import org.bolabaden.outrider.endtoend.rig.FleetNode;
+import org.bolabaden.outrider.endtoend.rig.Reports;
+import org.bolabaden.outrider.endtoend.rig.Sites;
+import org.bolabaden.outrider.endtoend.rig.Source;
+import org.bolabaden.outrider.endtoend.rig.SteadyVisitors;
+import org.bolabaden.outrider.endtoend.rig.Visit;
+import org.bolabaden.outrider.endtoend.rig.Visitor;
+import org.bolabaden.outrider.endtoend.rig.WebServer;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** alder and birch run the same containers, and cedar spreads its visitors over both by the PROXY hop. */
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+class ProxyHopTwinsIT {
+    private static final Map<String, Integer> PORTS =
+            Map.of("drained", 9301, "replaced", 9302, "dying", 9303, "afar", 9304);
+    private static final Pattern COOKIE = Pattern.compile("(?:^|, )([^=;, ]+=[^;]*)");
+    private static final Map<String, WebServer> ON_ALDER = new HashMap<>();
+
+    @TempDir
+    static Path directory;
+
+    private static Fleet fleet;
+    private static FleetNode alder;
+    private static FleetNode cedar;
+
+    @BeforeAll
+    static void start() throws IOException {
+        fleet = new Fleet(directory, 3).withProxyHop();
+        alder = fleet.node(1);
+        cedar = fleet.node(3);
+        // On a busy machine checks time out now and then, and damping would hold a twin that comes back for two
+        // minutes.
+        cedar.outrider().set("health_checks", "{flap: off}");
+        for (FleetNode twin : fleet.nodes().subList(0, 2)) {
+            PORTS.forEach((site, port) -> ON_ALDER.putIfAbsent(site, run(twin, site)));
+            Sites.publish(
+                    twin,
+                    "cart",
+                    "tls: {}",
+                    twin.service("cart").replace("servers:", "sticky: {cookie: {}}, servers:"));
+        }
+        fleet.start();
+        Stream.concat(PORTS.keySet().stream(), Stream.of("cart"))
+                .forEach(site -> awaitServedBy(site, "alder", "birch"));
+    }
+
+    @AfterAll
+    static void stop() {
+        if (fleet != null) {
+            fleet.close();
+        }
+    }
+
+    private static WebServer run(FleetNode node, String site) {
+        WebServer container = node.serveContainers(PORTS.get(site));
+        Sites.publish(node, site, "tls: {}", Sites.serviceAt(PORTS.get(site)));
+        return container;
+    }
+
+    /** Waits until twenty requests in a row at cedar all come to those nodes with the visitor's address. */
+    private static void awaitServedBy(String site, String... nodes) {
+        eventually(() -> assertThat(Stream.generate(
+                                () -> fleet.visitor(Source.STRANGER).ask(cedar, Sites.url(site)))
+                        .limit(20)
+                        .map(answer -> answer.seen("x-forwarded-for").equals(Source.STRANGER.address())
+                                ? answer.seen("node")
+                                : answer.toString()))
+                .containsOnly(nodes));
+    }
+
+    private static SteadyVisitors visitorsAtAllNodes(String site) {
+        SteadyVisitors visitors = new SteadyVisitors(fleet);
+        fleet.nodes().forEach(node -> visitors.at(node, Sites.url(site)));
+        visitors.awaitRounds(2);
+        return visitors;
+    }
+
+    /** The processes below the master of cedar's HAProxy. A reload starts a new one. */
+    private static List<Long> workers() {
+        return ProcessHandle.of(cedar.haproxy().pid())
+                .orElseThrow()
+                .children()
+                .map(ProcessHandle::pid)
+                .toList();
+    }
+
+    @Test
+    void aVisitorWithAStickyCookieStaysWithHisTwin() {
+        Visitor visitor = fleet.visitor(Source.STRANGER);
+        Set<String> twins = new TreeSet<>();
+        for (int session = 0; session < 20; session++) {
+            Answer first = visitor.ask(cedar, Sites.url("cart"));
+            String cookies = cookiesOf(first);
+            Visit again = Visit.of(Sites.url("cart")).with("Cookie", cookies);
+
+            assertThat(Stream.generate(() -> visitor.ask(cedar, again).seen("node"))
+                            .limit(5))
+                    .as(cookies)
+                    .containsOnly(first.seen("node"));
+            twins.add(first.seen("node"));
+        }
+        assertThat(twins).containsExactly("alder", "birch");
+    }
+
+    @Test
+    void aStickySessionBeginsAtTheNodesOwnTwinAndHoldsAtEveryNode() {
+        Visitor visitor = fleet.visitor(Source.STRANGER);
+        for (FleetNode twin : fleet.nodes().subList(0, 2)) {
+            eventually(() -> {
+                Answer first = visitor.ask(twin, Sites.url("cart"));
+                Visit again = Visit.of(Sites.url("cart")).with("Cookie", cookiesOf(first));
+
+                assertThat(first.seen("node")).isEqualTo(twin.name());
+                assertThat(first.seen("x-forwarded-for")).isEqualTo(Source.STRANGER.address());
+                assertThat(visitor.ask(twin, again).body()).doesNotContain("x-outrider-hop");
+                for (FleetNode node : fleet.nodes()) {
+                    assertThat(Stream.generate(() -> visitor.ask(node, again).seen("node"))
+                                    .limit(4))
+                            .as("at " + node.name())
+                            .containsOnly(twin.name());
+                }
+            });
+        }
+    }
+
+    private static String cookiesOf(Answer answer) {
+        return COOKIE.matcher(answer.headers().getOrDefault("set-cookie", ""))
+                .results()
+                .map(cookie -> cookie.group(1))
+                .collect(Collectors.joining("; "));
+    }
+
+    @ParameterizedTest(name = "by a command on node {1}")
+    @CsvSource({"drained, 1", "afar, 2"})
+    void aTwinIsDrainedAndStoppedWithoutAFailedRequest(String site, int typedOn) {
+        try (SteadyVisitors visitors = visitorsAtAllNodes(site)) {
+            Pki.Programs.Ended drain = fleet.node(typedOn)
+                    .outrider()
+                    .run("drain", site + ".example.org/" + alder.privateAddress() + ":443", "--wait");
+            assertThat(drain.exit()).as(drain.text()).isZero();
+            ON_ALDER.get(site).close();
+            visitors.awaitRounds(10);
+            alder.unlabel(site);
+            Sites.awaitHeard(fleet, alder, cedar);
+            visitors.awaitRounds(10);
+
+            assertThat(visitors.failures()).isEmpty();
+        }
+    }
+
+    @Test
+    void aSiteWhoseTwinsHaveAllGoneAnswers503AtEveryNodeAndFailsStatus() {
+        List<FleetNode> twins = fleet.nodes().subList(0, 2);
+        twins.forEach(twin -> Sites.publish(twin, "lost"));
+        awaitServedBy("lost", "alder", "birch");
+
+        twins.forEach(twin -> twin.unlabel("lost"));
+        for (FleetNode node : fleet.nodes()) {
+            eventually(() ->
+                    assertThat(node.outrider().run("events").text()).containsPattern("route_lost.*lost.example.org"));
+        }
+        Sites.awaitHeard(fleet, alder, fleet.node(2));
+        Sites.awaitHeard(fleet, fleet.node(2), alder);
+
+        await().during(Duration.ofSeconds(2))
+                .atMost(Daemon.PATIENCE)
+                .untilAsserted(() -> assertThat(fleet.nodes())
+                        .map(node -> fleet.visitor(Source.STRANGER)
+                                .ask(node, Sites.url("lost"))
+                                .status())
+                        .containsOnly(503));
+        assertThat(cedar.outrider().run("status").exit()).isOne();
+
+        Sites.publish(fleet.node(2), "lost");
+        fleet.nodes().forEach(node -> Reports.awaitVisitorsAddress(fleet, node, Sites.url("lost")));
+    }
+
+    @Test
+    void aNodeWithoutContainersHasNoSessionsToWaitFor() {
+        Pki.Programs.Ended drain = alder.outrider().run("drain", cedar.name(), "--wait");
+        alder.outrider().run("undrain", cedar.name());
+
+        assertThat(drain.exit()).as(drain.text()).isZero();
+        assertThat(drain.text()).contains("no session is left");
+    }
+
+    @Test
+    void aTwinIsRedeployedWithoutAFailedRequest() throws IOException {
+        String script = "touch begun; until [ -e done ] || [ ! -e begun ]; do sleep 0.05; done";
+        String config = alder.directory().resolve("etc").toString();
+        try (SteadyVisitors visitors = visitorsAtAllNodes("replaced")) {
+            CompletableFuture<Pki.Programs.Ended> redeploy = CompletableFuture.supplyAsync(
+                    () -> alder.outrider().run("--config", config, "redeploy", "replaced", "--", "sh", "-c", script));
+            await().atMost(Daemon.PATIENCE)
+                    .until(() -> Files.exists(alder.directory().resolve("begun")) || redeploy.isDone());
+            ON_ALDER.get("replaced").close();
+            alder.unlabel("replaced");
+            Sites.awaitHeard(fleet, alder, cedar);
+            visitors.awaitRounds(5);
+            run(alder, "replaced");
+            Files.createFile(alder.directory().resolve("done"));
+
+            assertThat(redeploy.join().text()).contains("replaced.example.org answers, and is back");
+            awaitServedBy("replaced", "alder", "birch");
+            assertThat(visitors.failures()).isEmpty();
+        }
+    }
+
+    @Test
+    @Order(1)
+    void aDeadTwinGoesOutAndComesBackWithoutAChangeOfTraefiksFileOrAReload() throws IOException {
+        Object written = Files.getLastModifiedTime(cedar.outrider().rendered());
+        List<Long> workers = workers();
+
+        ON_ALDER.get("dying").close();
+        awaitServedBy("dying", "birch");
+        alder.serveContainers(PORTS.get("dying"));
+        awaitServedBy("dying", "alder", "birch");
+
+        assertThat(Files.getLastModifiedTime(cedar.outrider().rendered())).isEqualTo(written);
+        assertThat(workers).containsAll(workers());
+    }
+
+    @Test
+    @Order(2)
+    void aNewContainerOnOneNodeCausesNoReload() throws IOException {
+        String file = Files.readString(cedar.haproxy().rendered());
+        List<Long> workers = workers();
+
+        Sites.publish(alder, "single");
+        awaitServedBy("single", "alder");
+
+        assertThat(cedar.haproxy().rendered()).hasContent(file);
+        assertThat(workers).containsAll(workers());
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void everyHaproxyAcceptsTheFileWithoutAWarning(HaproxyVersion version) {
+        Path file = alder.haproxy().rendered();
+        eventually(() -> assertThat(file).content().contains("outrider:hop:sticky:"));
+
+        Pki.Programs.Ended check =
+                Pki.Programs.run(directory, version.program().toString(), "-c", "-dW", "-f", file.toString());
+
+        assertThat(file).content().contains("send-proxy-v2", "cart.example.org");
+        assertThat(check.text()).doesNotContain("WARNING", "ALERT");
+        assertThat(check.exit()).as(check.text()).isZero();
+    }
+
+    @Test
+    @Order(Integer.MAX_VALUE)
+    void everythingIsServedOnAndANewLoginHoldsAfterAllOutridersAreKilled() {
+        Sites.publish(alder, "last");
+        fleet.nodes().forEach(node -> Reports.awaitVisitorsAddress(fleet, node, Sites.url("last")));
+
+        fleet.nodes().forEach(node -> node.outrider().kill());
+
+        try (SteadyVisitors visitors = visitorsAtAllNodes("last").at(cedar, Sites.url("cart"))) {
+            visitors.awaitRounds(20);
+            assertThat(visitors.stop())
+                    .allMatch(answer -> answer.seen("x-forwarded-for").equals(Source.STRANGER.address()));
+        }
+        String cart = alder.service("cart").replace("servers:", "sticky: {cookie: {}}, servers:");
+        alder.label("staff", "http: {middlewares: {staff: {basicAuth: {users: ['ann:{SHA}none']}}}}");
+        Sites.publish(alder, "cart", "tls: {}, middlewares: [staff]", cart);
+        fleet.visitor(Source.STRANGER).awaitStatus(401, alder, Sites.url("cart"));
+        Sites.publish(alder, "cart", "tls: {}", cart);
+
+        cedar.haproxy().restart();
+        cedar.traefik().restart();
+        awaitServedBy("last", "alder");
+        awaitServedBy("cart", "alder", "birch");
+    }
+}

@@ -1,0 +1,195 @@
+package org.bolabaden.outrider.endtoend.stories;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.bolabaden.outrider.endtoend.rig.Commands;
+import org.bolabaden.outrider.endtoend.rig.Container;
+import org.bolabaden.outrider.endtoend.rig.ContainerScript;
+import org.bolabaden.outrider.endtoend.rig.EchoApplication;
+import org.bolabaden.outrider.endtoend.rig.Fleet;
+import org.bolabaden.outrider.endtoend.rig.FleetNode;
+import org.bolabaden.outrider.endtoend.rig.Installer;
+import org.bolabaden.outrider.endtoend.rig.Reports;
+import org.bolabaden.outrider.endtoend.rig.WebServer;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Two installed nodes offer tcp services at Docker's own address, and name what keeps a client from them. */
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+class ServiceByNameIT {
+    private static final String DOCKER = ContainerScript.HOST_GATEWAY;
+    private static final int PUBLISHED = 15432;
+
+    private static Fleet fleet;
+    private static FleetNode owner;
+    private static FleetNode other;
+
+    @BeforeAll
+    static void twoNodes(@TempDir Path directory) throws IOException {
+        fleet = new Fleet(directory, 2).install(new Installer().with("--set", "DOCKER_ADDRESS=" + DOCKER));
+        owner = fleet.node(1);
+        other = fleet.node(2);
+        owner.serveContainers(PUBLISHED);
+        // A database of the host's own, as Debian's package sets it up.
+        other.serveContainers(new InetSocketAddress("127.0.0.1", 5432));
+        fleet.services("tcp: {cache: {port: 6379, backends: ['alder:%d']}}".formatted(PUBLISHED));
+        owner.docker().run(labelled("db", 5432).publishedAt(PUBLISHED));
+        fleet.start();
+    }
+
+    @AfterAll
+    static void down() {
+        fleet.close();
+    }
+
+    private static Container labelled(String name, int port) {
+        return new Container(name, "172.18.9.2", Map.of("outrider.tcp", port + ":" + EchoApplication.PORT));
+    }
+
+    /** Returns the status that a client on the other node gets, or 000 for no answer. */
+    private static String answerAt(String address, int port) {
+        return Commands.on(
+                        fleet,
+                        other.name(),
+                        List.of(
+                                "curl",
+                                "-s",
+                                "--noproxy",
+                                "*",
+                                "-m",
+                                "5",
+                                "-o",
+                                "/dev/null",
+                                "-w",
+                                "%{http_code}",
+                                "http://" + address + ":" + port))
+                .text();
+    }
+
+    private static void awaitAnswer(int port) {
+        Reports.eventually(() -> assertThat(answerAt(DOCKER, port)).isEqualTo("200"));
+    }
+
+    private static void awaitCause(String... words) {
+        Reports.eventually(() -> assertThat(
+                        Reports.overview(other).path("causes").valueStream().map(Object::toString))
+                .anySatisfy(cause -> assertThat(cause).contains(words)));
+    }
+
+    @Test
+    @Order(1)
+    void aServiceAnswersAtThePrivateAddressAndAtDockersAndAtNoOther() {
+        for (int port : List.of(5432, 6379)) {
+            awaitAnswer(port);
+            assertThat(answerAt(other.privateAddress(), port)).isEqualTo("200");
+            assertThat(answerAt(other.publicAddress(), port)).isEqualTo("000");
+        }
+    }
+
+    @Test
+    @Order(2)
+    void discoveredAndExplainShowTheLineToCopy() {
+        assertThat(other.outrider().run("discovered").text())
+                .containsPattern("db +from alder by outrider.tcp")
+                .containsPattern("cache +from alder by services.yaml")
+                .contains("connect to db:5432", "extra_hosts: [\"db:host-gateway\"]", "connect to cache:6379")
+                .doesNotContain("no node offers anything", "✕");
+        assertThat(other.outrider().run("explain", "db").text()).contains("extra_hosts: [\"db:host-gateway\"]");
+    }
+
+    @Test
+    @Order(3)
+    void aPortThatAFirewallClosesIsACause() {
+        String rule = " INPUT -s %s -p tcp --dport %d -j REJECT".formatted(other.privateAddress(), PUBLISHED);
+        Commands.iptables(fleet, owner, "-I" + rule);
+        other.write("etc/bolabaden/closed-ports", "6379\tthis host's firewall closes it\tsudo ufw allow 6379\n");
+
+        awaitCause("db has a port on alder that this node does not reach", "pass TCP port " + PUBLISHED);
+        awaitCause("this node's containers cannot reach cache", "sudo ufw allow 6379");
+        assertThat(Reports.overview(other).toString()).doesNotContain("db is down: no healthy backend");
+        assertThat(other.outrider()
+                        .json("/api/v1/services/db")
+                        .at("/from_containers/faults")
+                        .toString())
+                .contains("gets no connection");
+
+        Commands.iptables(fleet, owner, "-D" + rule);
+        awaitAnswer(5432);
+    }
+
+    @Test
+    @Order(4)
+    void aPortThatIsNotPublishedOrIsTakenIsACauseAndHoldsNothingElseUp() {
+        WebServer holder = other.serveContainers(new InetSocketAddress(DOCKER, 3306));
+        WebServer mailServer = other.serveContainers(2525);
+        owner.docker().run(labelled("queue", 5672));
+        owner.docker().run(labelled("shop-db", 3306).publishedAt(PUBLISHED));
+        fleet.services(
+                "tcp: {mail: {port: 2525, backends: ['alder:%1$d']}, git: {port: 2222, backends: ['alder:%1$d']}, cache: {port: 6379, backends: ['alder:%1$d']}}"
+                        .formatted(PUBLISHED));
+
+        awaitCause("queue has no published port", "ports: [\\\"" + owner.privateAddress() + ":");
+        awaitCause("shop-db is not served on this node", "sport = :3306");
+        awaitCause("mail is not served on this node");
+        awaitAnswer(2222);
+
+        holder.close();
+        mailServer.close();
+        // A port that is asked for later shows that the node has decided and rendered since.
+        owner.docker().run(labelled("search", 9200).publishedAt(PUBLISHED));
+        awaitAnswer(9200);
+        assertThat(List.of(answerAt(DOCKER, 3306), answerAt(DOCKER, 2525)))
+                .as("the programs may be restarting")
+                .containsOnly("000");
+        awaitCause("shop-db is not served on this node", "outrider render --force");
+
+        other.outrider().run("render", "--force");
+        awaitAnswer(2525);
+        awaitAnswer(3306);
+        Reports.eventually(
+                () -> assertThat(Reports.overview(other).toString()).doesNotContain("shop-db is not served"));
+    }
+
+    @Test
+    @Order(5)
+    void aSecondCopyIsToldAsAPool() {
+        other.serveContainers(PUBLISHED);
+        other.docker().run(labelled("db", 5432).publishedAt(PUBLISHED));
+
+        Reports.eventually(
+                () -> assertThat(other.outrider().get("/api/v1/events").body())
+                        .containsOnlyOnce("route_pooled")
+                        .contains("the copies on alder, birch share the clients of db"));
+        assertThat(Reports.overview(other).toString()).contains("db is now load-balanced across nodes");
+    }
+
+    @Test
+    @Order(6)
+    void aFurtherAddressNeedsNoRestart() {
+        other.installed()
+                .watcher()
+                .change(tree -> tree.withArray("/haproxy/tcp_bind").add("127.0.0.9"));
+
+        Reports.eventually(() -> assertThat(answerAt("127.0.0.9", 6379)).isEqualTo("200"));
+        assertThat(other.outrider().get("/api/v1/events").body()).doesNotContain("restart_needed");
+    }
+
+    @Test
+    @Order(7)
+    void theServicesAnswerWithoutAnyOutrider() {
+        fleet.nodes().forEach(node -> node.outrider().kill());
+
+        awaitAnswer(5432);
+        awaitAnswer(6379);
+    }
+}

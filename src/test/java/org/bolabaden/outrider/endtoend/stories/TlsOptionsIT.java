@@ -1,0 +1,143 @@
+package org.bolabaden.outrider.endtoend.stories;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import org.bolabaden.outrider.endtoend.rig.Answer;
+import org.bolabaden.outrider.endtoend.rig.Fleet;
+import org.bolabaden.outrider.endtoend.rig.FleetNode;
+import org.bolabaden.outrider.endtoend.rig.NodeTraefik;
+import org.bolabaden.outrider.endtoend.rig.PassedSites;
+import org.bolabaden.outrider.endtoend.rig.Reports;
+import org.bolabaden.outrider.endtoend.rig.Sites;
+import org.bolabaden.outrider.endtoend.rig.Source;
+import org.bolabaden.outrider.endtoend.rig.Visit;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.io.TempDir;
+
+/** No router of Outrider's takes a host's demand for client certificates away. Both nodes have a wildcard router for card.example.org. */
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+class TlsOptionsIT {
+    private static final String CARDS = "tls: {options: visitors}";
+
+    private static Fleet fleet;
+    private static FleetNode alder;
+    private static FleetNode birch;
+
+    @BeforeAll
+    static void start(@TempDir Path directory) throws IOException {
+        fleet = new Fleet(directory, 2);
+        alder = fleet.node(1);
+        birch = fleet.node(2);
+        fleet.certify("*.example.org", alder.name(), "*.alder.example.org");
+        for (FleetNode node : fleet.nodes()) {
+            node.traefik()
+                    .line("3.7")
+                    .entryPoints(
+                            "web: {address: ':80'}",
+                            "websecure: {address: ':443', asDefault: true, http: {tls: {}}, " + NodeTraefik.TRUSTS_PROXY
+                                    + "}");
+            node.label("visitors", PassedSites.tlsOptions(fleet));
+            route(node, "wild", "HostRegexp(`^card.*[.]example[.]org$`)", "priority: 3");
+            Sites.publish(node, "twin");
+        }
+        alder.label("modern", "tls: {options: {modern: {minVersion: VersionTLS13}}}");
+        alder.serveContainers(8081);
+        fleet.services("http: {written.example.org: {backends: ['alder:8081']}}");
+        route(alder, "panel", "Host(`" + alder.name() + "`)", CARDS);
+        Sites.publish(alder, "card", CARDS);
+        Sites.publish(alder, "own");
+        Sites.publish(alder, "strict", "tls: {options: modern}");
+        Sites.publish(birch, "far");
+        fleet.start();
+        Sites.awaitHeard(fleet, birch, alder);
+        Sites.awaitHeard(fleet, alder, birch);
+    }
+
+    @AfterAll
+    static void stop() {
+        if (fleet != null) {
+            fleet.close();
+        }
+    }
+
+    private static void route(FleetNode node, String name, String rule, String keys) {
+        node.label(
+                name,
+                "http: {routers: {%1$s: {rule: '%2$s', service: %1$s, %3$s}}, services: {%1$s: %4$s}}"
+                        .formatted(name, rule, keys, node.service(name)));
+    }
+
+    private static Answer ask(FleetNode node, Visit visit) {
+        return PassedSites.ask(fleet, Source.STRANGER, node, visit);
+    }
+
+    private static void awaitDemand(FleetNode node, String url) {
+        Reports.eventually(() -> {
+            assertThat(ask(node, Visit.of(url)).status())
+                    .as("%s without a certificate", url)
+                    .isZero();
+            assertThat(ask(node, Visit.of(url).withCertificate()).status())
+                    .as("%s with one", url)
+                    .isEqualTo(200);
+        });
+    }
+
+    private static void awaitCause(FleetNode node, String words) {
+        Reports.eventually(() ->
+                assertThat(Reports.overview(node).path("causes").toString()).contains(words));
+    }
+
+    @Test
+    @Order(1)
+    void theCatchAllLeavesTheNodesOwnNameItsOptions() {
+        assertThat(ask(alder, Visit.of(Sites.url("unknown"))).status()).isEqualTo(418);
+
+        awaitDemand(alder, "https://" + alder.name() + "/");
+    }
+
+    @Test
+    @Order(2)
+    void aBrokenRouterLeavesItsHostToNoWildcard() {
+        awaitDemand(birch, Sites.url("card"));
+
+        Sites.publish(alder, "card", CARDS + ", middlewares: [missing]");
+        Sites.awaitHeard(fleet, alder, birch);
+
+        for (FleetNode node : fleet.nodes()) {
+            assertThat(ask(node, Visit.of(Sites.url("card"))).status())
+                    .as("at %s", node)
+                    .isZero();
+        }
+    }
+
+    @Test
+    @Order(3)
+    void optionsThatANodeLacksOrThatDifferBetweenNodesAreCauses() {
+        awaitCause(birch, "birch serves strict.example.org without the TLS options modern@file");
+
+        Sites.publish(alder, "split", "tls: {options: modern}");
+        route(birch, "split-api", "Host(`split.example.org`) && PathPrefix(`/api`)", "tls: {}");
+
+        fleet.nodes().forEach(node -> awaitCause(node, "alder has modern@file, birch has default"));
+    }
+
+    @Test
+    @Order(4)
+    void optionsThatAreAddedWhileOutriderIsStoppedHold() {
+        List<String> sites = List.of("own", "twin", "far", "strict", "written", "written.alder");
+        sites.forEach(site -> fleet.visitor(Source.STRANGER).awaitStatus(200, alder, Sites.url(site)));
+        alder.outrider().stop();
+
+        sites.forEach(site -> route(alder, site.replace('.', '-'), "Host(`" + site + ".example.org`)", CARDS));
+
+        sites.forEach(site -> awaitDemand(alder, Sites.url(site)));
+    }
+}
