@@ -34,9 +34,9 @@ import org.bolabaden.outrider.fleet.routing.RoutingMemory;
 import org.bolabaden.outrider.fleet.routing.RoutingStage;
 import org.bolabaden.outrider.plan.PlanInput;
 import org.bolabaden.outrider.plan.Planner;
-import org.bolabaden.outrider.report.overview.NodeState;
-import org.bolabaden.outrider.report.overview.Overview;
-import org.bolabaden.outrider.report.overview.VisitorSteps;
+import org.bolabaden.outrider.report.verdict.NodeState;
+import org.bolabaden.outrider.report.verdict.Verdict;
+import org.bolabaden.outrider.report.verdict.VisitorSteps;
 import org.bolabaden.outrider.support.cause.CauseSource;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Nested;
@@ -165,7 +165,7 @@ class ArchitectureTest {
 
     @Test
     void theVerdictReadsOnlyItsState() {
-        JavaMethod verdict = CLASSES.get(Overview.class).getMethod("of", NodeState.class);
+        JavaMethod verdict = CLASSES.get(Verdict.class).getMethod("of", NodeState.class);
         Predicate<JavaAccess<?>> live = access -> access.getTargetOwner().isAssignableTo(Stage.class)
                 || access.getTargetOwner().isAssignableTo(CauseSource.class)
                 || access.getTarget()
@@ -177,7 +177,7 @@ class ArchitectureTest {
                 .isEmpty();
         assertThat(verdict.getAccessesToSelf())
                 .extracting(call -> call.getOriginOwner().getSimpleName())
-                .containsOnly("OverviewStage");
+                .containsOnly("VerdictStage");
     }
 
     /** The stage around the decision does save files, several calls deep. */
@@ -236,7 +236,7 @@ class ArchitectureTest {
                         ROOT + "fleet.holder..",
                         ROOT + "plan..",
                         ROOT + "apply.dns",
-                        ROOT + "report.overview",
+                        ROOT + "report.verdict",
                         ROOT + "report.notify")
                 .should()
                 .dependOnClassesThat()

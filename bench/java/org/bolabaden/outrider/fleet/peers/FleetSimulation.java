@@ -26,7 +26,7 @@ import org.bolabaden.outrider.health.probe.FailureReason;
 import org.bolabaden.outrider.health.probe.ProbeResult;
 import org.bolabaden.outrider.health.verdicts.HealthTracker;
 import org.bolabaden.outrider.health.verdicts.NobodyElsewhere;
-import org.bolabaden.outrider.health.verdicts.Verdict;
+import org.bolabaden.outrider.health.verdicts.BackendVerdict;
 import org.bolabaden.outrider.support.names.Endpoint;
 
 /**
@@ -70,7 +70,7 @@ public final class FleetSimulation {
     private final class Node {
         private final int number;
         private final HealthTracker board;
-        private Verdict.Status told = Verdict.Status.UP;
+        private BackendVerdict.Status told = BackendVerdict.Status.UP;
         private long downAt = -1;
         private boolean suspecting;
         private long nextRegular;
@@ -90,12 +90,12 @@ public final class FleetSimulation {
             }
         }
 
-        private boolean agree(Verdict.Status settled) {
+        private boolean agree(BackendVerdict.Status settled) {
             return observers().allMatch(other -> nodes[other].told == settled);
         }
 
-        private void changed(Verdict.Status status) {
-            if (status == Verdict.Status.DOWN && downAt < 0) {
+        private void changed(BackendVerdict.Status status) {
+            if (status == BackendVerdict.Status.DOWN && downAt < 0) {
                 downAt = now;
             }
             if (byStore && duties[number].observes(backend.id())) {
@@ -103,11 +103,11 @@ public final class FleetSimulation {
             }
         }
 
-        private void tell(Verdict.Status status) {
+        private void tell(BackendVerdict.Status status) {
             told = status;
             for (Node other : nodes) {
-                boolean down = status(other) == Verdict.Status.DOWN;
-                if (other != this && down != (status == Verdict.Status.DOWN)) {
+                boolean down = status(other) == BackendVerdict.Status.DOWN;
+                if (other != this && down != (status == BackendVerdict.Status.DOWN)) {
                     later((long) (APART * size * random.nextDouble()), other::suspect);
                 }
             }
@@ -197,7 +197,7 @@ public final class FleetSimulation {
         return IntStream.range(0, size).filter(other -> duties[other].observes(backend.id()));
     }
 
-    private Verdict.Status status(Node node) {
+    private BackendVerdict.Status status(Node node) {
         return node.board.of(backend.id()).orElseThrow().verdict().status();
     }
 

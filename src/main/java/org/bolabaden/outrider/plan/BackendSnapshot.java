@@ -3,8 +3,8 @@ package org.bolabaden.outrider.plan;
 import java.time.Instant;
 import java.util.Optional;
 import org.bolabaden.outrider.health.verdicts.BackendHealth;
+import org.bolabaden.outrider.health.verdicts.BackendVerdict;
 import org.bolabaden.outrider.health.verdicts.Latency;
-import org.bolabaden.outrider.health.verdicts.Verdict;
 
 /**
  * What is known of one backend when a plan is made.
@@ -14,13 +14,13 @@ import org.bolabaden.outrider.health.verdicts.Verdict;
  * @param recovered when it came back after being down; empty if it did not
  * @param answer the HTTP status of its last check; 0 if there was none
  */
-public record BackendSnapshot(Verdict verdict, Latency latency, Optional<Instant> recovered, int answer) {
+public record BackendSnapshot(BackendVerdict verdict, Latency latency, Optional<Instant> recovered, int answer) {
     public static BackendSnapshot of(BackendHealth health) {
         return new BackendSnapshot(health.verdict(), health.latency(), health.recovered(), health.answer());
     }
 
     /** Returns the snapshot of a backend of which only the verdict is known. */
-    public static BackendSnapshot of(Verdict verdict) {
+    public static BackendSnapshot of(BackendVerdict verdict) {
         return new BackendSnapshot(verdict, Latency.UNKNOWN, Optional.empty(), 0);
     }
 }

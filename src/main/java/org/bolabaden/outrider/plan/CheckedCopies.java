@@ -15,7 +15,7 @@ import org.bolabaden.outrider.fleet.holder.Place;
 import org.bolabaden.outrider.fleet.routing.PassedService;
 import org.bolabaden.outrider.fleet.routing.Routing;
 import org.bolabaden.outrider.health.drain.Drains;
-import org.bolabaden.outrider.health.verdicts.Verdict;
+import org.bolabaden.outrider.health.verdicts.BackendVerdict;
 
 /** Tells the routing what this node's checks, drains and windows say of the copies that take turns. Pure. */
 public final class CheckedCopies {
@@ -23,7 +23,7 @@ public final class CheckedCopies {
 
     /** Returns the state of each copy of that decision which has been checked. One that is held for flapping answers, and so is up. */
     public static Map<CopyState.Of, CopyState> of(
-            Routing decided, Function<BackendId, Optional<Verdict>> verdicts, Drains drains, Instant now) {
+            Routing decided, Function<BackendId, Optional<BackendVerdict>> verdicts, Drains drains, Instant now) {
         Registry registry = decided.running().registry();
         Map<CopyState.Of, CopyState> states = new HashMap<>();
         registry.services().values().stream()
@@ -56,7 +56,7 @@ public final class CheckedCopies {
         return states;
     }
 
-    private static Optional<CopyState> state(Verdict.Status status, boolean drained) {
+    private static Optional<CopyState> state(BackendVerdict.Status status, boolean drained) {
         return switch (status) {
             case UP, HELD -> Optional.of(drained ? CopyState.DRAINED : CopyState.UP);
             case DOWN, ABSENT -> Optional.of(CopyState.DOWN);

@@ -13,10 +13,10 @@ import org.bolabaden.outrider.config.registry.Stage;
 import org.bolabaden.outrider.fleet.gone.GoneNames;
 import org.bolabaden.outrider.health.drain.Drains;
 import org.bolabaden.outrider.health.verdicts.BackendHealth;
+import org.bolabaden.outrider.health.verdicts.BackendVerdict;
+import org.bolabaden.outrider.health.verdicts.BackendVerdictChange;
 import org.bolabaden.outrider.health.verdicts.HealthEvents;
 import org.bolabaden.outrider.health.verdicts.HealthTracker;
-import org.bolabaden.outrider.health.verdicts.Verdict;
-import org.bolabaden.outrider.health.verdicts.VerdictChange;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
 
@@ -47,7 +47,7 @@ public final class HealthEventReporter implements Stage {
     }
 
     /** Reports a change of a backend's verdict. Any thread may call it. */
-    public void changed(VerdictChange change) {
+    public void changed(BackendVerdictChange change) {
         healthEvents.of(change).ifPresent(event -> changed(change.backend(), event));
     }
 
@@ -60,7 +60,7 @@ public final class HealthEventReporter implements Stage {
     /** Emits the backend's event, and defers it if the backend is down while muted. Any thread may call it. */
     public synchronized void changed(Backend backend, Event event) {
         Optional<String> muted = silences(clock.instant()).reason(backend);
-        boolean owed = muted.isPresent() && is(backend.id(), Verdict.Status.DOWN);
+        boolean owed = muted.isPresent() && is(backend.id(), BackendVerdict.Status.DOWN);
         deferred = owed ? deferred.defer(backend.id()) : deferred.clear(backend.id());
         events.emit(muted.map(event::muted).orElse(event));
     }
@@ -72,7 +72,7 @@ public final class HealthEventReporter implements Stage {
      */
     public synchronized Optional<Instant> settle(Instant now) {
         DeferredEvents.Settled settled =
-                deferred.settle(registry.get(), id -> is(id, Verdict.Status.DOWN), silences(now), now);
+                deferred.settle(registry.get(), id -> is(id, BackendVerdict.Status.DOWN), silences(now), now);
         deferred = settled.left();
         settled.due()
                 .forEach(backend -> health.of(backend.id())
@@ -81,7 +81,7 @@ public final class HealthEventReporter implements Stage {
         return settled.again();
     }
 
-    private static Event overdue(Backend backend, Verdict verdict) {
+    private static Event overdue(Backend backend, BackendVerdict verdict) {
         return Event.warn("backend_down")
                 .service(backend.id().service())
                 .backend(backend.id().endpoint())
@@ -116,13 +116,13 @@ public final class HealthEventReporter implements Stage {
                 drains.get(),
                 id -> health.of(id)
                         .map(BackendHealth::verdict)
-                        .filter(Verdict::alive)
+                        .filter(BackendVerdict::alive)
                         .isPresent(),
                 now,
                 gone.get().ended().keySet());
     }
 
-    private boolean is(BackendId backend, Verdict.Status status) {
+    private boolean is(BackendId backend, BackendVerdict.Status status) {
         return health.of(backend)
                 .filter(known -> known.verdict().status() == status)
                 .isPresent();

@@ -6,7 +6,7 @@ import org.bolabaden.outrider.config.registry.BackendId;
 import org.bolabaden.outrider.config.registry.ServiceName;
 import org.bolabaden.outrider.config.registry.Weight;
 import org.bolabaden.outrider.health.outliers.Outliers;
-import org.bolabaden.outrider.health.verdicts.Verdict;
+import org.bolabaden.outrider.health.verdicts.BackendVerdict;
 import org.bolabaden.outrider.plan.ServerPlan.Caveat;
 
 /**
@@ -23,12 +23,12 @@ record OutlierRules(Outliers outliers) {
     /** Changes the backend's verdict from up to held if it was taken out for failing visitors' requests. */
     BackendSnapshot judged(BackendId backend, BackendSnapshot checked) {
         String why = outliers.ejected().get(backend);
-        Verdict verdict = checked.verdict();
+        BackendVerdict verdict = checked.verdict();
         if (why == null || !verdict.up()) {
             return checked;
         }
         return new BackendSnapshot(
-                new Verdict(Verdict.Status.HELD, verdict.since(), why, verdict.address()),
+                new BackendVerdict(BackendVerdict.Status.HELD, verdict.since(), why, verdict.address()),
                 checked.latency(),
                 checked.recovered(),
                 checked.answer());

@@ -3,7 +3,7 @@ package org.bolabaden.outrider.plan;
 import java.util.Collection;
 import java.util.Optional;
 import org.bolabaden.outrider.config.registry.Percent;
-import org.bolabaden.outrider.health.verdicts.Verdict;
+import org.bolabaden.outrider.health.verdicts.BackendVerdict;
 
 /**
  * The panic threshold: when too few of a service's backends are up, it is likelier that the checks are wrong, or that
@@ -21,11 +21,12 @@ record PanicThreshold(Percent threshold) {
      * @param backends the status of each backend that should be serving
      * @param before whether the last plan was in panic
      */
-    Optional<String> over(Collection<Verdict.Status> backends, boolean before) {
-        long up =
-                backends.stream().filter(status -> status == Verdict.Status.UP).count();
+    Optional<String> over(Collection<BackendVerdict.Status> backends, boolean before) {
+        long up = backends.stream()
+                .filter(status -> status == BackendVerdict.Status.UP)
+                .count();
         long unverified = backends.stream()
-                .filter(status -> status == Verdict.Status.UNVERIFIED)
+                .filter(status -> status == BackendVerdict.Status.UNVERIFIED)
                 .count();
         long counted = before ? up : up + unverified;
         boolean panic = counted * 100 < (long) threshold.points() * backends.size();

@@ -16,7 +16,7 @@ import org.bolabaden.outrider.config.registry.ServiceName;
 import org.bolabaden.outrider.health.drain.Drain;
 import org.bolabaden.outrider.health.drain.Drains;
 import org.bolabaden.outrider.health.sentinel.Primary;
-import org.bolabaden.outrider.health.verdicts.Verdict;
+import org.bolabaden.outrider.health.verdicts.BackendVerdict;
 
 /**
  * Everything that a plan depends on, as one value: the same input gives the same plan.
@@ -45,7 +45,8 @@ public record PlanInput(
     }
 
     /** Returns the input of a command that plans once from verdicts alone, without an earlier plan. */
-    public static PlanInput judged(Registry registry, PoolRules rules, Map<BackendId, Verdict> verdicts, Instant now) {
+    public static PlanInput judged(
+            Registry registry, PoolRules rules, Map<BackendId, BackendVerdict> verdicts, Instant now) {
         return judged(registry, rules, verdicts, Map.of(), Drains.NONE, now);
     }
 
@@ -53,7 +54,7 @@ public record PlanInput(
     public static PlanInput judged(
             Registry registry,
             PoolRules rules,
-            Map<BackendId, Verdict> verdicts,
+            Map<BackendId, BackendVerdict> verdicts,
             Map<ServiceName, Primary> primaries,
             Drains drains,
             Instant now) {
@@ -67,13 +68,13 @@ public record PlanInput(
     }
 
     /** Returns the backend's verdict; empty if nothing is known of it, which counts as unverified. */
-    Optional<Verdict> verdict(Backend backend) {
+    Optional<BackendVerdict> verdict(Backend backend) {
         return held(backend).map(BackendSnapshot::verdict);
     }
 
     /** Returns the backend's address, as far as its checks know it. */
     Optional<InetAddress> address(Backend backend) {
-        return verdict(backend).flatMap(Verdict::address);
+        return verdict(backend).flatMap(BackendVerdict::address);
     }
 
     /** Returns the drain that covers this backend, if there is one. */

@@ -11,7 +11,7 @@ import java.util.function.Supplier;
 import org.bolabaden.outrider.config.registry.BackendId;
 import org.bolabaden.outrider.fleet.routing.PassedService;
 import org.bolabaden.outrider.health.verdicts.BackendHealth;
-import org.bolabaden.outrider.health.verdicts.Verdict;
+import org.bolabaden.outrider.health.verdicts.BackendVerdict;
 import org.bolabaden.outrider.support.observe.LabelSet;
 import org.bolabaden.outrider.support.observe.MetricsWriter;
 
@@ -43,11 +43,11 @@ public record PlanMetrics(
         boolean up() {
             // A primary counts as absent among its read replicas. It is exported as up while it serves reads in their
             // place.
-            return (is(Verdict.Status.UP) || (is(Verdict.Status.ABSENT) && server.serving()))
+            return (is(BackendVerdict.Status.UP) || (is(BackendVerdict.Status.ABSENT) && server.serving()))
                     && served.out(server).isEmpty();
         }
 
-        boolean is(Verdict.Status status) {
+        boolean is(BackendVerdict.Status status) {
             return known.filter(found -> found.verdict().status() == status).isPresent();
         }
 
@@ -95,7 +95,7 @@ public record PlanMetrics(
                 "1 while the backend is judged fit to serve, and its proxy has not taken it out.");
         // An absent backend gets no series, because it is no fault and a 0 would raise an alarm.
         backends.stream()
-                .filter(one -> one.up() || !one.is(Verdict.Status.ABSENT))
+                .filter(one -> one.up() || !one.is(BackendVerdict.Status.ABSENT))
                 .forEach(one -> one.in(out).is(one.up() ? 1 : 0));
         out.gauge("outrider_backend_weight", "Weight that the plan gives the backend, 0 to 256.");
         backends.forEach(one -> one.in(out).is(one.server().weight().value()));
@@ -105,7 +105,7 @@ public record PlanMetrics(
                         + " flapping, and for absent while its node has no container of it.");
         for (OneBackend one : backends) {
             one.in(out).label("state", one.server().admin().word()).is(1);
-            for (Verdict.Status special : List.of(Verdict.Status.HELD, Verdict.Status.ABSENT)) {
+            for (BackendVerdict.Status special : List.of(BackendVerdict.Status.HELD, BackendVerdict.Status.ABSENT)) {
                 if (one.is(special)) {
                     one.in(out).label("state", special.word()).is(1);
                 }
@@ -125,7 +125,7 @@ public record PlanMetrics(
         passed.forEach(name -> out.sample()
                 .labels(LabelSet.ofService(name.service().name().value()))
                 .is(name.copies().all().stream()
-                        .filter(copy -> copy.status() == Verdict.Status.UP || copy.drained())
+                        .filter(copy -> copy.status() == BackendVerdict.Status.UP || copy.drained())
                         .count()));
         out.gauge("outrider_service_panic", "1 while too few backends are up, so that all serve as if they were.");
         services.forEach(service -> service.in(out).is(service.plan().panic().isPresent() ? 1 : 0));

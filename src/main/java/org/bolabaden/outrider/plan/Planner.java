@@ -24,8 +24,8 @@ import org.bolabaden.outrider.fleet.routing.Routing;
 import org.bolabaden.outrider.health.drain.Drains;
 import org.bolabaden.outrider.health.outliers.Outliers;
 import org.bolabaden.outrider.health.sentinel.Primary;
+import org.bolabaden.outrider.health.verdicts.BackendVerdict;
 import org.bolabaden.outrider.health.verdicts.HealthTracker;
-import org.bolabaden.outrider.health.verdicts.Verdict;
 import org.bolabaden.outrider.support.observe.LastResults;
 
 /**
@@ -122,7 +122,7 @@ public final class Planner {
                 .filter(Planner::dependsOnChecks)
                 .flatMap(service -> service.backends().stream())
                 .map(backend -> held.get(backend.id()))
-                .anyMatch(one -> one == null || one.verdict().status() == Verdict.Status.UNVERIFIED);
+                .anyMatch(one -> one == null || one.verdict().status() == BackendVerdict.Status.UNVERIFIED);
         return new Made(
                 new PlanUpdate(
                         outliers.applied(decision.plan()).with(withDrain(routed, drains)),

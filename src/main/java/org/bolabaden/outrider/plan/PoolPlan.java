@@ -10,9 +10,9 @@ import org.bolabaden.outrider.config.registry.Section;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.Weight;
 import org.bolabaden.outrider.health.probe.FailureReason;
+import org.bolabaden.outrider.health.verdicts.BackendVerdict;
+import org.bolabaden.outrider.health.verdicts.BackendVerdict.Status;
 import org.bolabaden.outrider.health.verdicts.DecidingRule;
-import org.bolabaden.outrider.health.verdicts.Verdict;
-import org.bolabaden.outrider.health.verdicts.Verdict.Status;
 import org.bolabaden.outrider.plan.ServerPlan.Admin;
 import org.bolabaden.outrider.plan.ServerPlan.Caveat;
 import org.bolabaden.outrider.plan.ServerPlan.Role;
@@ -150,7 +150,7 @@ final class PoolPlan {
         if (status == Status.DOWN && drainedBackends.isAway(backend)) {
             caveats.add(Caveat.DRAINED);
         }
-        if (input.verdict(backend).filter(Verdict::answersWrongly).isPresent()) {
+        if (input.verdict(backend).filter(BackendVerdict::answersWrongly).isPresent()) {
             caveats.add(Caveat.ANSWERS);
         }
         if (status == Status.UNVERIFIED) {
@@ -212,11 +212,11 @@ final class PoolPlan {
     }
 
     private boolean isForbidden(Backend backend) {
-        return input.verdict(backend).filter(Verdict::isForbidden).isPresent();
+        return input.verdict(backend).filter(BackendVerdict::isForbidden).isPresent();
     }
 
     private boolean isDoubtful(Backend backend) {
-        return input.verdict(backend).filter(Verdict::doubtful).isPresent();
+        return input.verdict(backend).filter(BackendVerdict::doubtful).isPresent();
     }
 
     private boolean asIfUp(Backend backend) {
@@ -265,13 +265,13 @@ final class PoolPlan {
     }
 
     private boolean isAdopted(Backend backend) {
-        return input.verdict(backend).filter(Verdict::adopted).isPresent();
+        return input.verdict(backend).filter(BackendVerdict::adopted).isPresent();
     }
 
     private Status status(Backend backend) {
         return isProxyItself(backend)
                 ? Status.DOWN
-                : input.verdict(backend).map(Verdict::status).orElse(Status.UNVERIFIED);
+                : input.verdict(backend).map(BackendVerdict::status).orElse(Status.UNVERIFIED);
     }
 
     /** Returns true if the backend's address is HAProxy's own bind, so that its checks have only reached HAProxy. */
@@ -286,7 +286,7 @@ final class PoolPlan {
     private String evidence(Backend backend) {
         return isProxyItself(backend)
                 ? "HAProxy itself listens there, so that it would connect to itself"
-                : input.verdict(backend).map(Verdict::reason).orElse("not checked yet");
+                : input.verdict(backend).map(BackendVerdict::reason).orElse("not checked yet");
     }
 
     private String serving(Backend backend, Role role) {

@@ -7,8 +7,8 @@ import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.Weight;
 import org.bolabaden.outrider.health.sentinel.Primary;
-import org.bolabaden.outrider.health.verdicts.Verdict;
-import org.bolabaden.outrider.health.verdicts.Verdict.Status;
+import org.bolabaden.outrider.health.verdicts.BackendVerdict;
+import org.bolabaden.outrider.health.verdicts.BackendVerdict.Status;
 import org.bolabaden.outrider.plan.ServerPlan.Admin;
 import org.bolabaden.outrider.plan.ServerPlan.Caveat;
 import org.bolabaden.outrider.plan.ServerPlan.Role;
@@ -60,7 +60,7 @@ record PrimaryPlan(Service service, PlanInput circumstances) {
     }
 
     private ServerPlan primary(Backend backend, Primary.Offered offered) {
-        Optional<Verdict> down =
+        Optional<BackendVerdict> down =
                 down(backend).filter(verdict -> !verdict.since().isBefore(offered.since()));
         return down.isPresent()
                 ? out(backend, "the primary" + epoch(offered), "no backend serves until a new primary is confirmed")
@@ -91,7 +91,7 @@ record PrimaryPlan(Service service, PlanInput circumstances) {
                 down + what + "; " + why);
     }
 
-    private Optional<Verdict> down(Backend backend) {
+    private Optional<BackendVerdict> down(Backend backend) {
         return circumstances.verdict(backend).filter(verdict -> verdict.status() == Status.DOWN);
     }
 

@@ -17,9 +17,9 @@ import org.bolabaden.outrider.health.probe.ProbeMetrics;
 import org.bolabaden.outrider.health.probe.ProbeResult;
 import org.bolabaden.outrider.health.probe.RecentChecks;
 import org.bolabaden.outrider.health.replicas.ReplicaWatch;
+import org.bolabaden.outrider.health.verdicts.BackendVerdictChange;
 import org.bolabaden.outrider.health.verdicts.HealthTracker;
 import org.bolabaden.outrider.health.verdicts.HealthTracker.Judgement;
-import org.bolabaden.outrider.health.verdicts.VerdictChange;
 import org.bolabaden.outrider.health.verdicts.WitnessChecker;
 import org.bolabaden.outrider.report.traffic.OwnChecks;
 
@@ -51,7 +51,8 @@ record CheckStages(
         }
     }
 
-    static CheckStages of(StageContext context, ConfigurationStages configuration, Consumer<VerdictChange> onVerdict) {
+    static CheckStages of(
+            StageContext context, ConfigurationStages configuration, Consumer<BackendVerdictChange> onVerdict) {
         NodeSettings settings = context.settings();
         WitnessChecker witnesses = new WitnessChecker(context.events(), configuration::running);
         HealthTracker health = new HealthTracker(

@@ -23,7 +23,7 @@ import org.bolabaden.outrider.fleet.routing.RoutingStage;
 import org.bolabaden.outrider.fleet.traefik.TraefikPoller;
 import org.bolabaden.outrider.health.drain.ClockSteps;
 import org.bolabaden.outrider.health.drain.DrainStage;
-import org.bolabaden.outrider.health.verdicts.Verdict;
+import org.bolabaden.outrider.health.verdicts.BackendVerdict;
 import org.bolabaden.outrider.plan.CheckedCopies;
 import org.bolabaden.outrider.support.observe.EventLog;
 
@@ -50,7 +50,7 @@ record ConfigurationStages(
             StageContext context,
             Launch launch,
             Optional<LoadedRegistry> read,
-            Function<BackendId, Optional<Verdict>> verdicts,
+            Function<BackendId, Optional<BackendVerdict>> verdicts,
             RoutingStage.Followers followers)
             throws ConfigurationException {
         Path state = context.stateDirectory();

@@ -40,8 +40,8 @@ import org.bolabaden.outrider.fleet.traefik.TraefikPoller;
 import org.bolabaden.outrider.health.outliers.OutlierStage;
 import org.bolabaden.outrider.health.sentinel.SentinelConnector;
 import org.bolabaden.outrider.health.verdicts.BackendHealth;
-import org.bolabaden.outrider.health.verdicts.Verdict;
-import org.bolabaden.outrider.health.verdicts.VerdictChange;
+import org.bolabaden.outrider.health.verdicts.BackendVerdict;
+import org.bolabaden.outrider.health.verdicts.BackendVerdictChange;
 import org.bolabaden.outrider.plan.HealthEventReporter;
 import org.bolabaden.outrider.plan.LatestPlan;
 import org.bolabaden.outrider.plan.PlannerThread;
@@ -55,15 +55,15 @@ import org.bolabaden.outrider.report.notify.send.MessageSender;
 import org.bolabaden.outrider.report.notify.send.Notifications;
 import org.bolabaden.outrider.report.notify.send.UncleanStop;
 import org.bolabaden.outrider.report.otlp.OtlpExport;
-import org.bolabaden.outrider.report.overview.LatestOverview;
 import org.bolabaden.outrider.report.stages.FailingParts;
 import org.bolabaden.outrider.report.stages.OperatorActions;
-import org.bolabaden.outrider.report.stages.OverviewStage;
 import org.bolabaden.outrider.report.stages.Stages;
 import org.bolabaden.outrider.report.stages.TraefikSessions;
 import org.bolabaden.outrider.report.stages.UnrenderedServices;
+import org.bolabaden.outrider.report.stages.VerdictStage;
 import org.bolabaden.outrider.report.statuspage.PublicListener;
 import org.bolabaden.outrider.report.traffic.RequestCounter;
+import org.bolabaden.outrider.report.verdict.LatestVerdict;
 import org.bolabaden.outrider.support.names.HostResolver;
 import org.bolabaden.outrider.support.observe.EventFile;
 import org.bolabaden.outrider.support.observe.EventJson;
@@ -98,8 +98,8 @@ class SidecarWiring {
         String node = settings.node().value();
         EventLog events = new EventLog(new EventJson(node), clock, System.out, launch.logLine, file(settings.events()));
         LibraryLog.replaceStandardError(events);
-        LatestOverview published = new LatestOverview();
-        OverviewStage verdict = new OverviewStage(this::stages, published, events);
+        LatestVerdict published = new LatestVerdict();
+        VerdictStage verdict = new VerdictStage(this::stages, published, events);
         LatestPlan planned = new LatestPlan();
         // Notifications come first, so that they also report the faults that the start finds.
         Notifications notifications = new Notifications(
@@ -292,7 +292,7 @@ class SidecarWiring {
             ProxyStages proxies,
             CertificateStages certificates,
             LatestPlan planned,
-            OverviewStage verdict) {
+            VerdictStage verdict) {
         RoutingStage discovery = configuration.discovery();
         WorkerExecutor resolving = context.vertx().createSharedWorkerExecutor("name-lookups", 2);
         return new FrontDoorStage(
@@ -347,7 +347,7 @@ class SidecarWiring {
         stages.peers().publishSoon();
     }
 
-    private Optional<Verdict> verdict(BackendId backend) {
+    private Optional<BackendVerdict> verdict(BackendId backend) {
         return checks.health().of(backend).map(BackendHealth::verdict);
     }
 
@@ -355,7 +355,7 @@ class SidecarWiring {
         checks.engine().probeSoon(backend);
     }
 
-    private void onVerdict(VerdictChange change) {
+    private void onVerdict(BackendVerdictChange change) {
         stages.otlp()
                 .ifPresent(export -> export.judged(
                         change, stages.health().of(change.backend().id()).flatMap(BackendHealth::last)));

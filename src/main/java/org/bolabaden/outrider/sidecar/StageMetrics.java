@@ -14,8 +14,8 @@ import org.bolabaden.outrider.fleet.traefik.TraefikMetrics;
 import org.bolabaden.outrider.health.probe.ProbeEngine;
 import org.bolabaden.outrider.plan.PlanMetrics;
 import org.bolabaden.outrider.report.notify.VerdictMetrics;
-import org.bolabaden.outrider.report.overview.LatestOverview;
 import org.bolabaden.outrider.report.stages.Stages;
+import org.bolabaden.outrider.report.verdict.LatestVerdict;
 import org.bolabaden.outrider.support.observe.MetricsWriter;
 import org.bolabaden.outrider.support.observe.ProcessMetrics;
 import org.bolabaden.outrider.support.observe.SampledMeters;
@@ -41,7 +41,7 @@ final class StageMetrics {
 
     /** Registers and returns the metrics whose series appear and disappear at run time, such as one for each peer. */
     static SampledMeters sampled(
-            Stages stages, TraefikMetrics traefik, OrderStage orders, LatestOverview verdict, MeterRegistry registry) {
+            Stages stages, TraefikMetrics traefik, OrderStage orders, LatestVerdict verdict, MeterRegistry registry) {
         SampledMeters meters = new SampledMeters(registry);
         stages.primaries().metrics().register(meters);
         stages.peers().register(meters, () -> stages.services().files(), stages.sharing());

@@ -41,8 +41,8 @@ import org.bolabaden.outrider.fleet.traefik.model.ApiAdapter;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 import org.bolabaden.outrider.health.probe.ProbeResult;
 import org.bolabaden.outrider.health.verdicts.BackendHealth;
+import org.bolabaden.outrider.health.verdicts.BackendVerdict;
 import org.bolabaden.outrider.health.verdicts.Thresholds;
-import org.bolabaden.outrider.health.verdicts.Verdict;
 import org.bolabaden.outrider.plan.CheckedCopies;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.plan.PlanInput;
@@ -96,7 +96,7 @@ final class CaseNode {
                         checked),
                 routing.memory());
         health = check(now);
-        Map<BackendId, Verdict> verdicts = new HashMap<>();
+        Map<BackendId, BackendVerdict> verdicts = new HashMap<>();
         health.forEach((id, known) -> verdicts.put(id, known.verdict()));
         PlanInput input = PlanInput.judged(
                 routing.running().registry(),

@@ -21,13 +21,13 @@ import org.bolabaden.outrider.plan.Proxies;
 import org.bolabaden.outrider.plan.ServerPlan;
 import org.bolabaden.outrider.plan.WantedServices;
 import org.bolabaden.outrider.report.frontdoor.SimulatedWays;
-import org.bolabaden.outrider.report.overview.EdgeEvidence;
-import org.bolabaden.outrider.report.overview.Facts;
-import org.bolabaden.outrider.report.overview.Findings;
-import org.bolabaden.outrider.report.overview.NodeState;
-import org.bolabaden.outrider.report.overview.Overview;
-import org.bolabaden.outrider.report.overview.ServiceHosts;
-import org.bolabaden.outrider.report.overview.WayEvidence;
+import org.bolabaden.outrider.report.verdict.EdgeEvidence;
+import org.bolabaden.outrider.report.verdict.Facts;
+import org.bolabaden.outrider.report.verdict.Findings;
+import org.bolabaden.outrider.report.verdict.NodeState;
+import org.bolabaden.outrider.report.verdict.ServiceHosts;
+import org.bolabaden.outrider.report.verdict.Verdict;
+import org.bolabaden.outrider.report.verdict.WayEvidence;
 import org.bolabaden.outrider.support.cause.Cause;
 
 /** Gathers a node's state at the end of a case, and prints the product's verdict on it. */
@@ -35,7 +35,7 @@ record CaseVerdict(CaseNode node, Collection<CaseNode> fleet, CaseFacts facts, I
     /** Returns the headline, the causes, and the condition of each service with the plan for its backends. */
     String text(TraefikConfig written) {
         NodeState state = state(written);
-        Overview verdict = Overview.of(state);
+        Verdict verdict = Verdict.of(state);
         List<String> lines = new ArrayList<>(List.of(verdict.condition().symbol() + " " + verdict.headline()));
         for (Cause cause : verdict.causes()) {
             lines.addAll(List.of("", cause.condition().symbol() + " " + cause.sentence()));

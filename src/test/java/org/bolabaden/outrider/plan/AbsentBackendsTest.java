@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.bolabaden.outrider.plan.Situation.peer;
 
 import org.bolabaden.outrider.config.registry.Backend;
-import org.bolabaden.outrider.health.verdicts.Verdict.Status;
+import org.bolabaden.outrider.health.verdicts.BackendVerdict.Status;
 import org.bolabaden.outrider.plan.ServerPlan.Caveat;
 import org.junit.jupiter.api.Test;
 

@@ -8,10 +8,10 @@ import java.util.stream.Collectors;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.health.drain.DrainTarget;
 import org.bolabaden.outrider.health.probe.FailureReason;
+import org.bolabaden.outrider.health.verdicts.BackendVerdict;
+import org.bolabaden.outrider.health.verdicts.BackendVerdict.Status;
 import org.bolabaden.outrider.health.verdicts.DecidingRule;
 import org.bolabaden.outrider.health.verdicts.Evidence;
-import org.bolabaden.outrider.health.verdicts.Verdict;
-import org.bolabaden.outrider.health.verdicts.Verdict.Status;
 import org.bolabaden.outrider.plan.ServerPlan.Caveat;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -67,7 +67,7 @@ class CaveatsTest {
     void aNameThatLeadsToWhatIsForbiddenIsForNoProxy() {
         FailureReason loopback = new FailureReason(FailureReason.Kind.DNS, "loopback");
         Evidence evidence = new Evidence(1, Optional.of(loopback), 0, Optional.empty());
-        Verdict forbidden = new Verdict(
+        BackendVerdict forbidden = new BackendVerdict(
                 Status.DOWN, Situation.NOW, "a test says so", Optional.empty(), DecidingRule.FALL, evidence);
 
         assertThat(new Situation()

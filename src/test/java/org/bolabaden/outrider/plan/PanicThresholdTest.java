@@ -14,8 +14,8 @@ import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.MaintenanceWindow.Mode;
 import org.bolabaden.outrider.config.registry.Percent;
 import org.bolabaden.outrider.config.registry.ServiceName;
-import org.bolabaden.outrider.health.verdicts.Verdict;
-import org.bolabaden.outrider.health.verdicts.Verdict.Status;
+import org.bolabaden.outrider.health.verdicts.BackendVerdict;
+import org.bolabaden.outrider.health.verdicts.BackendVerdict.Status;
 import org.bolabaden.outrider.plan.ServerPlan.Admin;
 import org.bolabaden.outrider.plan.ServerPlan.Role;
 import org.junit.jupiter.api.Test;
@@ -56,7 +56,8 @@ class PanicThresholdTest {
                 .unverified(TWO)
                 .with(
                         THREE,
-                        BackendSnapshot.of(new Verdict(Status.DOWN, Situation.NOW, "dns:nxdomain", Optional.empty())));
+                        BackendSnapshot.of(
+                                new BackendVerdict(Status.DOWN, Situation.NOW, "dns:nxdomain", Optional.empty())));
 
         assertThat(situation.server(ONE).serving()).isTrue();
         assertThat(situation.server(TWO).admin()).isEqualTo(Admin.MAINT);

@@ -15,8 +15,8 @@ import org.bolabaden.outrider.config.registry.TestBackends;
 import org.bolabaden.outrider.health.drain.Drain;
 import org.bolabaden.outrider.health.drain.DrainTarget;
 import org.bolabaden.outrider.health.drain.Drains;
+import org.bolabaden.outrider.health.verdicts.BackendVerdict.Status;
 import org.bolabaden.outrider.health.verdicts.DecidingRule;
-import org.bolabaden.outrider.health.verdicts.Verdict.Status;
 import org.bolabaden.outrider.plan.ServerPlan.Caveat;
 import org.junit.jupiter.api.Test;
 

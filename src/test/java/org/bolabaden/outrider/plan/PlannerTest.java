@@ -27,11 +27,11 @@ import org.bolabaden.outrider.config.registry.MaintenanceWindow.Mode;
 import org.bolabaden.outrider.config.registry.PoolRules;
 import org.bolabaden.outrider.config.registry.TestBackends;
 import org.bolabaden.outrider.config.registry.Weight;
+import org.bolabaden.outrider.health.verdicts.BackendVerdict;
+import org.bolabaden.outrider.health.verdicts.BackendVerdict.Status;
 import org.bolabaden.outrider.health.verdicts.DecidingRule;
 import org.bolabaden.outrider.health.verdicts.Evidence;
 import org.bolabaden.outrider.health.verdicts.Latency;
-import org.bolabaden.outrider.health.verdicts.Verdict;
-import org.bolabaden.outrider.health.verdicts.Verdict.Status;
 import org.bolabaden.outrider.plan.ServerPlan.Admin;
 import org.bolabaden.outrider.plan.ServerPlan.Role;
 import org.junit.jupiter.api.Test;
@@ -41,19 +41,19 @@ class PlannerTest {
     private static final Backend PEER = peer("redis", "node2", 6379);
     private static final Backend OTHER_PEER = peer("redis", "node3", 6379);
 
-    private static Verdict verdict(Status status) {
-        return new Verdict(status, Instant.EPOCH, "a test says so", Optional.empty());
+    private static BackendVerdict verdict(Status status) {
+        return new BackendVerdict(status, Instant.EPOCH, "a test says so", Optional.empty());
     }
 
-    private static Map<BackendId, Verdict> verdicts(Object... pairs) {
-        Map<BackendId, Verdict> verdicts = new HashMap<>();
+    private static Map<BackendId, BackendVerdict> verdicts(Object... pairs) {
+        Map<BackendId, BackendVerdict> verdicts = new HashMap<>();
         for (int i = 0; i < pairs.length; i += 2) {
             verdicts.put(((Backend) pairs[i]).id(), verdict((Status) pairs[i + 1]));
         }
         return verdicts;
     }
 
-    private static List<ServerPlan> plan(List<Backend> backends, Map<BackendId, Verdict> verdicts) {
+    private static List<ServerPlan> plan(List<Backend> backends, Map<BackendId, BackendVerdict> verdicts) {
         return Planner.plan(1, PlanInput.judged(registry(service(backends)), PoolRules.NONE, verdicts, Instant.EPOCH))
                 .plan()
                 .services()
@@ -120,10 +120,10 @@ class PlannerTest {
 
     @Test
     void aLocalBackendThatNoCheckHasPassedYetTakesNobodyElsesShare() {
-        Map<BackendId, Verdict> verdicts = verdicts(PEER, Status.UP);
+        Map<BackendId, BackendVerdict> verdicts = verdicts(PEER, Status.UP);
         verdicts.put(
                 LOCAL.id(),
-                new Verdict(
+                new BackendVerdict(
                         Status.UP,
                         Instant.EPOCH,
                         "it was serving",
@@ -189,7 +189,7 @@ class PlannerTest {
     @Property
     void whateverTheVerdictsThePlanKeepsItsPromises(@ForAll("picks") List<Pick> picks) {
         List<Backend> backends = new java.util.ArrayList<>();
-        Map<BackendId, Verdict> verdicts = new HashMap<>();
+        Map<BackendId, BackendVerdict> verdicts = new HashMap<>();
         for (int i = 0; i < picks.size(); i++) {
             Pick pick = picks.get(i);
             Backend backend = TestBackends.backend("redis", "node" + i, 6379, pick.local(), new Weight(pick.weight()));

@@ -23,9 +23,9 @@ import org.bolabaden.outrider.config.registry.TestBackends;
 import org.bolabaden.outrider.config.registry.Weight;
 import org.bolabaden.outrider.health.sentinel.Epoch;
 import org.bolabaden.outrider.health.sentinel.Primary;
+import org.bolabaden.outrider.health.verdicts.BackendVerdict;
+import org.bolabaden.outrider.health.verdicts.BackendVerdict.Status;
 import org.bolabaden.outrider.health.verdicts.Latency;
-import org.bolabaden.outrider.health.verdicts.Verdict;
-import org.bolabaden.outrider.health.verdicts.Verdict.Status;
 import org.bolabaden.outrider.plan.ServerPlan.Admin;
 import org.bolabaden.outrider.plan.ServerPlan.Role;
 import org.junit.jupiter.api.Test;
@@ -45,7 +45,7 @@ class PrimaryPlanTest {
     }
 
     private static BackendSnapshot since(Status status, Instant since) {
-        return BackendSnapshot.of(new Verdict(status, since, "a test says so", Optional.empty()));
+        return BackendSnapshot.of(new BackendVerdict(status, since, "a test says so", Optional.empty()));
     }
 
     private static List<BackendId> ready(Situation situation) {
@@ -184,7 +184,8 @@ class PrimaryPlanTest {
                     "site", "node" + i, 80, random.nextInt(3) == 0, new Weight(1 + random.nextInt(256)));
             backends.add(backend);
             Status status = Status.values()[random.nextInt(Status.values().length)];
-            Verdict verdict = new Verdict(status, NOW.plusSeconds(random.nextInt(5) - 2), "test", Optional.empty());
+            BackendVerdict verdict =
+                    new BackendVerdict(status, NOW.plusSeconds(random.nextInt(5) - 2), "test", Optional.empty());
             Optional<Instant> recovered = random.nextBoolean() ? Optional.of(NOW.minusSeconds(1)) : Optional.empty();
             situation.with(
                     backend, new BackendSnapshot(verdict, new Latency(random.nextInt(1_000) * 1e6, 5), recovered, 0));

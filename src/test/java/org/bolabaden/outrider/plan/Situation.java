@@ -26,11 +26,11 @@ import org.bolabaden.outrider.health.drain.Drain;
 import org.bolabaden.outrider.health.drain.DrainTarget;
 import org.bolabaden.outrider.health.drain.Drains;
 import org.bolabaden.outrider.health.sentinel.Primary;
+import org.bolabaden.outrider.health.verdicts.BackendVerdict;
+import org.bolabaden.outrider.health.verdicts.BackendVerdict.Status;
 import org.bolabaden.outrider.health.verdicts.DecidingRule;
 import org.bolabaden.outrider.health.verdicts.Evidence;
 import org.bolabaden.outrider.health.verdicts.Latency;
-import org.bolabaden.outrider.health.verdicts.Verdict;
-import org.bolabaden.outrider.health.verdicts.Verdict.Status;
 import org.bolabaden.outrider.support.tls.CheckTls;
 
 /**
@@ -60,13 +60,13 @@ public final class Situation {
         return TestBackends.local("site", node, 80);
     }
 
-    static Verdict verdict(Status status) {
-        return new Verdict(status, NOW, "a test says so", Optional.of(InetAddress.ofLiteral("10.0.0.1")));
+    static BackendVerdict verdict(Status status) {
+        return new BackendVerdict(status, NOW, "a test says so", Optional.of(InetAddress.ofLiteral("10.0.0.1")));
     }
 
     static BackendSnapshot judged(Status status, DecidingRule rule, int answer) {
         return new BackendSnapshot(
-                new Verdict(status, NOW, "a test says so", Optional.empty(), rule, Evidence.NONE),
+                new BackendVerdict(status, NOW, "a test says so", Optional.empty(), rule, Evidence.NONE),
                 Latency.UNKNOWN,
                 Optional.empty(),
                 answer);

@@ -47,11 +47,11 @@ import org.bolabaden.outrider.health.drain.DrainStage;
 import org.bolabaden.outrider.health.drain.DrainTarget;
 import org.bolabaden.outrider.health.outliers.Outliers;
 import org.bolabaden.outrider.health.sentinel.Primary;
+import org.bolabaden.outrider.health.verdicts.BackendVerdictChange;
 import org.bolabaden.outrider.health.verdicts.HealthEvents;
 import org.bolabaden.outrider.health.verdicts.HealthTracker;
 import org.bolabaden.outrider.health.verdicts.HealthTracker.Judgement;
 import org.bolabaden.outrider.health.verdicts.Isolation;
-import org.bolabaden.outrider.health.verdicts.VerdictChange;
 import org.bolabaden.outrider.plan.HealthEventReporter;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.plan.PlanUpdate;
@@ -234,7 +234,7 @@ public final class SimulatedSidecar {
         return outdated;
     }
 
-    private void changed(VerdictChange change) {
+    private void changed(BackendVerdictChange change) {
         if (machine.has(Mistake.TELLS_A_SECRET)) {
             machine.emit(Event.info("checked").reason(text("services.yaml")));
         }

@@ -49,7 +49,7 @@ final class CertificateKeeper implements AutoCloseable {
             Supplier<Set<String>> hosts,
             Supplier<Optional<Long>> haproxyWorker,
             Runnable changed,
-            ProblemLog problems,
+            CertificateFaultLog problems,
             EventSink events,
             InstantSource clock) {}
 
@@ -86,17 +86,17 @@ final class CertificateKeeper implements AutoCloseable {
                 .forEach(one -> held.take(one, now)));
         fetches.fetch(worthKeeping, now);
         held.retain(worthKeeping);
-        List<CertificateProblem> problems = new ArrayList<>(deliver(now));
+        List<CertificateFault> problems = new ArrayList<>(deliver(now));
         problems.addAll(fetches.problems());
         imports.ifPresent(directory -> problems.addAll(directory.problems()));
         context.problems().set(problems);
         return imports.filter(ImportDirectory::isChanging).isPresent() ? UNTIL_FILES_REST : PAUSE;
     }
 
-    private List<CertificateProblem> deliver(Instant now) {
+    private List<CertificateFault> deliver(Instant now) {
         List<KeyedCertificate> all = held.all();
         List<CertificateFacts> facts = all.stream().map(KeyedCertificate::facts).toList();
-        List<CertificateProblem> problems = delivery.deliver(all.stream()
+        List<CertificateFault> problems = delivery.deliver(all.stream()
                 .filter(one -> CertificateChoice.isServed(one.facts(), facts, now))
                 .toList());
         if (!facts.equals(announced)) {

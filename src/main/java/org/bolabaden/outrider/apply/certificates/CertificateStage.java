@@ -57,7 +57,7 @@ public final class CertificateStage implements Stage, FleetCertificates, CauseSo
                 () -> registry.map(EdgeNames::of).orElse(Set.of()),
                 haproxyWorker,
                 this::changed,
-                new ProblemLog(events),
+                new CertificateFaultLog(events),
                 events,
                 clock);
     }
@@ -106,7 +106,7 @@ public final class CertificateStage implements Stage, FleetCertificates, CauseSo
      * Deletes Traefik's certificate file, because a certificate in it keeps Traefik's own resolver from ordering, even
      * after it has expired.
      */
-    private List<CertificateProblem> removeTraefikFile(NodeSettings now) {
+    private List<CertificateFault> removeTraefikFile(NodeSettings now) {
         Optional<Path> rendered = CertificatePlaces.traefikOutput(now)
                 .filter(output -> Files.exists(CertificatePlaces.traefikFileBeside(output)));
         try {
@@ -115,7 +115,7 @@ public final class CertificateStage implements Stage, FleetCertificates, CauseSo
             }
             return List.of();
         } catch (IOException failed) {
-            return List.of(new CertificateProblem(
+            return List.of(new CertificateFault(
                     CertificatePlaces.TRAEFIK_FILE,
                     "Traefik keeps certificates that are no longer renewed",
                     FileErrors.words(failed),
@@ -174,7 +174,7 @@ public final class CertificateStage implements Stage, FleetCertificates, CauseSo
         }
     }
 
-    public List<CertificateProblem> problems() {
+    public List<CertificateFault> problems() {
         return context.problems().present();
     }
 

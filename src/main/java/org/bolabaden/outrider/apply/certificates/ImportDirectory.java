@@ -34,8 +34,8 @@ final class ImportDirectory {
     private Optional<ImportFiles> seen = Optional.empty();
     private Optional<ImportFiles> read = Optional.empty();
     private Map<KeyedCertificate, Path> found = Map.of();
-    private List<CertificateProblem> problems = List.of();
-    private List<CertificateProblem> early = List.of();
+    private List<CertificateFault> faults = List.of();
+    private List<CertificateFault> early = List.of();
 
     /**
      * Creates the reader without looking at the directory.
@@ -58,7 +58,7 @@ final class ImportDirectory {
         seen = Optional.of(files);
         early = found.entrySet().stream()
                 .filter(one -> one.getKey().facts().notBefore().isAfter(now.plus(NewestValid.CLOCK_SLACK)))
-                .map(one -> new CertificateProblem(
+                .map(one -> new CertificateFault(
                         one.getValue().toString(),
                         one.getValue() + " is not imported yet",
                         "its validity begins at " + one.getKey().facts().notBefore(),
@@ -74,8 +74,8 @@ final class ImportDirectory {
         return !seen.equals(read);
     }
 
-    List<CertificateProblem> problems() {
-        return Stream.concat(problems.stream(), early.stream()).toList();
+    List<CertificateFault> problems() {
+        return Stream.concat(faults.stream(), early.stream()).toList();
     }
 
     private void read(ImportFiles files, Instant now) {
@@ -99,14 +99,14 @@ final class ImportDirectory {
         gaps.lonelyKeys(refused.keySet())
                 .forEach(file ->
                         refused.put(file, "no certificate in the directory belongs to its key; add the certificate"));
-        problems = Stream.concat(
+        faults = Stream.concat(
                         refused.entrySet().stream().map(file -> notImported(file.getKey(), file.getValue())),
                         gaps.withoutChain(this::hasKnownRoot, now).stream())
                 .toList();
     }
 
-    private static CertificateProblem notImported(Path file, String why) {
-        return new CertificateProblem(
+    private static CertificateFault notImported(Path file, String why) {
+        return new CertificateFault(
                 file.toString(),
                 file + " is not imported",
                 why,

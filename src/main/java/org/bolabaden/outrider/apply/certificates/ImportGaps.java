@@ -22,7 +22,7 @@ record ImportGaps(Path top, Map<Path, PemText> files, ImportedPairs pairs) {
      *
      * @param hasKnownRoot tells whether clients are known to trust the certificate's issuer itself
      */
-    List<CertificateProblem> withoutChain(Predicate<X509Certificate> hasKnownRoot, Instant now) {
+    List<CertificateFault> withoutChain(Predicate<X509Certificate> hasKnownRoot, Instant now) {
         return pairs.found().stream()
                 .filter(one -> one.chain().size() == 1 && !one.facts().isExpired(now))
                 .filter(one -> !isSignedByRootHere(one.chain().getFirst())
@@ -38,11 +38,11 @@ record ImportGaps(Path top, Map<Path, PemText> files, ImportedPairs pairs) {
                 .anyMatch(root -> CertificateChecks.isSignedBy(leaf, root));
     }
 
-    private CertificateProblem lacksIssuer(KeyedCertificate one) {
+    private CertificateFault lacksIssuer(KeyedCertificate one) {
         Path file = pairs.fileOf(one);
         String issuer = PrintableText.line(
                 one.chain().getFirst().getIssuerX500Principal().getName(), LONGEST_NAME);
-        return new CertificateProblem(
+        return new CertificateFault(
                 file.toString(),
                 file + " is served without its chain",
                 "no file has the certificate of its issuer '" + issuer + "', so curl and many other clients refuse it",

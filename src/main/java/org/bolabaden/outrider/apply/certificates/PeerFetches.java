@@ -96,13 +96,13 @@ final class PeerFetches {
     }
 
     /** Returns one problem for each peer from which fetching keeps failing. */
-    List<CertificateProblem> problems() {
-        Map<NodeName, CertificateProblem> byPeer = new TreeMap<>();
+    List<CertificateFault> problems() {
+        Map<NodeName, CertificateFault> byPeer = new TreeMap<>();
         failed.forEach((offer, last) -> {
             if (last.times() >= FAILURES_TO_REPORT) {
                 byPeer.putIfAbsent(
                         offer.peer(),
-                        new CertificateProblem(
+                        new CertificateFault(
                                 "certificates of " + offer.peer(),
                                 "This node cannot fetch a certificate from " + offer.peer(),
                                 offer.certificate().names() + ": " + last.why(),

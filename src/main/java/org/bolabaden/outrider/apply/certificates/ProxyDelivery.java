@@ -55,8 +55,8 @@ final class ProxyDelivery {
     }
 
     /** Gives the certificates to the proxies, and returns the problems. What failed is retried in the next call. */
-    List<CertificateProblem> deliver(List<KeyedCertificate> certificates) {
-        List<CertificateProblem> problems = new ArrayList<>();
+    List<CertificateFault> deliver(List<KeyedCertificate> certificates) {
+        List<CertificateFault> faults = new ArrayList<>();
         if (!certificates.equals(written) || nextComparison.hasPassed()) {
             traefikOutput
                     .flatMap(rendered -> write(
@@ -64,25 +64,25 @@ final class ProxyDelivery {
                             CertificatePlaces.traefikFileBeside(rendered),
                             () -> files.keepForTraefik(
                                     rendered, CertificateText.forProxies(certificates), traefikPort)))
-                    .ifPresent(problems::add);
+                    .ifPresent(faults::add);
             haproxy.flatMap(place -> write(
                             "HAProxy",
                             place,
                             () -> files.keepForHaproxy(place, CertificateText.forProxies(certificates))))
-                    .ifPresent(problems::add);
+                    .ifPresent(faults::add);
             written = certificates;
-            nextComparison = problems.isEmpty() ? Deadline.after(COMPARE_AGAIN) : Deadline.now();
+            nextComparison = faults.isEmpty() ? Deadline.after(COMPARE_AGAIN) : Deadline.now();
         }
-        updateHaproxy(certificates).ifPresent(problems::add);
-        return problems;
+        updateHaproxy(certificates).ifPresent(faults::add);
+        return faults;
     }
 
-    private static Optional<CertificateProblem> write(String proxy, Path place, StateWriter.Writing writing) {
+    private static Optional<CertificateFault> write(String proxy, Path place, StateWriter.Writing writing) {
         try {
             writing.write();
             return Optional.empty();
         } catch (IOException failed) {
-            return Optional.of(new CertificateProblem(
+            return Optional.of(new CertificateFault(
                     place.toString(),
                     "The certificates for " + proxy + " cannot be written",
                     FileErrors.words(failed),
@@ -90,7 +90,7 @@ final class ProxyDelivery {
         }
     }
 
-    private Optional<CertificateProblem> updateHaproxy(List<KeyedCertificate> certificates) {
+    private Optional<CertificateFault> updateHaproxy(List<KeyedCertificate> certificates) {
         Optional<Told> now = worker.get().map(pid -> new Told(certificates, pid));
         if (haproxy.isEmpty() || socket.isEmpty() || now.isEmpty() || now.equals(told)) {
             return Optional.empty();
@@ -101,7 +101,7 @@ final class ProxyDelivery {
             told = now;
             return Optional.empty();
         } catch (IOException failed) {
-            return Optional.of(new CertificateProblem(
+            return Optional.of(new CertificateFault(
                     "haproxy.socket",
                     "HAProxy does not take a certificate",
                     String.valueOf(failed.getMessage()),

@@ -20,7 +20,7 @@ public record DnsStatus(
         List<OfSet> sets,
         Optional<Instant> looked,
         Optional<Made> lastChange,
-        Optional<Trouble> trouble,
+        Optional<Fault> trouble,
         Optional<String> edge) {
     public DnsStatus {
         sets = List.copyOf(sets);
@@ -43,7 +43,7 @@ public record DnsStatus(
     public record Made(Instant at, String words, String reason) {}
 
     /** A failure to read or update the zone, and when it began. */
-    public record Trouble(Instant since, String words) {}
+    public record Fault(Instant since, String words) {}
 
     /** Returns the status before the zone was first read. */
     public static DnsStatus starting(String provider) {
@@ -65,7 +65,7 @@ public record DnsStatus(
 
     /** Returns what is wrong with the records in one line, or empty if nothing is. */
     public Optional<String> complaint() {
-        return trouble.map(Trouble::words)
+        return trouble.map(Fault::words)
                 .or(() -> sets.stream()
                         .map(OfSet::plan)
                         .filter(plan -> !plan.standing().isRight())

@@ -8,7 +8,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
-import org.bolabaden.outrider.support.observe.Trouble;
+import org.bolabaden.outrider.support.observe.TrackedFault;
 
 /** Cuts sessions in HAProxy's old workers. It reports once when they cannot be reached, and when they can again. */
 final class OldWorkerSessions {
@@ -21,13 +21,13 @@ final class OldWorkerSessions {
     private final AtomicBoolean reloaded = new AtomicBoolean();
     private boolean silent;
     private long silentSince;
-    private final Trouble unreachable;
+    private final TrackedFault unreachable;
 
     OldWorkerSessions(Optional<MasterSocket> master, EventSink events, Ticker ticks) {
         this.ticks = ticks;
         this.master = master;
         this.workers = master.map(OldWorkers::new);
-        this.unreachable = new Trouble(events);
+        this.unreachable = new TrackedFault(events);
     }
 
     /** Records that a reload has left an old worker behind. Any thread may call it. */

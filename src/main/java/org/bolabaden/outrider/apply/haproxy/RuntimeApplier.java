@@ -11,7 +11,7 @@ import org.bolabaden.outrider.config.registry.Stage;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
-import org.bolabaden.outrider.support.observe.Trouble;
+import org.bolabaden.outrider.support.observe.TrackedFault;
 import org.bolabaden.outrider.support.observe.Worker;
 import org.jspecify.annotations.Nullable;
 
@@ -35,7 +35,7 @@ public final class RuntimeApplier implements Stage {
     private final SinglePrimaryListener primaryListener;
     private final StateSync stateSync;
     private final SocketAccess access;
-    private final Trouble unreachable;
+    private final TrackedFault unreachable;
     private final Worker worker;
     private final LastReading reading = new LastReading();
     private final WorkerWatch workerWatch = new WorkerWatch(this::wake);
@@ -93,7 +93,7 @@ public final class RuntimeApplier implements Stage {
         this.primaryListener = primaryListener;
         this.stateSync = new StateSync(socket, configuration, events, listener, primaryListener, ticks);
         this.access = new SocketAccess(socket);
-        this.unreachable = new Trouble(events);
+        this.unreachable = new TrackedFault(events);
         this.worker = new Worker(
                 "haproxy-applier",
                 LONGEST_TURN,

@@ -17,7 +17,7 @@ import org.bolabaden.outrider.cli.terminal.Terminal;
 import org.bolabaden.outrider.cli.text.DrainText;
 import org.bolabaden.outrider.report.api.DrainsJson.Drain;
 import org.bolabaden.outrider.report.api.ServiceJson;
-import org.bolabaden.outrider.report.overview.UpdateGrace;
+import org.bolabaden.outrider.report.verdict.UpdateGrace;
 import org.bolabaden.outrider.support.observe.Traffic;
 import org.bolabaden.outrider.support.time.Deadline;
 

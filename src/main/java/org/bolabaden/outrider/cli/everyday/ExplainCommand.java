@@ -28,9 +28,9 @@ import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.health.drain.TargetParser;
 import org.bolabaden.outrider.health.verdicts.BackendHealth;
+import org.bolabaden.outrider.health.verdicts.BackendVerdict;
 import org.bolabaden.outrider.health.verdicts.Isolation;
 import org.bolabaden.outrider.health.verdicts.Thresholds;
-import org.bolabaden.outrider.health.verdicts.Verdict;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.plan.Proxies;
 import org.bolabaden.outrider.report.api.NameJson;
@@ -93,7 +93,7 @@ public final class ExplainCommand extends JsonCommand {
             throws Exception {
         Instant now = Instant.now();
         Map<BackendId, BackendHealth> health = new HashMap<>();
-        Map<BackendId, Verdict> verdicts = new HashMap<>();
+        Map<BackendId, BackendVerdict> verdicts = new HashMap<>();
         SingleCheck.check(configured, service.backends(), err).forEach((backend, result) -> {
             BackendHealth judged = BackendHealth.unverified(now).after(result, now, new Thresholds(1, 1));
             health.put(backend.id(), judged);

@@ -12,8 +12,8 @@ import org.bolabaden.outrider.cli.command.JsonCommand;
 import org.bolabaden.outrider.cli.inspect.IncidentsCommand;
 import org.bolabaden.outrider.cli.terminal.FullScreen;
 import org.bolabaden.outrider.cli.terminal.Terminal;
-import org.bolabaden.outrider.cli.text.OverviewText;
 import org.bolabaden.outrider.cli.text.StatusTable;
+import org.bolabaden.outrider.cli.text.VerdictText;
 import org.bolabaden.outrider.report.api.OverviewJson;
 import org.bolabaden.outrider.report.api.ServiceJson;
 import org.bolabaden.outrider.report.api.StatusJson;
@@ -107,11 +107,11 @@ public final class StatusCommand extends JsonCommand {
                 .filter(own -> !own.causes().isEmpty());
         return tell(one, !one.serving().isEmpty() && hitBy.isEmpty(), wrapping(terminal -> {
             StatusTable.printIsolation(terminal, status.isolation());
-            hitBy.ifPresent(own -> OverviewText.printCauses(terminal, own, Integer.MAX_VALUE));
+            hitBy.ifPresent(own -> VerdictText.printCauses(terminal, own, Integer.MAX_VALUE));
             new StatusTable(status, List.of(one)).printServices(terminal);
             terminal.say("");
-            uptime.stream().limit(1).map(OverviewText::uptime).forEach(terminal::say);
-            OverviewText.printIncidents(terminal, incidents);
+            uptime.stream().limit(1).map(VerdictText::uptime).forEach(terminal::say);
+            VerdictText.printIncidents(terminal, incidents);
         }));
     }
 

@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
-import org.bolabaden.outrider.config.registry.yaml.Problems;
+import org.bolabaden.outrider.config.registry.yaml.Mistakes;
 import org.bolabaden.outrider.config.registry.yaml.SourceFile;
 import org.bolabaden.outrider.config.registry.yaml.SourcePosition;
 import org.bolabaden.outrider.config.registry.yaml.YamlReader;
@@ -43,7 +43,7 @@ record ImportSources(
     static ImportSources read(List<SourceFile> files) throws ConfigurationException {
         ImportSources read =
                 new ImportSources(new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
-        Problems problems = new Problems();
+        Mistakes mistakes = new Mistakes();
         for (SourceFile file : files) {
             String name = String.valueOf(file.path().getFileName());
             String text = SavedText.ofAscii(file.bytes());
@@ -51,14 +51,14 @@ record ImportSources(
             if (COMPOSE.matcher(flush).find()) {
                 read.others.add(file);
             } else if (YAML.matcher(flush).find() || TOML.matcher(text).find()) {
-                tree(file, text, problems).ifPresent(tree -> read.add(name, tree));
+                tree(file, text, mistakes).ifPresent(tree -> read.add(name, tree));
             } else if (HAPROXY.matcher(text).find()) {
                 read.found.addAll(new HaproxyFile(name, ProxySection.of(text, read.found.isEmpty())).read());
             } else {
                 read.others.add(file);
             }
         }
-        problems.throwIfAny();
+        mistakes.throwIfAny();
         return read;
     }
 
@@ -88,20 +88,20 @@ record ImportSources(
                 .stripIndent();
     }
 
-    private static Optional<KeyTree> tree(SourceFile file, String text, Problems problems) {
+    private static Optional<KeyTree> tree(SourceFile file, String text, Mistakes mistakes) {
         if (text.lines().anyMatch(line -> line.contains("{{") && !line.strip().startsWith("#"))) {
-            problems.add(
+            mistakes.add(
                     SourcePosition.startOf(file.path()),
                     "has Go templates ('{{'), expected their values in their place, or --traefik with the API of the Traefik that reads it");
             return Optional.empty();
         }
         if (YAML.matcher(unindented(text)).find()) {
-            return yaml(file, problems);
+            return yaml(file, mistakes);
         }
         try {
             return Optional.of(FileAdapter.toml(text));
         } catch (JsonProcessingException broken) {
-            problems.add(
+            mistakes.add(
                     new SourcePosition(
                             file.path(),
                             broken.getLocation() == null
@@ -117,8 +117,8 @@ record ImportSources(
      * Parses YAML. Outrider's own reader reports mistakes with their place. It refuses multi-line values, which Traefik
      * accepts, so a second parser builds the tree.
      */
-    private static Optional<KeyTree> yaml(SourceFile file, Problems problems) {
-        Problems own = new Problems();
+    private static Optional<KeyTree> yaml(SourceFile file, Mistakes mistakes) {
+        Mistakes own = new Mistakes();
         try {
             if (new YamlReader(own, key -> true).read(file).isPresent()) {
                 return Optional.of(FileAdapter.yaml(SavedText.of(file.bytes()).text()));
@@ -126,7 +126,7 @@ record ImportSources(
         } catch (YamlEngineException duplicateKey) {
             own.add(SourcePosition.startOf(file.path()), "has a key twice, expected a file that Traefik reads");
         }
-        problems.addAll(own);
+        mistakes.addAll(own);
         return Optional.empty();
     }
 }

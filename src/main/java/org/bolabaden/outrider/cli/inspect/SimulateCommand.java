@@ -27,7 +27,7 @@ import org.bolabaden.outrider.config.registry.ServiceName;
 import org.bolabaden.outrider.health.drain.DrainTarget;
 import org.bolabaden.outrider.health.drain.Drains;
 import org.bolabaden.outrider.health.drain.TargetParser;
-import org.bolabaden.outrider.health.verdicts.Verdict;
+import org.bolabaden.outrider.health.verdicts.BackendVerdict;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.plan.ServerPlan;
 import org.bolabaden.outrider.plan.ServicePlan;
@@ -64,8 +64,8 @@ public final class SimulateCommand extends JsonCommand {
         SidecarClient sidecar = new SidecarClient(configured.settings());
         HealthSource known = HealthSource.ask(sidecar, registry);
         Drains drains = DrainSourceForCommands.ask(sidecar, configured.settings());
-        Map<BackendId, Verdict> verdicts = new HashMap<>(known.verdicts());
-        dead.forEach(id -> verdicts.put(id, HealthSource.verdict(Verdict.Status.DOWN, "supposed to be down")));
+        Map<BackendId, BackendVerdict> verdicts = new HashMap<>(known.verdicts());
+        dead.forEach(id -> verdicts.put(id, HealthSource.verdict(BackendVerdict.Status.DOWN, "supposed to be down")));
         Plan now = known.plan(configured.settings(), registry, drains);
         Plan then = HealthSource.plan(configured.settings(), withOpenTurns(registry), verdicts, drains);
         if (!json() && !known.fromSidecar()) {

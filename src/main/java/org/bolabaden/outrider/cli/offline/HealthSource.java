@@ -13,7 +13,7 @@ import org.bolabaden.outrider.config.registry.BackendId;
 import org.bolabaden.outrider.config.registry.NodeSettings;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.health.drain.Drains;
-import org.bolabaden.outrider.health.verdicts.Verdict;
+import org.bolabaden.outrider.health.verdicts.BackendVerdict;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.plan.PlanInput;
 import org.bolabaden.outrider.plan.Planner;
@@ -26,7 +26,7 @@ import org.bolabaden.outrider.report.api.ServiceJson;
  * @param verdicts a verdict for each backend of the registry
  * @param fromSidecar whether a sidecar answered
  */
-public record HealthSource(Map<BackendId, Verdict> verdicts, boolean fromSidecar) {
+public record HealthSource(Map<BackendId, BackendVerdict> verdicts, boolean fromSidecar) {
     public static HealthSource ask(SidecarClient sidecar, Registry registry) throws IOException {
         try {
             return of(registry, Optional.of(sidecar.list("/api/v1/backends", ServiceJson.Backend.class)));
@@ -36,16 +36,16 @@ public record HealthSource(Map<BackendId, Verdict> verdicts, boolean fromSidecar
     }
 
     public static HealthSource of(Registry registry, Optional<List<ServiceJson.Backend>> response) {
-        Map<String, Verdict> known = new HashMap<>();
+        Map<String, BackendVerdict> known = new HashMap<>();
         response.ifPresent(
                 backends -> backends.forEach(row -> known.put(row.service() + "/" + row.backend(), verdict(row))));
-        Map<BackendId, Verdict> verdicts = new HashMap<>();
+        Map<BackendId, BackendVerdict> verdicts = new HashMap<>();
         registry.backends()
                 .forEach(backend -> verdicts.put(
                         backend.id(),
                         known.getOrDefault(
                                 backend.id().toString(),
-                                verdict(Verdict.Status.UP, "assumed healthy: it has not been checked"))));
+                                verdict(BackendVerdict.Status.UP, "assumed healthy: it has not been checked"))));
         return new HealthSource(verdicts, response.isPresent());
     }
 
@@ -55,7 +55,8 @@ public record HealthSource(Map<BackendId, Verdict> verdicts, boolean fromSidecar
     }
 
     /** Returns the plan that this node would make now with the given verdicts. */
-    public static Plan plan(NodeSettings settings, Registry registry, Map<BackendId, Verdict> verdicts, Drains drains) {
+    public static Plan plan(
+            NodeSettings settings, Registry registry, Map<BackendId, BackendVerdict> verdicts, Drains drains) {
         return Planner.plan(
                         1,
                         PlanInput.judged(
@@ -68,16 +69,16 @@ public record HealthSource(Map<BackendId, Verdict> verdicts, boolean fromSidecar
                 .plan();
     }
 
-    public static Verdict verdict(Verdict.Status status, String reason) {
-        return new Verdict(status, Instant.now(), reason, Optional.empty());
+    public static BackendVerdict verdict(BackendVerdict.Status status, String reason) {
+        return new BackendVerdict(status, Instant.now(), reason, Optional.empty());
     }
 
-    private static Verdict verdict(ServiceJson.Backend response) {
-        return new Verdict(
-                Stream.of(Verdict.Status.values())
+    private static BackendVerdict verdict(ServiceJson.Backend response) {
+        return new BackendVerdict(
+                Stream.of(BackendVerdict.Status.values())
                         .filter(status -> status.word().equals(response.status()))
                         .findFirst()
-                        .orElse(Verdict.Status.UNVERIFIED),
+                        .orElse(BackendVerdict.Status.UNVERIFIED),
                 Instant.now(),
                 response.reason(),
                 response.address().map(InetAddress::ofLiteral));

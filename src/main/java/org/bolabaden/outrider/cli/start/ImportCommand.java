@@ -14,7 +14,7 @@ import org.bolabaden.outrider.cli.importing.ServicesText;
 import org.bolabaden.outrider.config.registry.NodeSettings;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
-import org.bolabaden.outrider.config.registry.yaml.Problems;
+import org.bolabaden.outrider.config.registry.yaml.Mistakes;
 import org.bolabaden.outrider.config.registry.yaml.SourceFile;
 import org.bolabaden.outrider.fleet.docker.ComposeProgram;
 import org.bolabaden.outrider.fleet.docker.DockerApi;
@@ -84,16 +84,16 @@ public final class ImportCommand extends BaseCommand {
     }
 
     private List<SourceFile> sources() throws IOException, ConfigurationException {
-        Problems problems = new Problems();
+        Mistakes mistakes = new Mistakes();
         List<SourceFile> sources = new ArrayList<>();
         for (Path file : files) {
             if (file.equals(INPUT)) {
                 sources.add(SourceFile.of(Path.of("standard input"), System.in.readNBytes(SourceFile.LARGEST)));
             } else {
-                SourceFile.read(file, problems).ifPresent(sources::add);
+                SourceFile.read(file, mistakes).ifPresent(sources::add);
             }
         }
-        problems.throwIfAny();
+        mistakes.throwIfAny();
         return sources;
     }
 }

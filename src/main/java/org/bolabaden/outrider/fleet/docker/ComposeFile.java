@@ -11,7 +11,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
-import org.bolabaden.outrider.config.registry.yaml.Problems;
+import org.bolabaden.outrider.config.registry.yaml.Mistakes;
 import org.bolabaden.outrider.config.registry.yaml.SourceFile;
 import org.bolabaden.outrider.config.registry.yaml.SourcePosition;
 import org.bolabaden.outrider.config.registry.yaml.Yaml;
@@ -49,16 +49,16 @@ record ComposeFile(Path path, JsonNode tree, Map<String, String> places, List<St
     static ComposeFile read(SourceFile file) throws ConfigurationException {
         // Outrider's own YAML reader reports mistakes with their place. It refuses multi-line values, which Compose
         // accepts, so a second parser builds the tree.
-        Problems problems = new Problems();
-        Optional<Yaml> root = new YamlReader(problems, key -> true).read(file);
+        Mistakes mistakes = new Mistakes();
+        Optional<Yaml> root = new YamlReader(mistakes, key -> true).read(file);
         JsonNode tree;
         try {
             if (root.isEmpty()) {
-                problems.throwIfAny();
+                mistakes.throwIfAny();
             }
             tree = FileAdapter.yaml(SavedText.of(file.bytes()).text()).node();
         } catch (YamlEngineException duplicateKey) {
-            problems.throwIfAny();
+            mistakes.throwIfAny();
             throw foreign(file);
         }
         if (!tree.path("services").isObject() && !tree.has("include")) {
@@ -72,20 +72,20 @@ record ComposeFile(Path path, JsonNode tree, Map<String, String> places, List<St
                     .forEach(one -> places.put(
                             one.key().text(), name + ":" + one.key().place().line()));
         }
-        return new ComposeFile(file.path(), tree, places, tags(problems, name));
+        return new ComposeFile(file.path(), tree, places, tags(mistakes, name));
     }
 
-    private static List<String> tags(Problems problems, String name) {
-        return problems.sorted().stream()
+    private static List<String> tags(Mistakes mistakes, String name) {
+        return mistakes.sorted().stream()
                 .filter(error -> error.message().startsWith(YamlReader.FOREIGN_TAG))
                 .map(error -> name + ":" + error.line())
                 .toList();
     }
 
     private static ConfigurationException foreign(SourceFile file) {
-        Problems problems = new Problems();
-        problems.add(SourcePosition.startOf(file.path()), "has no services, expected a Compose file");
-        return new ConfigurationException(problems.sorted());
+        Mistakes mistakes = new Mistakes();
+        mistakes.add(SourcePosition.startOf(file.path()), "has no services, expected a Compose file");
+        return new ConfigurationException(mistakes.sorted());
     }
 
     /** Returns true for what {@code docker compose config} prints: it names the project and each network, and has absolute paths. */

@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
-import org.bolabaden.outrider.config.registry.yaml.Problems;
+import org.bolabaden.outrider.config.registry.yaml.Mistakes;
 import org.bolabaden.outrider.config.registry.yaml.SourceFile;
 
 /**
@@ -54,14 +54,14 @@ public record ComposeProject(List<Container> containers, List<String> unread) {
         if (named.size() > 1 || !String.valueOf(first.getFileName()).matches("(docker-)?compose\\.ya?ml")) {
             return named;
         }
-        Problems problems = new Problems();
+        Mistakes mistakes = new Mistakes();
         Optional<SourceFile> override = Stream.of("compose", "docker-compose")
                 .flatMap(name -> Stream.of(name + ".override.yml", name + ".override.yaml"))
                 .map(first::resolveSibling)
                 .filter(Files::exists)
                 .findFirst()
-                .flatMap(path -> SourceFile.read(path, problems));
-        problems.throwIfAny();
+                .flatMap(path -> SourceFile.read(path, mistakes));
+        mistakes.throwIfAny();
         return override.isEmpty() ? named : List.of(named.getFirst(), ComposeFile.read(override.get()));
     }
 

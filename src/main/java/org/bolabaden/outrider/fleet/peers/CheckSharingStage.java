@@ -13,9 +13,9 @@ import org.bolabaden.outrider.config.registry.NodeSettings;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.health.probe.ProbeEngine;
 import org.bolabaden.outrider.health.verdicts.BackendHealth;
+import org.bolabaden.outrider.health.verdicts.BackendVerdict;
 import org.bolabaden.outrider.health.verdicts.CheckPacing;
 import org.bolabaden.outrider.health.verdicts.HealthTracker;
-import org.bolabaden.outrider.health.verdicts.Verdict;
 
 /**
  * Makes this node check a backend seldom if other nodes observe it, as long as the peers' store works. It checks at
@@ -97,8 +97,8 @@ public final class CheckSharingStage implements CheckPacing {
         vertx.setTimer(1 + ThreadLocalRandom.current().nextLong(most + 1), now -> check.run());
     }
 
-    private Optional<Verdict.Status> status(BackendId backend) {
-        return health.of(backend).map(BackendHealth::verdict).map(Verdict::status);
+    private Optional<BackendVerdict.Status> status(BackendId backend) {
+        return health.of(backend).map(BackendHealth::verdict).map(BackendVerdict::status);
     }
 
     /** Returns true if this node's probe loop is running. A node whose loop hangs must publish no report. */
@@ -112,7 +112,7 @@ public final class CheckSharingStage implements CheckPacing {
     }
 
     @Override
-    public Optional<Duration> pace(BackendId backend, Verdict.Status settled) {
+    public Optional<Duration> pace(BackendId backend, BackendVerdict.Status settled) {
         CheckAssignment now = assignment;
         Optional<Duration> seldom = now.seldom(backend);
         return seldom.isPresent() && agree(now, backend, settled) ? seldom : Optional.empty();
@@ -122,13 +122,13 @@ public final class CheckSharingStage implements CheckPacing {
      * Returns true if all observers of the backend report this node's status of it. Otherwise this node checks at the
      * normal interval.
      */
-    private boolean agree(CheckAssignment now, BackendId backend, Verdict.Status settled) {
+    private boolean agree(CheckAssignment now, BackendId backend, BackendVerdict.Status settled) {
         Peers present = fleet;
         Registry registry = running.get().registry();
         for (NodeName observer : now.observers(backend)) {
             Optional<NodeReport> view = present.of(observer).filter(Peer::up).flatMap(Peer::view);
             if (view.filter(one -> one.isOf(registry))
-                    .map(one -> one.notUp().getOrDefault(backend, Verdict.Status.UP))
+                    .map(one -> one.notUp().getOrDefault(backend, BackendVerdict.Status.UP))
                     .filter(said -> said == settled)
                     .isEmpty()) {
                 return false;

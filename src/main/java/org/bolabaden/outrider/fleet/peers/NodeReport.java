@@ -19,8 +19,8 @@ import org.bolabaden.outrider.fleet.routing.AgeReport;
 import org.bolabaden.outrider.health.drain.DrainId;
 import org.bolabaden.outrider.health.drain.LocalDrains;
 import org.bolabaden.outrider.health.drain.RemainingSessions;
+import org.bolabaden.outrider.health.verdicts.BackendVerdict;
 import org.bolabaden.outrider.health.verdicts.StatusSummary;
-import org.bolabaden.outrider.health.verdicts.Verdict;
 import org.bolabaden.outrider.support.cause.NameFault;
 
 /**
@@ -57,7 +57,7 @@ public record NodeReport(
         Instant loaded,
         Optional<String> isolated,
         int backends,
-        Map<BackendId, Verdict.Status> notUp,
+        Map<BackendId, BackendVerdict.Status> notUp,
         LocalDrains drains,
         Map<DrainId, RemainingSessions> left,
         Map<NodeName, Boolean> sees,
@@ -91,7 +91,7 @@ public record NodeReport(
             Instant loaded,
             Optional<String> isolated,
             int backends,
-            Map<BackendId, Verdict.Status> notUp,
+            Map<BackendId, BackendVerdict.Status> notUp,
             LocalDrains drains,
             Map<DrainId, RemainingSessions> left,
             Map<NodeName, Boolean> sees) {
@@ -223,7 +223,7 @@ public record NodeReport(
      * since the store shows that itself.
      */
     public NodeReport forMany(CheckAssignment duties) {
-        Map<BackendId, Verdict.Status> observed = new HashMap<>(notUp);
+        Map<BackendId, BackendVerdict.Status> observed = new HashMap<>(notUp);
         observed.keySet().removeIf(backend -> !duties.observes(backend));
         Map<DrainId, RemainingSessions> rounded = new HashMap<>();
         left.forEach((drain, one) -> rounded.put(drain, one.rounded()));

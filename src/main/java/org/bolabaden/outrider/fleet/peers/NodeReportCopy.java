@@ -17,13 +17,13 @@ import org.bolabaden.outrider.fleet.routing.AgeReport;
 import org.bolabaden.outrider.health.drain.DrainId;
 import org.bolabaden.outrider.health.drain.LocalDrains;
 import org.bolabaden.outrider.health.drain.RemainingSessions;
-import org.bolabaden.outrider.health.verdicts.Verdict;
+import org.bolabaden.outrider.health.verdicts.BackendVerdict;
 import org.bolabaden.outrider.support.cause.NameFault;
 
 /** The parts of a {@link NodeReport} that a copy may change. */
 final class NodeReportCopy {
     NodeName node;
-    Map<BackendId, Verdict.Status> notUp;
+    Map<BackendId, BackendVerdict.Status> notUp;
     LocalDrains drains;
     Map<DrainId, RemainingSessions> left;
     Map<NodeName, Boolean> sees;

@@ -38,7 +38,7 @@ import org.bolabaden.outrider.health.drain.DrainTarget;
 import org.bolabaden.outrider.health.drain.Drains;
 import org.bolabaden.outrider.health.drain.LocalDrains;
 import org.bolabaden.outrider.health.drain.RemainingSessions;
-import org.bolabaden.outrider.health.verdicts.Verdict;
+import org.bolabaden.outrider.health.verdicts.BackendVerdict;
 import org.bolabaden.outrider.support.cause.NameFault;
 import org.bolabaden.outrider.support.cause.StepFault;
 import org.bolabaden.outrider.support.cause.VisitorStep;
@@ -270,10 +270,10 @@ public record NodeReportJson(
         return PrintableText.line(text, LONGEST_TEXT);
     }
 
-    private Map<BackendId, Verdict.Status> notUp() {
-        Map<BackendId, Verdict.Status> found = new HashMap<>();
+    private Map<BackendId, BackendVerdict.Status> notUp() {
+        Map<BackendId, BackendVerdict.Status> found = new HashMap<>();
         for (NotUp one : backends.map(Backends::notUp).orElse(List.of())) {
-            Worded.of(Verdict.Status.values(), one.status()).ifPresent(status -> {
+            Worded.of(BackendVerdict.Status.values(), one.status()).ifPresent(status -> {
                 if (DrainTarget.of("backend", one.backend()) instanceof DrainTarget.OfBackend of) {
                     found.put(of.backend(), status);
                 }

@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import org.bolabaden.outrider.config.registry.BackendId;
-import org.bolabaden.outrider.health.verdicts.Verdict;
+import org.bolabaden.outrider.health.verdicts.BackendVerdict;
 
 /**
  * The backends for which an observer has just reported another status than this node has. That triggers a check here,
@@ -27,17 +27,20 @@ public record ObserverReports(Set<BackendId> down, Set<BackendId> up) {
      * @param own gives this node's status of a backend; empty if this node does not have the backend
      */
     public static ObserverReports between(
-            Peers before, Peers after, CheckAssignment assignment, Function<BackendId, Optional<Verdict.Status>> own) {
+            Peers before,
+            Peers after,
+            CheckAssignment assignment,
+            Function<BackendId, Optional<BackendVerdict.Status>> own) {
         Set<BackendId> down = new HashSet<>();
         Set<BackendId> up = new HashSet<>();
         for (Peer member : after.members()) {
-            Map<BackendId, Verdict.Status> was = notUp(before.of(member.node()));
-            Map<BackendId, Verdict.Status> is = notUp(Optional.of(member));
+            Map<BackendId, BackendVerdict.Status> was = notUp(before.of(member.node()));
+            Map<BackendId, BackendVerdict.Status> is = notUp(Optional.of(member));
             if (was == is || !member.up()) {
                 continue;
             }
             is.forEach((backend, status) -> {
-                boolean news = status == Verdict.Status.DOWN && was.get(backend) != Verdict.Status.DOWN;
+                boolean news = status == BackendVerdict.Status.DOWN && was.get(backend) != BackendVerdict.Status.DOWN;
                 if (news && assignment.observes(member.node(), backend) && isHeld(own, backend, false)) {
                     down.add(backend);
                 }
@@ -50,14 +53,14 @@ public record ObserverReports(Set<BackendId> down, Set<BackendId> up) {
         return new ObserverReports(down, up);
     }
 
-    private static Map<BackendId, Verdict.Status> notUp(Optional<Peer> member) {
+    private static Map<BackendId, BackendVerdict.Status> notUp(Optional<Peer> member) {
         return member.flatMap(Peer::view).map(NodeReport::notUp).orElse(Map.of());
     }
 
     private static boolean isHeld(
-            Function<BackendId, Optional<Verdict.Status>> own, BackendId backend, boolean asDown) {
+            Function<BackendId, Optional<BackendVerdict.Status>> own, BackendId backend, boolean asDown) {
         return own.apply(backend)
-                .filter(status -> (status == Verdict.Status.DOWN) == asDown)
+                .filter(status -> (status == BackendVerdict.Status.DOWN) == asDown)
                 .isPresent();
     }
 }

@@ -13,7 +13,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.NodeName;
-import org.bolabaden.outrider.health.verdicts.Verdict;
+import org.bolabaden.outrider.health.verdicts.BackendVerdict;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.observe.Event;
 
@@ -165,8 +165,8 @@ public record ViewDifferences(Map<Topic, Since> open) {
             if (!assignment.observes(peer.node(), backend.id())) {
                 continue;
             }
-            boolean downHere = own.notUp().get(backend.id()) == Verdict.Status.DOWN;
-            boolean downThere = peer.notUp().get(backend.id()) == Verdict.Status.DOWN;
+            boolean downHere = own.notUp().get(backend.id()) == BackendVerdict.Status.DOWN;
+            boolean downThere = peer.notUp().get(backend.id()) == BackendVerdict.Status.DOWN;
             boolean upHere = !own.notUp().containsKey(backend.id());
             boolean upThere = !peer.notUp().containsKey(backend.id());
             if ((downHere && upThere) || (upHere && downThere)) {

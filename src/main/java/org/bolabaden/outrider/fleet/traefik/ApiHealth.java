@@ -5,7 +5,7 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
-import org.bolabaden.outrider.support.observe.Trouble;
+import org.bolabaden.outrider.support.observe.TrackedFault;
 
 /** Counts the polls of Traefik's API that failed, and reports when it fails and recovers. One thread reports; any thread may ask. */
 public final class ApiHealth {
@@ -25,7 +25,7 @@ public final class ApiHealth {
 
     private final EventSink events;
     private final BooleanSupplier answersLate;
-    private final Trouble downReport;
+    private final TrackedFault downReport;
     private volatile Optional<String> lastFault = Optional.empty();
     private volatile Optional<String> silence = Optional.empty();
     private volatile int failures;
@@ -40,7 +40,7 @@ public final class ApiHealth {
     ApiHealth(EventSink events, BooleanSupplier answersLate) {
         this.answersLate = answersLate;
         this.events = events;
-        this.downReport = new Trouble(events);
+        this.downReport = new TrackedFault(events);
     }
 
     /** Returns why the last poll of Traefik's API failed; empty if it succeeded. */

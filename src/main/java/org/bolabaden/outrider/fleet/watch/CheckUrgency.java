@@ -2,7 +2,7 @@ package org.bolabaden.outrider.fleet.watch;
 
 import org.bolabaden.outrider.health.probe.EdgeCharge.Urgency;
 import org.bolabaden.outrider.health.verdicts.BackendHealth.State;
-import org.bolabaden.outrider.health.verdicts.Verdict;
+import org.bolabaden.outrider.health.verdicts.BackendVerdict;
 
 /** Decides how long a check through an edge may wait for that edge's budget. Pure. */
 final class CheckUrgency {
@@ -27,6 +27,8 @@ final class CheckUrgency {
      * answers late.
      */
     static Urgency ofWritten(State state, boolean edgeAnswersLate) {
-        return state.status() == Verdict.Status.UP && !edgeAnswersLate ? Urgency.AT_ONCE : ofWatched(state, false);
+        return state.status() == BackendVerdict.Status.UP && !edgeAnswersLate
+                ? Urgency.AT_ONCE
+                : ofWatched(state, false);
     }
 }

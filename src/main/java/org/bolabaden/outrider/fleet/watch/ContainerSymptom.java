@@ -8,7 +8,7 @@ import org.bolabaden.outrider.fleet.discovery.own.OwnContainer;
 import org.bolabaden.outrider.fleet.discovery.services.WatchedBackend;
 import org.bolabaden.outrider.health.probe.FailureReason;
 import org.bolabaden.outrider.health.verdicts.BackendHealth;
-import org.bolabaden.outrider.health.verdicts.Verdict;
+import org.bolabaden.outrider.health.verdicts.BackendVerdict;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.observe.Worded;
 
@@ -51,7 +51,7 @@ record ContainerSymptom(Kind kind, WatchedBackend name, OwnContainer container) 
     }
 
     private static Optional<Kind> kind(OwnContainer own, BackendHealth health, List<CheckStreak> ports) {
-        if (health.verdict().status() != Verdict.Status.DOWN) {
+        if (health.verdict().status() != BackendVerdict.Status.DOWN) {
             // Traefik answers a failed handshake with 500, which passes the check as an application's answer would.
             return own.tls() && health.answer() == SERVER_ERROR ? Optional.of(Kind.NO_TLS) : Optional.empty();
         }

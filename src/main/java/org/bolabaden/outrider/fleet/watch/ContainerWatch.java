@@ -33,8 +33,8 @@ import org.bolabaden.outrider.health.probe.ProbeListener;
 import org.bolabaden.outrider.health.probe.ProbeMetrics;
 import org.bolabaden.outrider.health.probe.ProbeResult;
 import org.bolabaden.outrider.health.verdicts.BackendHealth;
+import org.bolabaden.outrider.health.verdicts.BackendVerdict;
 import org.bolabaden.outrider.health.verdicts.HealthTracker;
-import org.bolabaden.outrider.health.verdicts.Verdict;
 import org.bolabaden.outrider.support.cause.NameFault;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.jspecify.annotations.Nullable;
@@ -85,7 +85,7 @@ public final class ContainerWatch implements ProbeListener, Stage {
         this.counts = counts;
         this.gate = new CopyGate(
                 id -> health.of(id)
-                        .filter(known -> known.state().status() == Verdict.Status.UP)
+                        .filter(known -> known.state().status() == BackendVerdict.Status.UP)
                         .isPresent(),
                 own::streaks);
     }

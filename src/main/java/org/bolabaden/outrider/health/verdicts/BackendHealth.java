@@ -24,7 +24,7 @@ import org.bolabaden.outrider.health.probe.ProbeResult;
  */
 public record BackendHealth(
         State state,
-        Verdict verdict,
+        BackendVerdict verdict,
         Optional<ProbeResult> last,
         Transitions transitions,
         Latency latency,
@@ -108,19 +108,19 @@ public record BackendHealth(
 
         /** Returns the state after a failed check that must not take a serving backend out. */
         default State excused(Thresholds thresholds) {
-            State next = next(status() == Verdict.Status.DOWN, thresholds);
+            State next = next(status() == BackendVerdict.Status.DOWN, thresholds);
             return next.status() == status() && !(this instanceof Unpassed) ? next : new Unpassed();
         }
 
         /**
-         * Returns what the state means for traffic. It is never {@link Verdict.Status#HELD}, which depends on history.
+         * Returns what the state means for traffic. It is never {@link BackendVerdict.Status#HELD}, which depends on history.
          */
-        default Verdict.Status status() {
+        default BackendVerdict.Status status() {
             return switch (this) {
-                case Unverified _ -> Verdict.Status.UNVERIFIED;
-                case Absent _ -> Verdict.Status.ABSENT;
-                case Up _, Falling _, Suspected _, Unpassed _ -> Verdict.Status.UP;
-                case Down _, Rising _ -> Verdict.Status.DOWN;
+                case Unverified _ -> BackendVerdict.Status.UNVERIFIED;
+                case Absent _ -> BackendVerdict.Status.ABSENT;
+                case Up _, Falling _, Suspected _, Unpassed _ -> BackendVerdict.Status.UP;
+                case Down _, Rising _ -> BackendVerdict.Status.DOWN;
             };
         }
 
@@ -184,7 +184,7 @@ public record BackendHealth(
                     return NONE;
                 }
                 if (before.status() != after.status()) {
-                    return after.status() == Verdict.Status.DOWN ? FELL : ROSE;
+                    return after.status() == BackendVerdict.Status.DOWN ? FELL : ROSE;
                 }
                 return before.undecided() && !after.undecided() ? NEAR_MISS : NONE;
             }
@@ -252,10 +252,10 @@ public record BackendHealth(
     public record Transitions(long up, long down) {
         static final Transitions NONE = new Transitions(0, 0);
 
-        private Transitions and(Verdict.Status from, Verdict.Status to) {
+        private Transitions and(BackendVerdict.Status from, BackendVerdict.Status to) {
             return switch (to) {
                 case UP -> from == to ? this : new Transitions(up + 1, down);
-                case DOWN -> from == to || from == Verdict.Status.HELD ? this : new Transitions(up, down + 1);
+                case DOWN -> from == to || from == BackendVerdict.Status.HELD ? this : new Transitions(up, down + 1);
                 case HELD, UNVERIFIED, ABSENT -> this;
             };
         }
@@ -290,7 +290,7 @@ public record BackendHealth(
             State state, Instant now, String reason, Optional<InetAddress> address, DecidingRule rule) {
         return new BackendHealth(
                 state,
-                new Verdict(state.status(), now, reason, address, rule, Evidence.NONE),
+                new BackendVerdict(state.status(), now, reason, address, rule, Evidence.NONE),
                 Optional.empty(),
                 Transitions.NONE,
                 Latency.UNKNOWN,
@@ -327,9 +327,9 @@ public record BackendHealth(
         }
         State next = state.next(result.passed(), rules.thresholds());
         Optional<TimeoutStreak> streak = Optional.empty();
-        if (rules.guarded() && state.status() == Verdict.Status.UP && ReachabilityEvidence.silent(result)) {
+        if (rules.guarded() && state.status() == BackendVerdict.Status.UP && ReachabilityEvidence.silent(result)) {
             TimeoutStreak silent = silence.orElseGet(() -> TimeoutStreak.begun(finished, verdict));
-            if (next.status() == Verdict.Status.DOWN) {
+            if (next.status() == BackendVerdict.Status.DOWN) {
                 TimeoutStreak.Weight weight = silent.weight(result.at());
                 if (weight == TimeoutStreak.Weight.WORTHLESS) {
                     // The network came back meanwhile, so this failure is the first of a new streak.
@@ -337,9 +337,9 @@ public record BackendHealth(
                     next = new State.Up().next(false, rules.thresholds());
                 }
                 boolean counts = weight == TimeoutStreak.Weight.COUNTS;
-                next = counts || next.status() == Verdict.Status.UP ? next : new State.Suspected();
+                next = counts || next.status() == BackendVerdict.Status.UP ? next : new State.Suspected();
             }
-            streak = next.status() == Verdict.Status.UP ? Optional.of(silent) : Optional.empty();
+            streak = next.status() == BackendVerdict.Status.UP ? Optional.of(silent) : Optional.empty();
         }
         return moved(next, streak, result, finished, rules);
     }
@@ -360,7 +360,7 @@ public record BackendHealth(
             case UNKNOWN -> this;
             case COUNTS -> moved(new State.Down(), Optional.empty(), last.get(), now, rules);
             case WORTHLESS -> {
-                Verdict as = streak.before().at(verdict.address());
+                BackendVerdict as = streak.before().at(verdict.address());
                 yield new BackendHealth(new State.Up(), as, last, transitions, latency, flap, Optional.empty(), served);
             }
         };
@@ -368,17 +368,17 @@ public record BackendHealth(
 
     private BackendHealth moved(
             State next, Optional<TimeoutStreak> streak, ProbeResult result, Instant now, Rules rules) {
-        Latency measured = next.status() == Verdict.Status.DOWN ? Latency.UNKNOWN : latency.after(result);
+        Latency measured = next.status() == BackendVerdict.Status.DOWN ? Latency.UNKNOWN : latency.after(result);
         FlapPenalty flapped = flap.after(FlapPenalty.Step.of(state, next), now, rules.flap());
-        Verdict judged = new VerdictRules(this, next, flapped, result, rules).at(now);
+        BackendVerdict judged = new BackendVerdictRules(this, next, flapped, result, rules).at(now);
         judged = judged.at(address(result, judged));
         Transitions counted = transitions.and(verdict.status(), judged.status());
         boolean credited = rules.credit().proven();
-        boolean serves = next.status() == Verdict.Status.UP || (served && !credited);
+        boolean serves = next.status() == BackendVerdict.Status.UP || (served && !credited);
         return new BackendHealth(next, judged, Optional.of(result), counted, measured, flapped, streak, serves);
     }
 
-    private Optional<InetAddress> address(ProbeResult result, Verdict judged) {
+    private Optional<InetAddress> address(ProbeResult result, BackendVerdict judged) {
         boolean adopted = verdict.adopted()
                 || silence.filter(streak -> streak.before().adopted()).isPresent();
         // A backend that is up only because it served before Outrider started keeps the address that HAProxy uses. That
@@ -389,8 +389,8 @@ public record BackendHealth(
     }
 
     /** Returns the status if the last check agrees with it (up after a pass, down after a failure), else empty. */
-    Optional<Verdict.Status> settled() {
-        boolean up = state instanceof State.Up && verdict.status() == Verdict.Status.UP;
+    Optional<BackendVerdict.Status> settled() {
+        boolean up = state instanceof State.Up && verdict.status() == BackendVerdict.Status.UP;
         boolean down = state instanceof State.Down;
         return up || down ? Optional.of(verdict.status()) : Optional.empty();
     }

@@ -17,13 +17,13 @@ public interface CheckPacing {
      * @param settled the verdict, up or down
      * @return the shortest time to the next check; empty for the backend's own interval
      */
-    Optional<Duration> pace(BackendId backend, Verdict.Status settled);
+    Optional<Duration> pace(BackendId backend, BackendVerdict.Status settled);
 
     /** Returns a pacing that asks {@code other} about each healthy backend for which this one sets no pace. */
     default CheckPacing orWhileUp(Function<BackendId, Optional<Duration>> other) {
         return (backend, settled) -> {
             Optional<Duration> own = pace(backend, settled);
-            return own.isPresent() || settled != Verdict.Status.UP ? own : other.apply(backend);
+            return own.isPresent() || settled != BackendVerdict.Status.UP ? own : other.apply(backend);
         };
     }
 }

@@ -3,7 +3,7 @@ package org.bolabaden.outrider.health.verdicts;
 import java.util.Optional;
 import java.util.Set;
 import org.bolabaden.outrider.config.registry.BackendId;
-import org.bolabaden.outrider.health.verdicts.Verdict.Status;
+import org.bolabaden.outrider.health.verdicts.BackendVerdict.Status;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.FaultTracker;
 
@@ -15,7 +15,7 @@ public final class HealthEvents {
     private final FaultTracker<BackendId> reportedHeld = new FaultTracker<>();
 
     /** Returns the event for a change of verdict, or empty if an operator need not read of it. */
-    public Optional<Event> of(VerdictChange change) {
+    public Optional<Event> of(BackendVerdictChange change) {
         BackendId id = change.backend().id();
         boolean wasHeldDown = heldDown(change.before());
         boolean isHeldDown = heldDown(change.after());
@@ -48,11 +48,11 @@ public final class HealthEvents {
         reportedHeld.retain(listed);
     }
 
-    private static boolean heldDown(Verdict verdict) {
+    private static boolean heldDown(BackendVerdict verdict) {
         return verdict.evidence().heldDownSince().isPresent();
     }
 
-    private static Event event(Event event, VerdictChange change, Status from) {
+    private static Event event(Event event, BackendVerdictChange change, Status from) {
         return event.service(change.backend().id().service())
                 .backend(change.backend().id().endpoint())
                 .change(from.word(), change.after().status().word())

@@ -47,7 +47,7 @@ public final class HealthTracker implements ProbeListener, Stage {
 
     private final InstantSource clock;
     private final DoubleSupplier random;
-    private final Consumer<VerdictChange> listener;
+    private final Consumer<BackendVerdictChange> listener;
     private final ReachabilityCheck reachability;
     private final IsolationWatch watch;
     private final Map<BackendId, BackendHealth> health = new ConcurrentHashMap<>();
@@ -104,7 +104,7 @@ public final class HealthTracker implements ProbeListener, Stage {
             Judgement judgement,
             InstantSource clock,
             DoubleSupplier random,
-            Consumer<VerdictChange> listener,
+            Consumer<BackendVerdictChange> listener,
             ReachabilityCheck reachability) {
         this.judgement = judgement;
         this.clock = clock;
@@ -159,7 +159,7 @@ public final class HealthTracker implements ProbeListener, Stage {
     private boolean isInDoubt(BackendId id, BackendHealth known) {
         Backend backend = listed.get(id);
         return backend != null
-                && known.state().status() == Verdict.Status.DOWN
+                && known.state().status() == BackendVerdict.Status.DOWN
                 && known.last().filter(failureWeight(backend)::excuses).isPresent();
     }
 
@@ -292,7 +292,7 @@ public final class HealthTracker implements ProbeListener, Stage {
         health.replace(backend.id(), after);
         if (!after.verdict().equals(before.verdict())) {
             statusChanges.incrementAndGet();
-            listener.accept(new VerdictChange(backend, before.verdict(), after.verdict()));
+            listener.accept(new BackendVerdictChange(backend, before.verdict(), after.verdict()));
         }
     }
 
@@ -352,8 +352,8 @@ public final class HealthTracker implements ProbeListener, Stage {
     }
 
     /** Returns a copy of every backend's verdict. */
-    public Map<BackendId, Verdict> verdicts() {
-        Map<BackendId, Verdict> verdicts = new HashMap<>();
+    public Map<BackendId, BackendVerdict> verdicts() {
+        Map<BackendId, BackendVerdict> verdicts = new HashMap<>();
         health.forEach((id, known) -> verdicts.put(id, known.verdict()));
         return verdicts;
     }

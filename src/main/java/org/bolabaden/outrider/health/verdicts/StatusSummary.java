@@ -13,7 +13,7 @@ import org.bolabaden.outrider.config.registry.Registry;
  * @param backends the number of all backends
  * @param notUp the status of each backend that is not up
  */
-public record StatusSummary(int backends, Map<BackendId, Verdict.Status> notUp) {
+public record StatusSummary(int backends, Map<BackendId, BackendVerdict.Status> notUp) {
 
     public StatusSummary {
         notUp = Map.copyOf(notUp);
@@ -22,11 +22,11 @@ public record StatusSummary(int backends, Map<BackendId, Verdict.Status> notUp) 
     /** Sums up the registry's backends. A backend whose health is missing counts as unverified. */
     public static StatusSummary of(Registry registry, Map<BackendId, BackendHealth> health) {
         List<Backend> all = registry.backends();
-        Map<BackendId, Verdict.Status> notUp = new HashMap<>();
+        Map<BackendId, BackendVerdict.Status> notUp = new HashMap<>();
         for (Backend backend : all) {
             BackendHealth known = health.get(backend.id());
             if (known == null) {
-                notUp.put(backend.id(), Verdict.Status.UNVERIFIED);
+                notUp.put(backend.id(), BackendVerdict.Status.UNVERIFIED);
             } else if (!known.verdict().up()) {
                 notUp.put(backend.id(), known.verdict().status());
             }

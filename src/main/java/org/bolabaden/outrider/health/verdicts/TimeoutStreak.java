@@ -17,7 +17,7 @@ import java.util.Optional;
  * @param worked when the network is first known to have worked after that; empty if no host has answered yet
  * @param before the verdict when the streak began
  */
-record TimeoutStreak(Instant since, Optional<Instant> worked, Verdict before) {
+record TimeoutStreak(Instant since, Optional<Instant> worked, BackendVerdict before) {
     /**
      * Other hosts are asked within this time after a failure: requests are batched for 50 ms, and a running check of
      * the host has to end first. With the default fall of 3 it never matters, because the last check begins later. With
@@ -36,7 +36,7 @@ record TimeoutStreak(Instant since, Optional<Instant> worked, Verdict before) {
         WORTHLESS
     }
 
-    static TimeoutStreak begun(Instant ended, Verdict before) {
+    static TimeoutStreak begun(Instant ended, BackendVerdict before) {
         return new TimeoutStreak(ended, Optional.empty(), before);
     }
 

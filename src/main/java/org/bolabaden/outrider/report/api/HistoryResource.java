@@ -19,8 +19,8 @@ import org.bolabaden.outrider.health.drain.DrainTarget;
 import org.bolabaden.outrider.health.drain.TargetParser;
 import org.bolabaden.outrider.report.history.Incident;
 import org.bolabaden.outrider.report.history.Uptime;
-import org.bolabaden.outrider.report.overview.Overview;
 import org.bolabaden.outrider.report.stages.Stages;
+import org.bolabaden.outrider.report.verdict.Verdict;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 
@@ -77,11 +77,11 @@ public class HistoryResource {
     @APIResponse(responseCode = "200", description = "The uptimes")
     @APIResponse(responseCode = "404", description = "No such service or node")
     public Uptimes uptime(@QueryParam("about") Optional<String> about) {
-        Overview overview = stages.overview();
+        Verdict verdict = stages.overview();
         Optional<String> name = about.map(this::fullName);
         return new Uptimes(
-                each(overview.services().keySet(), name, stages.history()::ofService),
-                each(overview.nodes().keySet(), name, stages.history()::ofNode));
+                each(verdict.services().keySet(), name, stages.history()::ofService),
+                each(verdict.nodes().keySet(), name, stages.history()::ofNode));
     }
 
     private static Map<String, Uptime> each(Set<String> names, Optional<String> only, Function<String, Uptime> uptime) {
@@ -104,9 +104,9 @@ public class HistoryResource {
                         : found.target().toString();
             case TargetParser.Ambiguous _ -> written;
             case TargetParser.Unknown unknown -> {
-                Overview overview = stages.overview();
-                if (!overview.nodes().containsKey(written)
-                        && !overview.services().containsKey(written)
+                Verdict verdict = stages.overview();
+                if (!verdict.nodes().containsKey(written)
+                        && !verdict.services().containsKey(written)
                         && stages.history().incidents(Optional.of(written), 1).isEmpty()) {
                     throw new NotFoundException(unknown.message());
                 }

@@ -10,12 +10,12 @@ import org.bolabaden.outrider.config.registry.Section;
 import org.bolabaden.outrider.fleet.routing.PassedService;
 import org.bolabaden.outrider.plan.ServicePlan;
 import org.bolabaden.outrider.report.frontdoor.NameLookups;
-import org.bolabaden.outrider.report.overview.Destination;
-import org.bolabaden.outrider.report.overview.ServiceHosts;
-import org.bolabaden.outrider.report.overview.StepResult;
-import org.bolabaden.outrider.report.overview.VisitorSteps;
 import org.bolabaden.outrider.report.stages.JudgedState;
 import org.bolabaden.outrider.report.stages.Stages;
+import org.bolabaden.outrider.report.verdict.Destination;
+import org.bolabaden.outrider.report.verdict.ServiceHosts;
+import org.bolabaden.outrider.report.verdict.StepResult;
+import org.bolabaden.outrider.report.verdict.VisitorSteps;
 import org.bolabaden.outrider.support.cause.VisitorStep;
 
 /**

@@ -4,7 +4,7 @@ import io.quarkus.runtime.annotations.RegisterForReflection;
 import java.util.List;
 import org.bolabaden.outrider.report.history.Incident;
 import org.bolabaden.outrider.report.history.Uptime;
-import org.bolabaden.outrider.report.overview.Overview;
+import org.bolabaden.outrider.report.verdict.Verdict;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.cause.Condition;
 import org.bolabaden.outrider.support.observe.Traffic;
@@ -28,13 +28,10 @@ import org.bolabaden.outrider.support.observe.Traffic;
 public record OverviewJson(Condition condition, String headline, List<Cause> causes, int more) {
     private static final int MOST = 50;
 
-    static OverviewJson of(Overview overview) {
-        List<Cause> shown = overview.causes().stream().limit(MOST).toList();
+    static OverviewJson of(Verdict verdict) {
+        List<Cause> shown = verdict.causes().stream().limit(MOST).toList();
         return new OverviewJson(
-                overview.condition(),
-                overview.headline(),
-                shown,
-                overview.causes().size() - shown.size());
+                verdict.condition(), verdict.headline(), shown, verdict.causes().size() - shown.size());
     }
 
     /** Returns this overview with only the causes that take the given service down. */

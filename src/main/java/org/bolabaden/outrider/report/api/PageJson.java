@@ -15,15 +15,15 @@ import org.bolabaden.outrider.config.registry.Section;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.health.probe.ProbeResult;
 import org.bolabaden.outrider.health.verdicts.BackendHealth;
+import org.bolabaden.outrider.health.verdicts.BackendVerdict;
 import org.bolabaden.outrider.health.verdicts.Isolation;
-import org.bolabaden.outrider.health.verdicts.Verdict;
 import org.bolabaden.outrider.plan.EventSilences;
 import org.bolabaden.outrider.plan.Proxies;
 import org.bolabaden.outrider.plan.ServerPlan;
 import org.bolabaden.outrider.plan.ServicePlan;
 import org.bolabaden.outrider.report.history.Uptime;
-import org.bolabaden.outrider.report.overview.Overview;
 import org.bolabaden.outrider.report.stages.Stages;
+import org.bolabaden.outrider.report.verdict.Verdict;
 import org.bolabaden.outrider.support.cause.Condition;
 import org.bolabaden.outrider.support.observe.Traffic;
 import org.bolabaden.outrider.support.observe.Version;
@@ -114,7 +114,7 @@ final class PageJson {
      */
     static Page page(Stages stages, Set<String> names, boolean latency) {
         Map<BackendId, BackendHealth> health = stages.health().snapshot();
-        Overview overview = stages.overview();
+        Verdict overview = stages.overview();
         Rows rows = new Rows(
                 stages,
                 overview,
@@ -144,7 +144,7 @@ final class PageJson {
     /** Makes the rows of one page. */
     private record Rows(
             Stages stages,
-            Overview overview,
+            Verdict overview,
             Map<BackendId, BackendHealth> health,
             Proxies proxies,
             EventSilences planned,
@@ -196,12 +196,12 @@ final class PageJson {
         private Cell cell(ServerPlan server, Proxies.Served served) {
             BackendId id = server.backend().id();
             Optional<BackendHealth> checked = Optional.ofNullable(health.get(id));
-            Optional<Verdict> verdict = checked.map(BackendHealth::verdict);
+            Optional<BackendVerdict> verdict = checked.map(BackendHealth::verdict);
             return new Cell(
                     server.backend().id().endpoint().toString(),
                     server.backend().node().value(),
-                    verdict.map(Verdict::status)
-                            .orElse(Verdict.Status.UNVERIFIED)
+                    verdict.map(BackendVerdict::status)
+                            .orElse(BackendVerdict.Status.UNVERIFIED)
                             .word(),
                     server.admin().word(),
                     served.serving(server),

@@ -6,7 +6,7 @@ import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.fleet.discovery.passthrough.PassedCopies;
 import org.bolabaden.outrider.fleet.routing.PassedService;
-import org.bolabaden.outrider.health.verdicts.Verdict;
+import org.bolabaden.outrider.health.verdicts.BackendVerdict;
 import org.bolabaden.outrider.plan.ServerPlan;
 
 /** Shows a passed name as a service, with one backend for each node that has it. */
@@ -44,7 +44,7 @@ final class PassedServiceJson {
     }
 
     private static ServiceJson.Backend backend(Backend backend, PassedCopies.Copy copy) {
-        boolean up = copy.status() == Verdict.Status.UP;
+        boolean up = copy.status() == BackendVerdict.Status.UP;
         int weight = backend.weight().value();
         return new ServiceJson.Backend(
                 backend.id().service().value(),
@@ -75,7 +75,7 @@ final class PassedServiceJson {
         if (copy.drained()) {
             return ServerPlan.Admin.DRAIN;
         }
-        return copy.status() == Verdict.Status.UP ? ServerPlan.Admin.READY : ServerPlan.Admin.MAINT;
+        return copy.status() == BackendVerdict.Status.UP ? ServerPlan.Admin.READY : ServerPlan.Admin.MAINT;
     }
 
     private static String planReason(PassedCopies.Copy copy, boolean local) {
@@ -86,6 +86,6 @@ final class PassedServiceJson {
         if (copy.drained()) {
             return "drained";
         }
-        return copy.status() == Verdict.Status.UP ? "stands by" : "gets no connections";
+        return copy.status() == BackendVerdict.Status.UP ? "stands by" : "gets no connections";
     }
 }

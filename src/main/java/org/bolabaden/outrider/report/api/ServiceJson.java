@@ -12,7 +12,7 @@ import org.bolabaden.outrider.config.registry.BackendId;
 import org.bolabaden.outrider.health.probe.ProbeResult;
 import org.bolabaden.outrider.health.sentinel.PrimaryStatus;
 import org.bolabaden.outrider.health.verdicts.BackendHealth;
-import org.bolabaden.outrider.health.verdicts.Verdict;
+import org.bolabaden.outrider.health.verdicts.BackendVerdict;
 import org.bolabaden.outrider.plan.Proxies;
 import org.bolabaden.outrider.plan.ServerPlan;
 import org.bolabaden.outrider.plan.ServicePlan;
@@ -239,7 +239,7 @@ public final class ServiceJson {
             Optional<HistoryStage> history) {
         var backend = server.backend();
         BackendHealth health = known.orElseGet(() -> BackendHealth.unverified(Instant.now()));
-        Verdict verdict = health.verdict();
+        BackendVerdict verdict = health.verdict();
         var evidence = verdict.evidence();
         return new Backend(
                 backend.id().service().value(),

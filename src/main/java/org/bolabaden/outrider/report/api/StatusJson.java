@@ -12,10 +12,10 @@ import org.bolabaden.outrider.apply.haproxy.ActualState;
 import org.bolabaden.outrider.apply.render.OutputStatus;
 import org.bolabaden.outrider.config.distribution.DistributionStatus;
 import org.bolabaden.outrider.fleet.peers.Peer;
+import org.bolabaden.outrider.health.verdicts.BackendVerdict;
 import org.bolabaden.outrider.health.verdicts.Isolation;
-import org.bolabaden.outrider.health.verdicts.Verdict;
-import org.bolabaden.outrider.report.overview.Overview;
 import org.bolabaden.outrider.report.stages.Stages;
+import org.bolabaden.outrider.report.verdict.Verdict;
 import org.bolabaden.outrider.support.observe.Version;
 
 /** The sidecar's status as JSON. This is public API: change it only on purpose. */
@@ -26,7 +26,7 @@ public final class StatusJson {
     /**
      * A summary of this sidecar's state.
      *
-     * @param status {@code ok} or {@code degraded}, as {@link Overview#isOk} decides
+     * @param status {@code ok} or {@code degraded}, as {@link Verdict#isOk} decides
      * @param peers the sidecars of the other nodes, and how many answer; absent: there is none
      * @param isolation why the node seems cut off from all others; absent: it does not
      * @param dns the state of this node's public DNS records; absent: it keeps none
@@ -122,7 +122,7 @@ public final class StatusJson {
                 .flatMap(service -> service.backends().stream())
                 .toList();
         Collection<Peer> peers = stages.peers().fleet().members();
-        Overview overview = stages.overview();
+        Verdict overview = stages.overview();
         return new Status(
                 overview.isOk() ? "ok" : "degraded",
                 stages.settings().node().value(),
@@ -147,7 +147,7 @@ public final class StatusJson {
 
     /** Returns whether the backend's node has no container for it now, which is not a fault. */
     public static boolean isAbsent(ServiceJson.Backend backend) {
-        return backend.status().equals(Verdict.Status.ABSENT.word());
+        return backend.status().equals(BackendVerdict.Status.ABSENT.word());
     }
 
     private static <T> Counts count(Collection<T> all, Predicate<T> healthy) {

@@ -119,7 +119,7 @@ final class CertificateWatch {
                 continue;
             }
             Optional<StepFault> fault =
-                    CertificateFaults.of(name.proxy(), target.host(), shown.get(), trust::isTrusted, now);
+                    HandshakeFaults.of(name.proxy(), target.host(), shown.get(), trust::isTrusted, now);
             anyFault |= fault.isPresent();
             if (fault.isEmpty()) {
                 good.add(target);

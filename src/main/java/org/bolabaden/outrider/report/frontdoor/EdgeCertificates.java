@@ -14,10 +14,10 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import org.bolabaden.outrider.apply.certificates.CertificateProblem;
+import org.bolabaden.outrider.apply.certificates.CertificateFault;
+import org.bolabaden.outrider.apply.certificates.CertificateFaultLog;
 import org.bolabaden.outrider.apply.certificates.FleetCertificates;
 import org.bolabaden.outrider.apply.certificates.KeyedCertificate;
-import org.bolabaden.outrider.apply.certificates.ProblemLog;
 import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.NodeSettings;
 import org.bolabaden.outrider.fleet.certificates.CertificateFacts;
@@ -40,7 +40,7 @@ public final class EdgeCertificates {
 
     private final FleetCertificates fleet;
     private final InstantSource clock;
-    private final ProblemLog problems;
+    private final CertificateFaultLog faults;
     private final LastResult<Map<String, String>> descriptions = new LastResult<>();
     private final Deadline latestDecision = Deadline.after(GRACE.multipliedBy(2));
     private final Map<String, Deadline> graceEnds = new HashMap<>();
@@ -61,7 +61,7 @@ public final class EdgeCertificates {
     public EdgeCertificates(FleetCertificates fleet, EventSink events, InstantSource clock) {
         this.fleet = fleet;
         this.clock = clock;
-        this.problems = new ProblemLog(events);
+        this.faults = new CertificateFaultLog(events);
         this.found = new Found(new EdgeView(Map.of(), List.of(), List.of(), clock.instant()), Set.of());
     }
 
@@ -116,7 +116,7 @@ public final class EdgeCertificates {
                 target -> handshakes.of(target).ifPresent(result -> answers.put(target.host(), result.answer())));
         EdgeView view = new EdgeView(answers, held, offered(peers), clock.instant());
         found = new Found(view, lasting(view.missing()));
-        problems.set(EdgeProblems.of(view, found.missing()));
+        faults.set(EdgeCertificateFaults.of(view, found.missing()));
         doubtful = targets.stream().filter(target -> view.doubts(target.host())).toList();
         boolean heard =
                 !held.isEmpty() || peers.stream().noneMatch(peer -> peer.contact() == PeerCertificates.Contact.UNKNOWN);
@@ -183,20 +183,20 @@ public final class EdgeCertificates {
         return found.view().answers().get(host) instanceof EdgeAnswer.HasNone;
     }
 
-    public List<CertificateProblem> problems() {
-        return problems.present();
+    public List<CertificateFault> problems() {
+        return faults.present();
     }
 
     /**
      * Returns the certificate problems for {@code outrider status}. Expired certificates are left out, because
-     * {@link CertificateFaults} reports them with the host names that they break.
+     * {@link HandshakeFaults} reports them with the host names that they break.
      */
     List<Cause> causes(Instant now) {
         Set<String> expired = found.view().endingSoon().stream()
                 .filter(one -> one.isExpired(now))
-                .map(EdgeProblems::subject)
+                .map(EdgeCertificateFaults::subject)
                 .collect(Collectors.toSet());
-        return problems.causes(now).stream()
+        return faults.causes(now).stream()
                 .filter(cause -> !expired.contains(cause.subject()))
                 .toList();
     }

@@ -11,8 +11,8 @@ import org.bolabaden.outrider.config.registry.Proxy;
 import org.bolabaden.outrider.config.registry.Section;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.Site;
-import org.bolabaden.outrider.report.overview.Facts;
-import org.bolabaden.outrider.report.overview.WayEvidence.Result;
+import org.bolabaden.outrider.report.verdict.Facts;
+import org.bolabaden.outrider.report.verdict.WayEvidence.Result;
 import org.bolabaden.outrider.support.names.Endpoint;
 
 /** Finds the ways of services through HAProxy: by the settings where a built-in template makes them, and else by its files. Pure. */

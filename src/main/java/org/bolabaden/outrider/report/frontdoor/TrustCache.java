@@ -35,6 +35,6 @@ final class TrustCache {
     }
 
     boolean isTrusted(ShownChain chain) {
-        return trusted.computeIfAbsent(chain, _ -> CertificateFaults.isTrusted(chain, files));
+        return trusted.computeIfAbsent(chain, _ -> HandshakeFaults.isTrusted(chain, files));
     }
 }

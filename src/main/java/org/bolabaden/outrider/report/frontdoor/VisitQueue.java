@@ -6,7 +6,7 @@ import java.util.Deque;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import org.bolabaden.outrider.health.budget.EdgeBudget;
-import org.bolabaden.outrider.report.overview.Facts;
+import org.bolabaden.outrider.report.verdict.Facts;
 import org.jspecify.annotations.Nullable;
 
 /** Sends the requests that are due, a few at a time and within the edge's budget. Its threads end when none waits. Thread-safe. */

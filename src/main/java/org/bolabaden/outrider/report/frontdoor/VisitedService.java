@@ -11,7 +11,7 @@ import org.bolabaden.outrider.config.registry.HostClaim;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.plan.ServerPlan;
 import org.bolabaden.outrider.plan.ServicePlan;
-import org.bolabaden.outrider.report.overview.ServiceHosts;
+import org.bolabaden.outrider.report.verdict.ServiceHosts;
 
 /**
  * A service as a request through a proxy meets it. Pure.

@@ -6,8 +6,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Backend;
-import org.bolabaden.outrider.report.overview.WayEvidence;
-import org.bolabaden.outrider.report.overview.WayEvidence.Result;
+import org.bolabaden.outrider.report.verdict.WayEvidence;
+import org.bolabaden.outrider.report.verdict.WayEvidence.Result;
 import org.bolabaden.outrider.support.cause.VisitorStep;
 
 /**

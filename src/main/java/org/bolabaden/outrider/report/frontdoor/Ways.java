@@ -13,9 +13,9 @@ import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.plan.PlanUpdate;
 import org.bolabaden.outrider.plan.ServicePlan;
 import org.bolabaden.outrider.plan.WantedServices;
-import org.bolabaden.outrider.report.overview.Facts;
-import org.bolabaden.outrider.report.overview.ServiceHosts;
-import org.bolabaden.outrider.report.overview.WayEvidence.Result;
+import org.bolabaden.outrider.report.verdict.Facts;
+import org.bolabaden.outrider.report.verdict.ServiceHosts;
+import org.bolabaden.outrider.report.verdict.WayEvidence.Result;
 
 /** Lists the ways of all wanted names through this node's proxies. Pure. */
 final class Ways {

@@ -21,8 +21,8 @@ import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.BackendId;
 import org.bolabaden.outrider.config.registry.Stage;
-import org.bolabaden.outrider.health.verdicts.Verdict;
-import org.bolabaden.outrider.report.overview.Overview;
+import org.bolabaden.outrider.health.verdicts.BackendVerdict;
+import org.bolabaden.outrider.report.verdict.Verdict;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.cause.Condition;
 import org.bolabaden.outrider.support.files.AtomicFile;
@@ -32,8 +32,8 @@ import org.bolabaden.outrider.support.json.JsonRecords;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventJson;
 import org.bolabaden.outrider.support.observe.EventLog;
+import org.bolabaden.outrider.support.observe.TrackedFault;
 import org.bolabaden.outrider.support.observe.Traffic;
-import org.bolabaden.outrider.support.observe.Trouble;
 import org.bolabaden.outrider.support.observe.Worker;
 
 /**
@@ -82,7 +82,7 @@ public final class HistoryStage implements Stage {
      *     since which it is down, if it is
      */
     public record Sample(
-            Overview overview, ToIntFunction<String> micros, Map<String, Optional<Instant>> unproven, int backends) {}
+            Verdict overview, ToIntFunction<String> micros, Map<String, Optional<Instant>> unproven, int backends) {}
 
     /**
      * Reads the incidents that were open when the last process ended. The other files are read when they are needed.
@@ -100,7 +100,7 @@ public final class HistoryStage implements Stage {
         this.samples = samples;
         this.totals = totals;
         this.clock = clock;
-        Trouble damage = new Trouble(log);
+        TrackedFault damage = new TrackedFault(log);
         Consumer<String> damaged =
                 why -> damage.begins(() -> Event.warn("state_unreadable").reason(why));
         disk = new StateWriter(log, "incidents and uptime after a restart");
@@ -232,13 +232,13 @@ public final class HistoryStage implements Stage {
     }
 
     /** Returns the overview with each cause dated to the time at which it began. */
-    public synchronized Overview dated(Overview overview) {
+    public synchronized Verdict dated(Verdict overview) {
         return overview.with(open::dated);
     }
 
     /** Returns since when the backend has had that verdict. For a backend that is down, the time survives restarts. */
-    public Instant since(BackendId backend, Verdict verdict) {
-        return verdict.status() == Verdict.Status.DOWN
+    public Instant since(BackendId backend, BackendVerdict verdict) {
+        return verdict.status() == BackendVerdict.Status.DOWN
                 ? down.getOrDefault(backend.toString(), verdict.since())
                 : verdict.since();
     }

@@ -8,9 +8,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.bolabaden.outrider.report.overview.CrashLoops;
-import org.bolabaden.outrider.report.overview.NotReadyCauses;
-import org.bolabaden.outrider.report.overview.UpdateGrace;
+import org.bolabaden.outrider.report.verdict.CrashLoops;
+import org.bolabaden.outrider.report.verdict.NotReadyCauses;
+import org.bolabaden.outrider.report.verdict.UpdateGrace;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.cause.Condition;
 

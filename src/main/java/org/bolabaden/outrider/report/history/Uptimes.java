@@ -6,7 +6,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.ToIntFunction;
-import org.bolabaden.outrider.report.overview.Overview;
+import org.bolabaden.outrider.report.verdict.Verdict;
 import org.bolabaden.outrider.support.cause.Condition;
 
 /** Counts how long services and nodes are up. One thread counts, and writes without a lock; any thread may read. */
@@ -45,7 +45,7 @@ final class Uptimes {
      *
      * @param micros how long the checks of a service take; 0 if none passes
      */
-    void count(Overview overview, ToIntFunction<String> micros, Instant now) {
+    void count(Verdict verdict, ToIntFunction<String> micros, Instant now) {
         long second = now.getEpochSecond();
         Map<String, LastHours> kept = counted == 0 ? files.hours() : Map.of();
         if (isAnotherDay(now)) {
@@ -57,9 +57,9 @@ final class Uptimes {
             hours.putAll(kept);
             hours.values().removeIf(one -> one.isOver(second / HOUR));
             if (seconds > 0 && seconds <= LONGEST_GAP) {
-                overview.services()
+                verdict.services()
                         .forEach((name, is) -> add(SERVICE + name, is, (int) seconds, micros.applyAsInt(name)));
-                overview.nodes().forEach((name, is) -> add(NODE + name, is, (int) seconds, 0));
+                verdict.nodes().forEach((name, is) -> add(NODE + name, is, (int) seconds, 0));
             }
         }
     }

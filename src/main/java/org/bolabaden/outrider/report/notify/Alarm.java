@@ -5,8 +5,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.report.overview.CrashLoops;
-import org.bolabaden.outrider.report.overview.DegradingFault;
+import org.bolabaden.outrider.report.verdict.CrashLoops;
+import org.bolabaden.outrider.report.verdict.DegradingCause;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.cause.Condition;
 import org.bolabaden.outrider.support.cause.StepFault;
@@ -32,7 +32,7 @@ public record Alarm(AlarmType type, String subject, Cause cause) {
     private static final Set<String> OF_A_NODE = Set.of("node", "proxy", "isolation", SILENT);
     // With these kinds of cause some clients fail, although the service does not count as down.
     private static final Set<String> CLIENTS_FAIL = Set.of(
-            CrashLoops.KIND, "replica", "failing", "visit", "held_port", "taken_port", DegradingFault.SOCKET.word());
+            CrashLoops.KIND, "replica", "failing", "visit", "held_port", "taken_port", DegradingCause.SOCKET.word());
 
     /** Returns the level of a cause in messages and metrics: {@code error} if clients fail or a node is down. */
     static Event.Level level(Cause cause) {
@@ -46,8 +46,8 @@ public record Alarm(AlarmType type, String subject, Cause cause) {
         return OF_A_NODE.contains(cause.kind()) ? cause.about().node() : Optional.empty();
     }
 
-    ProblemKey key() {
-        return new ProblemKey(type.word(), service(), Optional.of(subject));
+    NoticeKey key() {
+        return new NoticeKey(type.word(), service(), Optional.of(subject));
     }
 
     Optional<String> service() {

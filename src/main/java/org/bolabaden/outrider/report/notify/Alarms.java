@@ -10,10 +10,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
-import org.bolabaden.outrider.report.overview.CrashLoops;
-import org.bolabaden.outrider.report.overview.NotReadyCauses;
-import org.bolabaden.outrider.report.overview.Overview;
-import org.bolabaden.outrider.report.overview.UpdateGrace;
+import org.bolabaden.outrider.report.verdict.CrashLoops;
+import org.bolabaden.outrider.report.verdict.NotReadyCauses;
+import org.bolabaden.outrider.report.verdict.UpdateGrace;
+import org.bolabaden.outrider.report.verdict.Verdict;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.cause.Condition;
 import org.bolabaden.outrider.support.observe.AlarmType;
@@ -23,8 +23,8 @@ import org.bolabaden.outrider.support.observe.AlarmType;
  * outage belongs to its service or node, so it stays one problem while its cause changes. Immutable and pure.
  */
 public final class Alarms {
-    private final Overview verdict;
-    private final Map<ProblemKey, Alarm> raised = new LinkedHashMap<>();
+    private final Verdict verdict;
+    private final Map<NoticeKey, Alarm> raised = new LinkedHashMap<>();
     private final Set<String> downServices = new HashSet<>();
     private final Set<String> downNodes = new HashSet<>();
     private final Set<String> causes = new HashSet<>();
@@ -33,7 +33,7 @@ public final class Alarms {
     private final boolean blind;
 
     /** @param muted tells whether a drain, a maintenance window or a dependency mutes a service */
-    public Alarms(Overview verdict, Predicate<String> muted) {
+    public Alarms(Verdict verdict, Predicate<String> muted) {
         this.verdict = verdict;
         this.blind = verdict.causes().stream()
                 .anyMatch(cause -> cause.kind().equals("isolation")
@@ -97,12 +97,12 @@ public final class Alarms {
         return grace().covers(alarm.cause()) ? UpdateGrace.LONGEST : alarm.patience();
     }
 
-    Map<ProblemKey, Alarm> raised() {
+    Map<NoticeKey, Alarm> raised() {
         return Collections.unmodifiableMap(raised);
     }
 
     /** Returns how an alarm that is no longer raised has ended. It is empty if something worse hides it, or if this node cannot tell. */
-    Optional<Problem.End> endOf(Alarm alarm, Instant now) {
+    Optional<Notice.End> endOf(Alarm alarm, Instant now) {
         Optional<String> node = alarm.type() == AlarmType.SITE_DOWN
                 ? Optional.empty()
                 : alarm.cause().about().node();
@@ -110,18 +110,18 @@ public final class Alarms {
                 || node.filter(downNodes::contains).isPresent()) {
             return Optional.empty();
         }
-        Optional<Problem.End> recovered = Optional.of(new Problem.End(now, Optional.of(""), false));
+        Optional<Notice.End> recovered = Optional.of(new Notice.End(now, Optional.of(""), false));
         if (!alarm.isOutage()) {
             return causes.contains(alarm.subject()) ? Optional.empty() : recovered;
         }
         Condition condition =
                 (alarm.type() == AlarmType.SITE_DOWN ? verdict.services() : verdict.nodes()).get(alarm.subject());
         if (condition == null) {
-            return Optional.of(new Problem.End(now, Optional.of(""), true));
+            return Optional.of(new Notice.End(now, Optional.of(""), true));
         }
         return switch (condition) {
             case UNKNOWN -> blind ? Optional.empty() : recovered;
-            case PLANNED -> Optional.of(new Problem.End(now, Optional.of("it is out as planned"), true));
+            case PLANNED -> Optional.of(new Notice.End(now, Optional.of("it is out as planned"), true));
             case WELL, TROUBLE, DOWN -> recovered;
         };
     }

@@ -23,7 +23,7 @@ public record ReceiverRules(String receiver, Selection selection, Receiver.Pace 
         if (concernsThisReceiver(event)) {
             return false;
         }
-        return switch (ProblemKey.role(event)) {
+        return switch (NoticeKey.role(event)) {
             case CLOSES, CLOSES_WITH_NEWS, FORGETS -> true;
             case OPENS, NEWS -> isTold(event) || WaitingEvents.endsACopy(event);
         };
@@ -43,8 +43,8 @@ public record ReceiverRules(String receiver, Selection selection, Receiver.Pace 
     }
 
     private boolean concernsThisReceiver(Event event) {
-        ProblemKey subject = ProblemKey.of(event);
-        return subject.isOf(ProblemKind.RECEIVER)
+        NoticeKey subject = NoticeKey.of(event);
+        return subject.isOf(NoticeKind.RECEIVER)
                 && subject.backend().filter(receiver::equals).isPresent();
     }
 }

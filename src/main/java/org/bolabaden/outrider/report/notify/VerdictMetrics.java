@@ -3,8 +3,8 @@ package org.bolabaden.outrider.report.notify;
 import io.micrometer.core.instrument.Tags;
 import java.util.Map;
 import java.util.stream.Collectors;
-import org.bolabaden.outrider.report.overview.LatestOverview;
-import org.bolabaden.outrider.report.overview.Overview;
+import org.bolabaden.outrider.report.verdict.LatestVerdict;
+import org.bolabaden.outrider.report.verdict.Verdict;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.observe.AlarmType;
 import org.bolabaden.outrider.support.observe.SampledMeters;
@@ -13,7 +13,7 @@ import org.bolabaden.outrider.support.observe.SampledMeters;
 public final class VerdictMetrics {
     private VerdictMetrics() {}
 
-    public static void register(LatestOverview verdict, SampledMeters meters) {
+    public static void register(LatestVerdict verdict, SampledMeters meters) {
         meters.gauges(
                 "outrider.service.down",
                 "1 while the status calls the service down, or it keeps going down.",
@@ -24,14 +24,14 @@ public final class VerdictMetrics {
                 () -> verdict.get().map(VerdictMetrics::causes).orElse(Map.of()));
     }
 
-    private static Map<Tags, Integer> down(Overview verdict) {
+    private static Map<Tags, Integer> down(Verdict verdict) {
         Alarms alarms = new Alarms(verdict, _ -> false);
         return alarms.raised().values().stream()
                 .filter(alarm -> alarm.type() == AlarmType.SITE_DOWN)
                 .collect(Collectors.toMap(alarm -> Tags.of("service", alarm.subject()), _ -> 1));
     }
 
-    private static Map<Tags, Long> causes(Overview verdict) {
+    private static Map<Tags, Long> causes(Verdict verdict) {
         return verdict.causes().stream()
                 .filter(cause -> cause.condition().isBad())
                 .collect(Collectors.groupingBy(VerdictMetrics::labels, Collectors.counting()));

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.report.overview.Overview;
+import org.bolabaden.outrider.report.verdict.Verdict;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.cause.Condition;
 
@@ -17,9 +17,9 @@ final class WaitingAlarms {
     // A new process needs this long to find a lasting fault again, such as a peer that does not answer.
     private static final Duration SETTLING = Duration.ofSeconds(30);
 
-    private final Map<ProblemKey, Alarm> inherited = new LinkedHashMap<>();
+    private final Map<NoticeKey, Alarm> inherited = new LinkedHashMap<>();
     private Instant settled = Instant.MIN;
-    private Map<ProblemKey, Seen> seen = Map.of();
+    private Map<NoticeKey, Seen> seen = Map.of();
 
     /** An alarm, and since when the verdict has had it without a break. */
     record Seen(Alarm alarm, Instant since, Duration patience) {
@@ -30,7 +30,7 @@ final class WaitingAlarms {
 
     /** Records the present alarms, and returns those that have lasted long enough. */
     List<Seen> lasting(Alarms alarms, Instant now) {
-        Map<ProblemKey, Seen> next = new LinkedHashMap<>();
+        Map<NoticeKey, Seen> next = new LinkedHashMap<>();
         alarms.raised().forEach((key, alarm) -> {
             Seen before = seen.get(key);
             next.put(
@@ -46,13 +46,12 @@ final class WaitingAlarms {
 
     /** Takes the causes that the previous process left open. */
     void inherit(List<Cause> open, Instant now) {
-        inherited.putAll(
-                new Alarms(new Overview(Condition.UNKNOWN, "", open, Map.of(), Map.of()), _ -> false).raised());
+        inherited.putAll(new Alarms(new Verdict(Condition.UNKNOWN, "", open, Map.of(), Map.of()), _ -> false).raised());
         settled = now.plus(SETTLING);
     }
 
     /** Returns each alarm of the previous process that this one has not found again, once. */
-    List<Alarm> notFoundAgain(Predicate<ProblemKey> told, Instant now) {
+    List<Alarm> notFoundAgain(Predicate<NoticeKey> told, Instant now) {
         inherited.keySet().removeIf(told);
         List<Alarm> gone = now.isBefore(settled)
                 ? List.of()

@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.report.overview.UpdateGrace;
+import org.bolabaden.outrider.report.verdict.UpdateGrace;
 import org.bolabaden.outrider.support.observe.Event;
 
 /**
@@ -23,7 +23,7 @@ final class WaitingEvents {
             "front_door_failed",
             "route_contested");
 
-    private final Map<ProblemKey, Problem> waiting = new LinkedHashMap<>();
+    private final Map<NoticeKey, Notice> waiting = new LinkedHashMap<>();
     private UpdateGrace grace = UpdateGrace.NONE;
 
     /** Returns true if the event, which opens a problem, has to wait. */
@@ -32,7 +32,7 @@ final class WaitingEvents {
                 || event.service().filter(grace.containers()::contains).isEmpty()) {
             return false;
         }
-        waiting.merge(ProblemKey.of(event), Problem.open(event, at), (known, _) -> known.goesOn(event));
+        waiting.merge(NoticeKey.of(event), Notice.open(event, at), (known, _) -> known.goesOn(event));
         return true;
     }
 
@@ -40,10 +40,10 @@ final class WaitingEvents {
     void endBy(Event event) {
         if (endsACopy(event)) {
             drop(key -> key.service().equals(event.service()) && key.backend().equals(event.backend()));
-        } else if (ProblemKey.role(event) == EventRole.FORGETS) {
+        } else if (NoticeKey.role(event) == EventRole.FORGETS) {
             drop(key -> key.service().equals(event.service()));
-        } else if (ProblemKey.role(event) == EventRole.CLOSES) {
-            waiting.remove(ProblemKey.of(event));
+        } else if (NoticeKey.role(event) == EventRole.CLOSES) {
+            waiting.remove(NoticeKey.of(event));
         }
     }
 
@@ -51,25 +51,24 @@ final class WaitingEvents {
         return event.name().equals("backend_absent");
     }
 
-    void drop(Predicate<ProblemKey> ended) {
+    void drop(Predicate<NoticeKey> ended) {
         waiting.keySet().removeIf(ended);
     }
 
     /** Takes the present verdict's grace, and returns the problems that have lasted long enough. */
-    List<Problem> lasting(UpdateGrace present, Instant now) {
+    List<Notice> lasting(UpdateGrace present, Instant now) {
         grace = present;
-        List<Problem> due = waiting.values().stream()
-                .filter(problem ->
-                        !ready(problem).isAfter(now) || problem.since().isAfter(now))
+        List<Notice> due = waiting.values().stream()
+                .filter(notice -> !ready(notice).isAfter(now) || notice.since().isAfter(now))
                 .toList();
-        due.forEach(problem -> waiting.remove(ProblemKey.of(problem.event())));
+        due.forEach(notice -> waiting.remove(NoticeKey.of(notice.event())));
         return due;
     }
 
-    private Instant ready(Problem problem) {
+    private Instant ready(Notice notice) {
         boolean served =
-                problem.event().service().filter(grace.served()::contains).isPresent();
-        return problem.since().plus(served ? UpdateGrace.LONGEST : Alarm.PATIENCE);
+                notice.event().service().filter(grace.served()::contains).isPresent();
+        return notice.since().plus(served ? UpdateGrace.LONGEST : Alarm.PATIENCE);
     }
 
     /** Returns when each wait ends. */

@@ -5,12 +5,12 @@ import java.util.Objects;
 import java.util.Optional;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
-import org.bolabaden.outrider.support.observe.Trouble;
+import org.bolabaden.outrider.support.observe.TrackedFault;
 
 /** Emits one event when an OTLP signal cannot be delivered, and another when delivery works again. */
 final class DeliveryEvents {
     private final String signal;
-    private final Trouble trouble;
+    private final TrackedFault fault;
 
     /**
      * Creates the reporter for one signal.
@@ -19,16 +19,16 @@ final class DeliveryEvents {
      */
     DeliveryEvents(EventSink events, String signal) {
         this.signal = signal;
-        this.trouble = new Trouble(events);
+        this.fault = new TrackedFault(events);
     }
 
     /** Reports the result of a delivery once it completes. */
     CompletableResultCode watch(CompletableResultCode delivery) {
         return delivery.whenComplete(() -> {
             if (delivery.isSuccess()) {
-                trouble.ends(() -> Event.info("otlp_recovered").reason(signal + " are delivered again"));
+                fault.ends(() -> Event.info("otlp_recovered").reason(signal + " are delivered again"));
             } else {
-                trouble.begins(
+                fault.begins(
                         () -> Event.warn("otlp_failed")
                                 .reason(
                                         signal + " cannot be delivered: " + why(delivery)

@@ -7,7 +7,7 @@ import java.util.Map;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
 import org.bolabaden.outrider.support.observe.SecretsInUse;
-import org.bolabaden.outrider.support.observe.Trouble;
+import org.bolabaden.outrider.support.observe.TrackedFault;
 import org.bolabaden.outrider.support.secret.SecretFile;
 
 /**
@@ -18,12 +18,12 @@ final class Headers {
     private static final int LONGEST = 65_536;
 
     private final Path file;
-    private final Trouble unreadable;
+    private final TrackedFault unreadable;
 
     /** Uses a file that has one {@code Name: value} per line. */
     Headers(Path file, EventSink events) {
         this.file = file;
-        this.unreadable = new Trouble(events);
+        this.unreadable = new TrackedFault(events);
     }
 
     /** Returns the headers. If the file cannot be read, that is reported once and no header is returned. */

@@ -28,7 +28,7 @@ import java.util.function.Supplier;
 import org.bolabaden.outrider.config.registry.NodeSettings;
 import org.bolabaden.outrider.config.registry.NodeSettings.Otlp;
 import org.bolabaden.outrider.health.probe.ProbeResult;
-import org.bolabaden.outrider.health.verdicts.VerdictChange;
+import org.bolabaden.outrider.health.verdicts.BackendVerdictChange;
 import org.bolabaden.outrider.support.observe.EventLog;
 import org.bolabaden.outrider.support.observe.MetricsWriter;
 
@@ -44,9 +44,9 @@ public final class OtlpExport implements AutoCloseable {
 
     private final InstantSource clock;
     private final OpenTelemetrySdk sdk;
-    private final Optional<VerdictSpans> spans;
+    private final Optional<BackendSpans> spans;
     private final Runnable unfollow;
-    private VerdictTraces traces;
+    private BackendTraces traces;
 
     /**
      * All series of this process.
@@ -59,7 +59,7 @@ public final class OtlpExport implements AutoCloseable {
     private OtlpExport(
             NodeSettings settings, URI endpoint, String version, EventLog events, Series series, InstantSource clock) {
         this.clock = clock;
-        this.traces = new VerdictTraces(settings.haproxy().socket().isPresent());
+        this.traces = new BackendTraces(settings.haproxy().socket().isPresent());
         Otlp otlp = settings.otlp();
         Resource resource = Resource.builder()
                 .put("service.name", "outrider")
@@ -85,7 +85,7 @@ public final class OtlpExport implements AutoCloseable {
         }
         sdk = builder.build();
         spans = otlp.signals().contains(Otlp.Signal.TRACES)
-                ? Optional.of(new VerdictSpans(sdk.getTracer(SCOPE)))
+                ? Optional.of(new BackendSpans(sdk.getTracer(SCOPE)))
                 : Optional.empty();
         unfollow = otlp.signals().contains(Otlp.Signal.LOGS)
                 ? events.follow(new EventRecords(sdk.getLogsBridge().get(SCOPE))::write)
@@ -183,13 +183,13 @@ public final class OtlpExport implements AutoCloseable {
      *
      * @param last the check that decided the verdict; empty if no check did
      */
-    public void judged(VerdictChange change, Optional<ProbeResult> last) {
+    public void judged(BackendVerdictChange change, Optional<ProbeResult> last) {
         if (spans.isEmpty() || change.before().status() == change.after().status()) {
             return;
         }
-        VerdictTrace trace = new VerdictTrace(
-                VerdictSpans.about(change),
-                last.map(check -> new VerdictTrace.Span(
+        BackendTrace trace = new BackendTrace(
+                BackendSpans.about(change),
+                last.map(check -> new BackendTrace.Span(
                         check.at(), check.at().plusNanos(check.timings().total()))),
                 clock.instant(),
                 Optional.empty(),
@@ -213,13 +213,13 @@ public final class OtlpExport implements AutoCloseable {
         write(take(before -> before.proven(sequence, clock.instant())));
     }
 
-    private synchronized List<VerdictTrace> take(java.util.function.Function<VerdictTraces, VerdictTraces.Step> turn) {
-        VerdictTraces.Step step = turn.apply(traces);
+    private synchronized List<BackendTrace> take(java.util.function.Function<BackendTraces, BackendTraces.Step> turn) {
+        BackendTraces.Step step = turn.apply(traces);
         traces = step.next();
         return step.done();
     }
 
-    private void write(List<VerdictTrace> done) {
+    private void write(List<BackendTrace> done) {
         spans.ifPresent(to -> done.forEach(to::write));
     }
 

@@ -15,9 +15,9 @@ import org.bolabaden.outrider.config.registry.load.UnreadRegistry;
 import org.bolabaden.outrider.config.registry.running.HeldChange;
 import org.bolabaden.outrider.fleet.discovery.DiscoveryStatus;
 import org.bolabaden.outrider.fleet.discovery.hops.NodeHop;
-import org.bolabaden.outrider.report.overview.DegradingFault;
-import org.bolabaden.outrider.report.overview.Facts;
-import org.bolabaden.outrider.report.overview.NotReadyCauses;
+import org.bolabaden.outrider.report.verdict.DegradingCause;
+import org.bolabaden.outrider.report.verdict.Facts;
+import org.bolabaden.outrider.report.verdict.NotReadyCauses;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.observe.QuotableText;
 
@@ -35,20 +35,20 @@ final class ConfigurationCauses {
         Optional<HeldChange> held = stages.registry().heldChange();
         if (held.isPresent()) {
             found.add(
-                    DegradingFault.REGISTRY_HELD.word(),
+                    DegradingCause.REGISTRY_HELD.word(),
                     stages.registry().error(),
                     held.get().title(),
                     "Put back what the files had. If it is meant: 'outrider render --allow-shrink'.");
         } else {
             found.add(
-                    DegradingFault.REGISTRY.word(),
+                    DegradingCause.REGISTRY.word(),
                     stages.registry().error(),
                     "an earlier services.yaml runs",
                     "Correct the files: 'outrider lint' names each mistake.");
         }
         DistributionStatus distribution = stages.distribution().status();
         found.add(
-                DegradingFault.DISTRIBUTION.word(),
+                DegradingCause.DISTRIBUTION.word(),
                 distribution.remoteError(),
                 "git fetch failed",
                 "Look at the repository, and at distribution.yaml.");
@@ -111,7 +111,7 @@ final class ConfigurationCauses {
 
     /** A provider that fails is a fault even while the records are right, because the next withdrawal would fail too. */
     private void add(DnsStatus status, Optional<DnsSettings> settings) {
-        String kind = DegradingFault.DNS.word();
+        String kind = DegradingCause.DNS.word();
         if (status.trouble().isPresent() && settings.isPresent()) {
             add(
                     kind,
@@ -142,7 +142,7 @@ final class ConfigurationCauses {
 
     private void add(DiscoveryStatus discovery) {
         add(
-                DegradingFault.HOP.word(),
+                DegradingCause.HOP.word(),
                 discovery.hops().stream()
                         .filter(NodeHop::broken)
                         .map(NodeHop::reason)

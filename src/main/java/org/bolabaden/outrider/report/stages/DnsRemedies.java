@@ -14,7 +14,7 @@ import org.bolabaden.outrider.config.registry.NodeName;
 import org.bolabaden.outrider.fleet.peers.NodeReport;
 import org.bolabaden.outrider.fleet.peers.Peer;
 import org.bolabaden.outrider.fleet.peers.Peers;
-import org.bolabaden.outrider.report.overview.Facts;
+import org.bolabaden.outrider.report.verdict.Facts;
 import org.bolabaden.outrider.support.names.HostName;
 import org.bolabaden.outrider.support.names.HostResolver;
 

@@ -7,24 +7,24 @@ import java.util.Map;
 import java.util.Optional;
 import org.bolabaden.outrider.health.probe.ProbeResult;
 import org.bolabaden.outrider.health.verdicts.BackendHealth;
-import org.bolabaden.outrider.health.verdicts.Verdict;
+import org.bolabaden.outrider.health.verdicts.BackendVerdict;
 import org.bolabaden.outrider.plan.ServerPlan;
 import org.bolabaden.outrider.plan.ServicePlan;
 import org.bolabaden.outrider.report.history.HistoryStage;
-import org.bolabaden.outrider.report.overview.NodeState;
-import org.bolabaden.outrider.report.overview.Overview;
+import org.bolabaden.outrider.report.verdict.NodeState;
+import org.bolabaden.outrider.report.verdict.Verdict;
 
 /** A state of the node, and the verdict that was published for it. */
-public record JudgedState(NodeState state, Overview overview) {
+public record JudgedState(NodeState state, Verdict overview) {
 
     /** Returns the sample for the history. Uptime goes by the checks where a service is not verified. */
     HistoryStage.Sample sample() {
         Map<String, Optional<Instant>> unproven = new HashMap<>();
         state.health().forEach((backend, known) -> {
-            Verdict verdict = known.verdict();
-            if (verdict.status() == Verdict.Status.DOWN) {
+            BackendVerdict verdict = known.verdict();
+            if (verdict.status() == BackendVerdict.Status.DOWN) {
                 unproven.put(backend.toString(), Optional.of(verdict.since()));
-            } else if (verdict.status() == Verdict.Status.UNVERIFIED || verdict.adopted()) {
+            } else if (verdict.status() == BackendVerdict.Status.UNVERIFIED || verdict.adopted()) {
                 unproven.put(backend.toString(), Optional.empty());
             }
         });

@@ -2,7 +2,7 @@ package org.bolabaden.outrider.report.stages;
 
 import java.util.Optional;
 import org.bolabaden.outrider.fleet.routing.RoutingStage;
-import org.bolabaden.outrider.report.overview.WayEvidence;
+import org.bolabaden.outrider.report.verdict.WayEvidence;
 import org.bolabaden.outrider.support.cause.NameFault;
 import org.bolabaden.outrider.support.cause.StepFault;
 

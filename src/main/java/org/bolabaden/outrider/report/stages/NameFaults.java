@@ -22,15 +22,15 @@ import org.bolabaden.outrider.fleet.peers.NodeReport;
 import org.bolabaden.outrider.fleet.peers.Peer;
 import org.bolabaden.outrider.health.probe.FailureReason;
 import org.bolabaden.outrider.health.verdicts.BackendHealth;
-import org.bolabaden.outrider.health.verdicts.Verdict;
+import org.bolabaden.outrider.health.verdicts.BackendVerdict;
 import org.bolabaden.outrider.plan.EventSilences;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.plan.ServicePlan;
-import org.bolabaden.outrider.report.overview.CheckFault;
-import org.bolabaden.outrider.report.overview.CheckFaults;
-import org.bolabaden.outrider.report.overview.Facts;
-import org.bolabaden.outrider.report.overview.ServiceHosts;
-import org.bolabaden.outrider.report.overview.WayEvidence;
+import org.bolabaden.outrider.report.verdict.CheckFault;
+import org.bolabaden.outrider.report.verdict.CheckFaults;
+import org.bolabaden.outrider.report.verdict.Facts;
+import org.bolabaden.outrider.report.verdict.ServiceHosts;
+import org.bolabaden.outrider.report.verdict.WayEvidence;
 import org.bolabaden.outrider.support.cause.NameFault;
 import org.bolabaden.outrider.support.cause.StepFault;
 import org.bolabaden.outrider.support.cause.VisitorStep;
@@ -140,8 +140,8 @@ final class NameFaults {
                 new StepFault(shown.step(), shown.kind(), shown.title(), why.why(), why.next(), true));
     }
 
-    private static boolean failsByCertificate(Verdict verdict) {
-        return verdict.status() == Verdict.Status.DOWN
+    private static boolean failsByCertificate(BackendVerdict verdict) {
+        return verdict.status() == BackendVerdict.Status.DOWN
                 && verdict.evidence()
                         .lastFailure()
                         .flatMap(why -> CheckFaults.of(why, true))
@@ -191,7 +191,7 @@ final class NameFaults {
                         && report.healthyRoutes().contains(name.route()))
                 .flatMap(name -> Stream.ofNullable(health.get(name.backend().id()))
                         .map(BackendHealth::verdict)
-                        .filter(verdict -> verdict.status() == Verdict.Status.DOWN)
+                        .filter(verdict -> verdict.status() == BackendVerdict.Status.DOWN)
                         .flatMap(verdict -> verdict.evidence().lastFailure().stream())
                         .filter(why -> CheckFaults.NO_CONNECTION.contains(why.kind()))
                         .map(why -> noConnection(name, why)));

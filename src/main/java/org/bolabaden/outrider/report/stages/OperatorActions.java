@@ -21,7 +21,7 @@ import org.bolabaden.outrider.health.drain.DrainRefusedException;
 import org.bolabaden.outrider.health.drain.DrainRequest;
 import org.bolabaden.outrider.health.drain.DrainTarget;
 import org.bolabaden.outrider.health.verdicts.BackendHealth;
-import org.bolabaden.outrider.health.verdicts.Verdict;
+import org.bolabaden.outrider.health.verdicts.BackendVerdict;
 import org.jboss.logging.Logger;
 
 /**
@@ -117,7 +117,7 @@ public record OperatorActions(Stages stages, Consumer<Boolean> taking) {
                     BackendHealth known = health.get(id);
                     PassedCopies.Copy copy = passed.get(id);
                     return (known != null && known.verdict().up() && !keptOut.contains(id))
-                            || (copy != null && copy.status() == Verdict.Status.UP);
+                            || (copy != null && copy.status() == BackendVerdict.Status.UP);
                 },
                 stages.primaries().serving());
     }

@@ -7,8 +7,8 @@ import java.util.Optional;
 import java.util.Set;
 import org.bolabaden.outrider.apply.render.OutputStatus;
 import org.bolabaden.outrider.fleet.traefik.ApiHealth;
-import org.bolabaden.outrider.report.overview.DegradingFault;
-import org.bolabaden.outrider.report.overview.NotReadyCauses;
+import org.bolabaden.outrider.report.verdict.DegradingCause;
+import org.bolabaden.outrider.report.verdict.NotReadyCauses;
 import org.bolabaden.outrider.support.cause.Cause;
 
 /**
@@ -80,7 +80,7 @@ final class OutputCauses {
         Path file = output.template().output();
         String reason = output.reason().orElse("");
         return Optional.of(Cause.ofConfiguration(
-                DegradingFault.OUTPUT.word(),
+                DegradingCause.OUTPUT.word(),
                 file.toString(),
                 file.getFileName() + " " + title,
                 reason.startsWith(file.toString()) ? reason : file + ": " + reason,
@@ -97,7 +97,7 @@ final class OutputCauses {
             next = "Switch Traefik's API on, or correct discovery.traefik in watcher.yaml.";
         }
         return Cause.ofConfiguration(
-                DegradingFault.DISCOVERY.word(), "", "new containers are not found", fault, next, now);
+                DegradingCause.DISCOVERY.word(), "", "new containers are not found", fault, next, now);
     }
 
     private static String writable(String directory) {

@@ -17,8 +17,8 @@ import org.bolabaden.outrider.fleet.peers.NodeReport;
 import org.bolabaden.outrider.health.probe.FailureReason;
 import org.bolabaden.outrider.health.probe.ProbeResult;
 import org.bolabaden.outrider.health.verdicts.BackendHealth;
-import org.bolabaden.outrider.health.verdicts.Verdict;
-import org.bolabaden.outrider.report.overview.CheckFaults;
+import org.bolabaden.outrider.health.verdicts.BackendVerdict;
+import org.bolabaden.outrider.report.verdict.CheckFaults;
 import org.bolabaden.outrider.support.cause.NameFault;
 import org.bolabaden.outrider.support.cause.StepFault;
 import org.bolabaden.outrider.support.cause.VisitorStep;
@@ -111,7 +111,7 @@ record PublishedPortFaults(List<Backend> backends, Map<BackendId, BackendHealth>
     /** Returns why the last check got no connection, if the backend was down at that time already. */
     private Optional<FailureReason> noConnection(Backend backend, Instant since) {
         return Optional.ofNullable(health.get(backend.id()))
-                .filter(known -> known.verdict().status() == Verdict.Status.DOWN
+                .filter(known -> known.verdict().status() == BackendVerdict.Status.DOWN
                         && !known.verdict().since().isAfter(since))
                 .flatMap(BackendHealth::last)
                 .flatMap(ProbeResult::failure)

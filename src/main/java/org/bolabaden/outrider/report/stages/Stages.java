@@ -52,9 +52,9 @@ import org.bolabaden.outrider.report.frontdoor.EdgeCertificates;
 import org.bolabaden.outrider.report.frontdoor.FrontDoorStage;
 import org.bolabaden.outrider.report.history.HistoryStage;
 import org.bolabaden.outrider.report.otlp.OtlpExport;
-import org.bolabaden.outrider.report.overview.Facts;
-import org.bolabaden.outrider.report.overview.Overview;
 import org.bolabaden.outrider.report.traffic.RequestCounter;
+import org.bolabaden.outrider.report.verdict.Facts;
+import org.bolabaden.outrider.report.verdict.Verdict;
 import org.bolabaden.outrider.support.cause.CauseSource;
 import org.bolabaden.outrider.support.observe.EventLog;
 import org.bolabaden.outrider.support.observe.Heartbeat;
@@ -101,7 +101,7 @@ public record Stages(
         OutlierStage outliers,
         FrontDoorStage frontDoor,
         HistoryStage history,
-        OverviewStage verdict,
+        VerdictStage verdict,
         Optional<OtlpExport> otlp,
         CauseSource noted,
         Supplier<List<MetricsWriter.Source>> series,
@@ -190,7 +190,7 @@ public record Stages(
     }
 
     /** Returns the present overview of nodes, services and causes. */
-    public Overview overview() {
+    public Verdict overview() {
         return verdict.judge().overview();
     }
 

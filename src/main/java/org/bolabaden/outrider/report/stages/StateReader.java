@@ -21,17 +21,17 @@ import org.bolabaden.outrider.health.budget.EdgeSpeed;
 import org.bolabaden.outrider.health.replicas.ReplicaWatch;
 import org.bolabaden.outrider.health.sentinel.DataLoss;
 import org.bolabaden.outrider.health.verdicts.BackendHealth;
-import org.bolabaden.outrider.health.verdicts.Verdict;
+import org.bolabaden.outrider.health.verdicts.BackendVerdict;
 import org.bolabaden.outrider.plan.EventSilences;
 import org.bolabaden.outrider.plan.Plan;
-import org.bolabaden.outrider.report.overview.CheckFault;
-import org.bolabaden.outrider.report.overview.CheckFaults;
-import org.bolabaden.outrider.report.overview.DegradingFault;
-import org.bolabaden.outrider.report.overview.EdgeEvidence;
-import org.bolabaden.outrider.report.overview.Facts;
-import org.bolabaden.outrider.report.overview.Findings;
-import org.bolabaden.outrider.report.overview.NodeState;
-import org.bolabaden.outrider.report.overview.StartingCopies;
+import org.bolabaden.outrider.report.verdict.CheckFault;
+import org.bolabaden.outrider.report.verdict.CheckFaults;
+import org.bolabaden.outrider.report.verdict.DegradingCause;
+import org.bolabaden.outrider.report.verdict.EdgeEvidence;
+import org.bolabaden.outrider.report.verdict.Facts;
+import org.bolabaden.outrider.report.verdict.Findings;
+import org.bolabaden.outrider.report.verdict.NodeState;
+import org.bolabaden.outrider.report.verdict.StartingCopies;
 import org.bolabaden.outrider.support.cause.Cause;
 
 /** Copies what the stages know into one {@link NodeState}. It judges nothing, and asks no proxy and no peer. */
@@ -69,7 +69,7 @@ final class StateReader {
         List<Cause> found = new ArrayList<>(starting());
         stages.noted()
                 .causes(now)
-                .forEach(cause -> (MEASURED.contains(cause.kind()) || DegradingFault.includes(cause) ? failures : found)
+                .forEach(cause -> (MEASURED.contains(cause.kind()) || DegradingCause.includes(cause) ? failures : found)
                         .add(cause));
         if (deadProxies.containsKey(Facts.TRAEFIK)) {
             // A dead Traefik is one cause, although its metrics are silent too.
@@ -119,7 +119,7 @@ final class StateReader {
     private Map<BackendId, Instant> downSince() {
         Map<BackendId, Instant> since = new HashMap<>();
         health.forEach((backend, known) -> {
-            if (known.verdict().status() == Verdict.Status.DOWN) {
+            if (known.verdict().status() == BackendVerdict.Status.DOWN) {
                 since.put(backend, stages.history().since(backend, known.verdict()));
             }
         });

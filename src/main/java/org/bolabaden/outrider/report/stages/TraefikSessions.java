@@ -26,7 +26,7 @@ import org.bolabaden.outrider.health.drain.DrainId;
 import org.bolabaden.outrider.health.probe.socket.TcpActivities;
 import org.bolabaden.outrider.health.probe.socket.TcpActivity;
 import org.bolabaden.outrider.health.verdicts.BackendHealth;
-import org.bolabaden.outrider.health.verdicts.Verdict;
+import org.bolabaden.outrider.health.verdicts.BackendVerdict;
 import org.bolabaden.outrider.plan.ServerPlan;
 import org.bolabaden.outrider.plan.ServicePlan;
 import org.bolabaden.outrider.support.names.Endpoint;
@@ -68,7 +68,7 @@ public final class TraefikSessions {
         drained.forEach((id, backend) -> {
             // A backend that hangs always has a check waiting, and would never count as empty.
             BackendHealth known = health.get(id);
-            boolean down = known != null && known.verdict().status() == Verdict.Status.DOWN;
+            boolean down = known != null && known.verdict().status() == BackendVerdict.Status.DOWN;
             busy.put(id, new SessionCount.Busy(down ? 0 : running(backend, connections), backend.serving()));
         });
         return busy;

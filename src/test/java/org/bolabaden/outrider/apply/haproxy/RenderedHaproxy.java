@@ -27,7 +27,7 @@ import org.bolabaden.outrider.config.registry.ServiceName;
 import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
 import org.bolabaden.outrider.health.drain.Drains;
 import org.bolabaden.outrider.health.sentinel.Primary;
-import org.bolabaden.outrider.health.verdicts.Verdict;
+import org.bolabaden.outrider.health.verdicts.BackendVerdict;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.plan.PlanInput;
 import org.bolabaden.outrider.plan.Planner;
@@ -79,12 +79,12 @@ final class RenderedHaproxy implements AutoCloseable {
     }
 
     static Plan plan(Registry registry) {
-        Map<BackendId, Verdict> verdicts = new LinkedHashMap<>();
+        Map<BackendId, BackendVerdict> verdicts = new LinkedHashMap<>();
         for (Backend backend : registry.backends()) {
             Optional<InetAddress> address = backend.address().host().equals("localhost")
                     ? Optional.of(InetAddress.getLoopbackAddress())
                     : ServerMatcher.literal(backend);
-            verdicts.put(backend.id(), new Verdict(Verdict.Status.UP, Instant.EPOCH, "test", address));
+            verdicts.put(backend.id(), new BackendVerdict(BackendVerdict.Status.UP, Instant.EPOCH, "test", address));
         }
         return Planner.plan(
                         1,

@@ -22,8 +22,8 @@ import org.bolabaden.outrider.config.registry.ServiceName;
 import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
 import org.bolabaden.outrider.health.drain.Drains;
 import org.bolabaden.outrider.health.sentinel.Primary;
-import org.bolabaden.outrider.health.verdicts.Verdict;
-import org.bolabaden.outrider.health.verdicts.Verdict.Status;
+import org.bolabaden.outrider.health.verdicts.BackendVerdict;
+import org.bolabaden.outrider.health.verdicts.BackendVerdict.Status;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.plan.PlanInput;
 import org.bolabaden.outrider.plan.Planner;
@@ -84,10 +84,10 @@ class OutputStageTest {
 
     private void submit(String primary, String up) {
         List<Backend> backends = registry.backends();
-        Map<BackendId, Verdict> verdicts = new java.util.HashMap<>();
+        Map<BackendId, BackendVerdict> verdicts = new java.util.HashMap<>();
         backends.forEach(backend -> verdicts.put(
                 backend.id(),
-                new Verdict(
+                new BackendVerdict(
                         backend.id().service().value().equals("redis")
                                         || up.contains(backend.node().value())
                                 ? Status.UP

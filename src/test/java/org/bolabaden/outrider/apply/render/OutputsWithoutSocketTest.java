@@ -21,8 +21,8 @@ import org.bolabaden.outrider.config.registry.ServiceName;
 import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
 import org.bolabaden.outrider.health.drain.Drains;
 import org.bolabaden.outrider.health.sentinel.Primary;
-import org.bolabaden.outrider.health.verdicts.Verdict;
-import org.bolabaden.outrider.health.verdicts.Verdict.Status;
+import org.bolabaden.outrider.health.verdicts.BackendVerdict;
+import org.bolabaden.outrider.health.verdicts.BackendVerdict.Status;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.plan.PlanInput;
 import org.bolabaden.outrider.plan.Planner;
@@ -60,11 +60,11 @@ class OutputsWithoutSocketTest {
                 """.formatted(webBackends));
         ConfigurationDirectory files = new ConfigurationDirectory(directory, Map.of());
         Registry registry = files.registry(files.settings());
-        Map<BackendId, Verdict> verdicts = registry.backends().stream()
+        Map<BackendId, BackendVerdict> verdicts = registry.backends().stream()
                 .map(Backend::id)
                 .collect(Collectors.toMap(
                         id -> id,
-                        id -> new Verdict(
+                        id -> new BackendVerdict(
                                 id.toString().equals(down) ? Status.DOWN : Status.UP,
                                 Instant.EPOCH,
                                 "test",

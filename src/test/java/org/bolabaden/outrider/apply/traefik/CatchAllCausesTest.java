@@ -19,8 +19,8 @@ import org.bolabaden.outrider.config.registry.PoolRules;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
 import org.bolabaden.outrider.health.drain.Drains;
-import org.bolabaden.outrider.health.verdicts.Verdict;
-import org.bolabaden.outrider.health.verdicts.Verdict.Status;
+import org.bolabaden.outrider.health.verdicts.BackendVerdict;
+import org.bolabaden.outrider.health.verdicts.BackendVerdict.Status;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.plan.PlanInput;
 import org.bolabaden.outrider.plan.Planner;
@@ -60,9 +60,9 @@ class CatchAllCausesTest {
         ConfigurationDirectory files = new ConfigurationDirectory(directory, Map.of());
         NodeSettings node = files.settings();
         Registry registry = files.registry(node);
-        Map<BackendId, Verdict> verdicts = registry.backends().stream()
+        Map<BackendId, BackendVerdict> verdicts = registry.backends().stream()
                 .collect(Collectors.toMap(
-                        Backend::id, _ -> new Verdict(Status.UP, Instant.EPOCH, "test", Optional.empty())));
+                        Backend::id, _ -> new BackendVerdict(Status.UP, Instant.EPOCH, "test", Optional.empty())));
         Plan plan = Planner.plan(
                         1, PlanInput.judged(registry, PoolRules.NONE, verdicts, Map.of(), Drains.NONE, Instant.EPOCH))
                 .plan();

@@ -22,7 +22,7 @@ import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
 import org.bolabaden.outrider.endtoend.rig.Visit;
 import org.bolabaden.outrider.health.drain.Drains;
-import org.bolabaden.outrider.health.verdicts.Verdict;
+import org.bolabaden.outrider.health.verdicts.BackendVerdict;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.plan.PlanInput;
 import org.bolabaden.outrider.plan.Planner;
@@ -67,7 +67,7 @@ final class ImportedRegistry {
 
     /** The files of the templates in watcher.yaml, in their order. */
     List<String> rendered() throws Exception {
-        Verdict up = new Verdict(Verdict.Status.UP, Instant.EPOCH, "test", Optional.empty());
+        BackendVerdict up = new BackendVerdict(BackendVerdict.Status.UP, Instant.EPOCH, "test", Optional.empty());
         var verdicts = registry.backends().stream().collect(Collectors.toMap(Backend::id, _ -> up));
         Plan plan = Planner.plan(
                         1, PlanInput.judged(registry, PoolRules.NONE, verdicts, Map.of(), Drains.NONE, Instant.EPOCH))

@@ -23,7 +23,7 @@ import org.bolabaden.outrider.config.registry.PoolRules;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
 import org.bolabaden.outrider.health.drain.Drains;
-import org.bolabaden.outrider.health.verdicts.Verdict;
+import org.bolabaden.outrider.health.verdicts.BackendVerdict;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.plan.PlanInput;
 import org.bolabaden.outrider.plan.Planner;
@@ -101,7 +101,7 @@ class SiteKindsTest {
     private static String rendered(ConfigurationDirectory files, String template) throws Exception {
         NodeSettings settings = files.settings();
         Registry registry = files.registry(settings);
-        Verdict up = new Verdict(Verdict.Status.UP, Instant.EPOCH, "test", Optional.empty());
+        BackendVerdict up = new BackendVerdict(BackendVerdict.Status.UP, Instant.EPOCH, "test", Optional.empty());
         PlanInput input = PlanInput.judged(
                 registry,
                 PoolRules.NONE,

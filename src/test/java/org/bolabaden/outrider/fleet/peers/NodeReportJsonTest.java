@@ -16,7 +16,7 @@ import org.bolabaden.outrider.health.drain.DrainTarget;
 import org.bolabaden.outrider.health.drain.Drains;
 import org.bolabaden.outrider.health.drain.LocalDrains;
 import org.bolabaden.outrider.health.drain.RemainingSessions;
-import org.bolabaden.outrider.health.verdicts.Verdict;
+import org.bolabaden.outrider.health.verdicts.BackendVerdict;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -42,8 +42,8 @@ class NodeReportJsonTest {
                 Optional.of("nobody answers"),
                 3,
                 Map.of(
-                        TestBackends.peer("site", "node2", 80).id(), Verdict.Status.DOWN,
-                        TestBackends.peer("site", "fd00::1", 80).id(), Verdict.Status.HELD),
+                        TestBackends.peer("site", "node2", 80).id(), BackendVerdict.Status.DOWN,
+                        TestBackends.peer("site", "fd00::1", 80).id(), BackendVerdict.Status.HELD),
                 LocalDrains.NONE
                         .with(new Drains(List.of(drain)))
                         .and(new DrainId(new DrainTarget.OfNode(ONE), TWO, NOW)),

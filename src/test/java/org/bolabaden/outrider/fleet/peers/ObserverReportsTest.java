@@ -16,7 +16,7 @@ import org.bolabaden.outrider.config.registry.BackendId;
 import org.bolabaden.outrider.config.registry.NodeName;
 import org.bolabaden.outrider.config.registry.TestBackends;
 import org.bolabaden.outrider.health.drain.LocalDrains;
-import org.bolabaden.outrider.health.verdicts.Verdict;
+import org.bolabaden.outrider.health.verdicts.BackendVerdict;
 import org.junit.jupiter.api.Test;
 
 class ObserverReportsTest {
@@ -37,11 +37,11 @@ class ObserverReportsTest {
             .findFirst()
             .orElseThrow();
 
-    private static NodeReport view(NodeName node, Map<BackendId, Verdict.Status> notUp) {
+    private static NodeReport view(NodeName node, Map<BackendId, BackendVerdict.Status> notUp) {
         return new NodeReport(node, "1", "abc", NOW, Optional.empty(), 1, notUp, LocalDrains.NONE, Map.of(), Map.of());
     }
 
-    private static Peers fleet(NodeName node, Map<BackendId, Verdict.Status> notUp) {
+    private static Peers fleet(NodeName node, Map<BackendId, BackendVerdict.Status> notUp) {
         Map<NodeName, URI> urls = OTHERS.stream()
                 .collect(Collectors.toMap(other -> other, other -> URI.create("http://" + other + ":9180")));
         return Peers.NONE
@@ -50,18 +50,19 @@ class ObserverReportsTest {
     }
 
     private static ObserverReports heard(
-            NodeName from, Verdict.Status before, Verdict.Status after, Verdict.Status own) {
+            NodeName from, BackendVerdict.Status before, BackendVerdict.Status after, BackendVerdict.Status own) {
         return ObserverReports.between(
                 fleet(from, as(before)), fleet(from, as(after)), DUTIES, any -> Optional.of(own));
     }
 
-    private static Map<BackendId, Verdict.Status> as(Verdict.Status status) {
-        return status == Verdict.Status.UP ? Map.of() : Map.of(SITE.id(), status);
+    private static Map<BackendId, BackendVerdict.Status> as(BackendVerdict.Status status) {
+        return status == BackendVerdict.Status.UP ? Map.of() : Map.of(SITE.id(), status);
     }
 
     @Test
     void anObserverThatTakesABackendDownHasItLookedAt() {
-        ObserverReports news = heard(observer, Verdict.Status.UP, Verdict.Status.DOWN, Verdict.Status.UP);
+        ObserverReports news =
+                heard(observer, BackendVerdict.Status.UP, BackendVerdict.Status.DOWN, BackendVerdict.Status.UP);
 
         assertThat(news.down()).containsExactly(SITE.id());
         assertThat(news.up()).isEmpty();
@@ -69,7 +70,8 @@ class ObserverReportsTest {
 
     @Test
     void anObserverThatBringsABackendUpHasItLookedAt() {
-        ObserverReports news = heard(observer, Verdict.Status.DOWN, Verdict.Status.UP, Verdict.Status.DOWN);
+        ObserverReports news =
+                heard(observer, BackendVerdict.Status.DOWN, BackendVerdict.Status.UP, BackendVerdict.Status.DOWN);
 
         assertThat(news.up()).containsExactly(SITE.id());
         assertThat(news.down()).isEmpty();
@@ -77,24 +79,25 @@ class ObserverReportsTest {
 
     @Test
     void whatThisNodeHoldsAlreadyIsNoNews() {
-        assertThat(heard(observer, Verdict.Status.UP, Verdict.Status.DOWN, Verdict.Status.DOWN)
+        assertThat(heard(observer, BackendVerdict.Status.UP, BackendVerdict.Status.DOWN, BackendVerdict.Status.DOWN)
                         .down())
                 .isEmpty();
-        assertThat(heard(observer, Verdict.Status.DOWN, Verdict.Status.UP, Verdict.Status.UP)
+        assertThat(heard(observer, BackendVerdict.Status.DOWN, BackendVerdict.Status.UP, BackendVerdict.Status.UP)
                         .up())
                 .isEmpty();
     }
 
     @Test
     void anObserverThatHoldsABackendDownHasNotBroughtItUp() {
-        ObserverReports news = heard(observer, Verdict.Status.DOWN, Verdict.Status.HELD, Verdict.Status.DOWN);
+        ObserverReports news =
+                heard(observer, BackendVerdict.Status.DOWN, BackendVerdict.Status.HELD, BackendVerdict.Status.DOWN);
 
         assertThat(news.up()).isEmpty();
     }
 
     @Test
     void whoDoesNotObserveABackendIsNotHeard() {
-        assertThat(heard(stranger, Verdict.Status.UP, Verdict.Status.DOWN, Verdict.Status.UP)
+        assertThat(heard(stranger, BackendVerdict.Status.UP, BackendVerdict.Status.DOWN, BackendVerdict.Status.UP)
                         .down())
                 .isEmpty();
     }
@@ -103,7 +106,7 @@ class ObserverReportsTest {
     void ofABackendThatThisNodeDoesNotHaveNothingIsLookedAt() {
         assertThat(ObserverReports.between(
                                 fleet(observer, Map.of()),
-                                fleet(observer, as(Verdict.Status.DOWN)),
+                                fleet(observer, as(BackendVerdict.Status.DOWN)),
                                 DUTIES,
                                 any -> Optional.empty())
                         .down())
@@ -115,7 +118,7 @@ class ObserverReportsTest {
         Set<NodeName> others = new HashSet<>(OTHERS);
         others.add(SELF);
         others.remove(stranger);
-        NodeReport all = view(stranger, as(Verdict.Status.DOWN));
+        NodeReport all = view(stranger, as(BackendVerdict.Status.DOWN));
 
         assertThat(all.forMany(CheckAssignment.of(stranger, others, List.of(SITE), 3))
                         .notUp())

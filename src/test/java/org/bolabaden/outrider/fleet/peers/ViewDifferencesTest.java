@@ -17,7 +17,7 @@ import org.bolabaden.outrider.config.registry.BackendId;
 import org.bolabaden.outrider.config.registry.NodeName;
 import org.bolabaden.outrider.config.registry.TestBackends;
 import org.bolabaden.outrider.health.drain.LocalDrains;
-import org.bolabaden.outrider.health.verdicts.Verdict;
+import org.bolabaden.outrider.health.verdicts.BackendVerdict;
 import org.bolabaden.outrider.support.observe.Event;
 import org.junit.jupiter.api.Test;
 
@@ -26,16 +26,16 @@ class ViewDifferencesTest {
     private static final NodeName TWO = new NodeName("node2");
     private static final Backend SITE = TestBackends.peer("site", "node3", 80);
     private static final Backend SHOP = TestBackends.peer("shop", "node3", 81);
-    private static final Map<BackendId, Verdict.Status> ALL_UP = Map.of();
-    private static final Map<BackendId, Verdict.Status> BOTH_DOWN =
-            Map.of(SITE.id(), Verdict.Status.DOWN, SHOP.id(), Verdict.Status.DOWN);
+    private static final Map<BackendId, BackendVerdict.Status> ALL_UP = Map.of();
+    private static final Map<BackendId, BackendVerdict.Status> BOTH_DOWN =
+            Map.of(SITE.id(), BackendVerdict.Status.DOWN, SHOP.id(), BackendVerdict.Status.DOWN);
 
     private final List<Event> events = new ArrayList<>();
     private ViewDifferences discord = ViewDifferences.NONE;
     private Instant now = Instant.parse("2026-11-28T10:00:00Z");
 
     private static NodeReport view(
-            NodeName node, String registry, boolean isolated, Map<BackendId, Verdict.Status> notUp) {
+            NodeName node, String registry, boolean isolated, Map<BackendId, BackendVerdict.Status> notUp) {
         return new NodeReport(
                 node,
                 "1",
@@ -49,11 +49,11 @@ class ViewDifferencesTest {
                 Map.of());
     }
 
-    private static NodeReport one(Map<BackendId, Verdict.Status> notUp) {
+    private static NodeReport one(Map<BackendId, BackendVerdict.Status> notUp) {
         return view(ONE, "abc", false, notUp);
     }
 
-    private static NodeReport two(Map<BackendId, Verdict.Status> notUp) {
+    private static NodeReport two(Map<BackendId, BackendVerdict.Status> notUp) {
         return view(TWO, "abc", false, notUp);
     }
 
@@ -89,7 +89,7 @@ class ViewDifferencesTest {
 
     @Test
     void theOtherWayRoundTooAndOneBackendMoreIsNoNews() {
-        Map<BackendId, Verdict.Status> siteDown = Map.of(SITE.id(), Verdict.Status.DOWN);
+        Map<BackendId, BackendVerdict.Status> siteDown = Map.of(SITE.id(), BackendVerdict.Status.DOWN);
         look(one(siteDown), two(ALL_UP), Duration.ZERO);
         look(one(BOTH_DOWN), two(ALL_UP), Duration.ofSeconds(10));
         look(one(siteDown), two(ALL_UP), Duration.ofSeconds(10));
@@ -102,7 +102,7 @@ class ViewDifferencesTest {
     void whatIsNotJudgedYetOrHeldIsNoDifference() {
         look(
                 one(ALL_UP),
-                two(Map.of(SITE.id(), Verdict.Status.UNVERIFIED, SHOP.id(), Verdict.Status.HELD)),
+                two(Map.of(SITE.id(), BackendVerdict.Status.UNVERIFIED, SHOP.id(), BackendVerdict.Status.HELD)),
                 Duration.ZERO);
 
         assertThat(discord.open()).isEmpty();
@@ -137,8 +137,8 @@ class ViewDifferencesTest {
         List<Backend> many = IntStream.range(0, 7)
                 .mapToObj(i -> TestBackends.peer("s" + i, "node3", 80))
                 .toList();
-        Map<BackendId, Verdict.Status> down =
-                many.stream().collect(Collectors.toMap(Backend::id, backend -> Verdict.Status.DOWN));
+        Map<BackendId, BackendVerdict.Status> down =
+                many.stream().collect(Collectors.toMap(Backend::id, backend -> BackendVerdict.Status.DOWN));
 
         assertThat(words(many, down, CheckAssignment.ALL))
                 .containsExactly("s0/node3:80, s1/node3:80, s2/node3:80, s3/node3:80, s4/node3:80 and 2 more");
@@ -146,7 +146,8 @@ class ViewDifferencesTest {
                 .containsExactly("s0/node3:80, s1/node3:80, s2/node3:80, s3/node3:80, s4/node3:80");
     }
 
-    private List<String> words(List<Backend> backends, Map<BackendId, Verdict.Status> down, CheckAssignment duties) {
+    private List<String> words(
+            List<Backend> backends, Map<BackendId, BackendVerdict.Status> down, CheckAssignment duties) {
         return ViewDifferences.NONE
                 .look(one(ALL_UP), backends, fleet(two(down)), duties, now)
                 .next()
@@ -179,8 +180,8 @@ class ViewDifferencesTest {
                 .filter(backend -> !duties.observes(TWO, backend.id()))
                 .findFirst()
                 .orElseThrow();
-        Map<BackendId, Verdict.Status> down =
-                Map.of(observed.id(), Verdict.Status.DOWN, other.id(), Verdict.Status.DOWN);
+        Map<BackendId, BackendVerdict.Status> down =
+                Map.of(observed.id(), BackendVerdict.Status.DOWN, other.id(), BackendVerdict.Status.DOWN);
 
         assertThat(words(many, down, duties)).containsExactly(observed.id().toString());
     }

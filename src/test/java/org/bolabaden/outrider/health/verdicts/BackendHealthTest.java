@@ -13,7 +13,7 @@ import org.bolabaden.outrider.health.probe.PeerDetails;
 import org.bolabaden.outrider.health.probe.ProbeResult;
 import org.bolabaden.outrider.health.verdicts.BackendHealth.Rules;
 import org.bolabaden.outrider.health.verdicts.BackendHealth.State;
-import org.bolabaden.outrider.health.verdicts.Verdict.Status;
+import org.bolabaden.outrider.health.verdicts.BackendVerdict.Status;
 import org.junit.jupiter.api.Test;
 
 class BackendHealthTest {
@@ -76,7 +76,7 @@ class BackendHealthTest {
         Rules unproven = new Rules(new Thresholds(3, 2), Optional.empty(), true, none);
 
         for (BackendHealth before : new BackendHealth[] {up(), adopted(), BackendHealth.unverified(START)}) {
-            Verdict verdict = before.after(forbidden, at(1), unproven).verdict();
+            BackendVerdict verdict = before.after(forbidden, at(1), unproven).verdict();
 
             assertThat(verdict.isForbidden()).isTrue();
             assertThat(verdict.doubtful()).isFalse();
@@ -85,7 +85,7 @@ class BackendHealthTest {
         assertThat(refused.after(forbidden, at(3), GUARDED).verdict())
                 .as("one that is down already")
                 .isNotEqualTo(refused.verdict())
-                .returns(true, Verdict::isForbidden);
+                .returns(true, BackendVerdict::isForbidden);
     }
 
     @Test

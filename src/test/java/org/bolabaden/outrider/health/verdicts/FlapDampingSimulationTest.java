@@ -16,8 +16,8 @@ import org.bolabaden.outrider.config.registry.NodeSettings.HealthChecks;
 import org.bolabaden.outrider.health.probe.FailureReason;
 import org.bolabaden.outrider.health.probe.FailureReason.Kind;
 import org.bolabaden.outrider.health.probe.ProbeResult;
+import org.bolabaden.outrider.health.verdicts.BackendVerdict.Status;
 import org.bolabaden.outrider.health.verdicts.HealthTracker.Judgement;
-import org.bolabaden.outrider.health.verdicts.Verdict.Status;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -81,7 +81,7 @@ class FlapDampingSimulationTest {
     private static final class Tally {
         private int outOfService;
 
-        void count(VerdictChange change) {
+        void count(BackendVerdictChange change) {
             if (change.before().up() && !change.after().up()) {
                 outOfService++;
             }

@@ -19,14 +19,14 @@ class HealthStatePropertyTest {
     }
 
     /** The rule said in one sentence instead of as a machine: the last decisive run of equal results decides. */
-    private static Verdict.Status byTheBook(List<Boolean> checks, Thresholds thresholds) {
-        Verdict.Status status = Verdict.Status.UNVERIFIED;
+    private static BackendVerdict.Status byTheBook(List<Boolean> checks, Thresholds thresholds) {
+        BackendVerdict.Status status = BackendVerdict.Status.UNVERIFIED;
         int run = 0;
         for (int i = 0; i < checks.size(); i++) {
             boolean passed = checks.get(i);
             run = i > 0 && checks.get(i - 1) == passed ? run + 1 : 1;
             if (i == 0 || run >= (passed ? thresholds.rise() : thresholds.fall())) {
-                status = passed ? Verdict.Status.UP : Verdict.Status.DOWN;
+                status = passed ? BackendVerdict.Status.UP : BackendVerdict.Status.DOWN;
             }
         }
         return status;
@@ -55,7 +55,7 @@ class HealthStatePropertyTest {
             failures = pass ? 0 : failures + 1;
             state = state.next(pass, thresholds);
 
-            assertThat(state.status()).isEqualTo(Verdict.Status.UP);
+            assertThat(state.status()).isEqualTo(BackendVerdict.Status.UP);
         }
     }
 
@@ -67,7 +67,8 @@ class HealthStatePropertyTest {
         Thresholds thresholds = new Thresholds(fall, rise);
         State state = after(new State.Unverified(), checks, thresholds);
 
-        boolean lastAgainstVerdict = !checks.isEmpty() && checks.getLast() != (state.status() == Verdict.Status.UP);
+        boolean lastAgainstVerdict =
+                !checks.isEmpty() && checks.getLast() != (state.status() == BackendVerdict.Status.UP);
 
         assertThat(state.undecided()).isEqualTo(lastAgainstVerdict);
     }

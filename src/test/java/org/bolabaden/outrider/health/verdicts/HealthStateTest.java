@@ -14,9 +14,9 @@ class HealthStateTest {
 
         state = state.next(false, DEFAULT).next(false, DEFAULT);
         assertThat(state).isEqualTo(new State.Falling(2));
-        assertThat(state.status()).isEqualTo(Verdict.Status.UP);
+        assertThat(state.status()).isEqualTo(BackendVerdict.Status.UP);
 
-        assertThat(state.next(false, DEFAULT).status()).isEqualTo(Verdict.Status.DOWN);
+        assertThat(state.next(false, DEFAULT).status()).isEqualTo(BackendVerdict.Status.DOWN);
     }
 
     @Test
@@ -29,9 +29,9 @@ class HealthStateTest {
     @Test
     void aBackendThatPassesTwiceComesBack() {
         State state = new State.Down().next(true, DEFAULT);
-        assertThat(state.status()).isEqualTo(Verdict.Status.DOWN);
+        assertThat(state.status()).isEqualTo(BackendVerdict.Status.DOWN);
 
-        assertThat(state.next(true, DEFAULT).status()).isEqualTo(Verdict.Status.UP);
+        assertThat(state.next(true, DEFAULT).status()).isEqualTo(BackendVerdict.Status.UP);
     }
 
     @Test
@@ -43,7 +43,7 @@ class HealthStateTest {
 
     @Test
     void theFirstCheckDecidesAtOnceInEitherDirection() {
-        assertThat(new State.Unverified().next(true, DEFAULT).status()).isEqualTo(Verdict.Status.UP);
-        assertThat(new State.Unverified().next(false, DEFAULT).status()).isEqualTo(Verdict.Status.DOWN);
+        assertThat(new State.Unverified().next(true, DEFAULT).status()).isEqualTo(BackendVerdict.Status.UP);
+        assertThat(new State.Unverified().next(false, DEFAULT).status()).isEqualTo(BackendVerdict.Status.DOWN);
     }
 }

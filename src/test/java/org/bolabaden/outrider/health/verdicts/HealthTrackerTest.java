@@ -18,8 +18,8 @@ import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.TestBackends;
 import org.bolabaden.outrider.health.probe.FailureReason;
 import org.bolabaden.outrider.health.probe.ProbeResult;
+import org.bolabaden.outrider.health.verdicts.BackendVerdict.Status;
 import org.bolabaden.outrider.health.verdicts.HealthTracker.Judgement;
-import org.bolabaden.outrider.health.verdicts.Verdict.Status;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -35,7 +35,7 @@ class HealthTrackerTest {
 
     private static final Map<BackendId, InetAddress> SERVING = Map.of(BACKEND.id(), InetAddress.ofLiteral("10.0.0.2"));
 
-    private final List<VerdictChange> changes = new ArrayList<>();
+    private final List<BackendVerdictChange> changes = new ArrayList<>();
     private final HealthTracker board =
             new HealthTracker(JUDGEMENT, InstantSource.fixed(NOW), () -> 0.5, changes::add, new NobodyElsewhere());
 
@@ -65,7 +65,7 @@ class HealthTrackerTest {
 
         refused();
 
-        Verdict verdict = board.verdicts().get(BACKEND.id());
+        BackendVerdict verdict = board.verdicts().get(BACKEND.id());
         assertThat(verdict.status()).isEqualTo(Status.DOWN);
         assertThat(verdict.reason()).isEqualTo("3 checks in a row failed, the last: refused");
         assertThat(verdict.since()).isEqualTo(NOW);
@@ -173,7 +173,7 @@ class HealthTrackerTest {
         refused();
         refused();
 
-        Verdict kept = board.verdicts().get(BACKEND.id());
+        BackendVerdict kept = board.verdicts().get(BACKEND.id());
         assertThat(kept.up()).isTrue();
         assertThat(kept.adopted()).isTrue();
         assertThat(kept.reason()).isEqualTo("it was serving when Outrider started");

@@ -14,8 +14,8 @@ import net.jqwik.api.constraints.IntRange;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.HealthRules;
 import org.bolabaden.outrider.config.registry.NodeSettings.HealthChecks;
+import org.bolabaden.outrider.health.verdicts.BackendVerdict.Status;
 import org.bolabaden.outrider.health.verdicts.HealthTracker.Judgement;
-import org.bolabaden.outrider.health.verdicts.Verdict.Status;
 import org.junit.jupiter.api.Test;
 
 class IsolationGuardTest {

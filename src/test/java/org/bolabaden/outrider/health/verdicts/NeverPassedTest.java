@@ -21,8 +21,8 @@ import org.bolabaden.outrider.config.registry.StatusRanges;
 import org.bolabaden.outrider.health.probe.FailureReason;
 import org.bolabaden.outrider.health.probe.FailureReason.Kind;
 import org.bolabaden.outrider.health.probe.ProbeResult;
+import org.bolabaden.outrider.health.verdicts.BackendVerdict.Status;
 import org.bolabaden.outrider.health.verdicts.HealthTracker.Judgement;
-import org.bolabaden.outrider.health.verdicts.Verdict.Status;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -38,7 +38,7 @@ class NeverPassedTest {
     private static final Backend ONE = asked(peer("site", "node1", 80), "/");
     private static final Backend TWO = asked(peer("site", "node2", 80), "/");
 
-    private final List<VerdictChange> changes = new ArrayList<>();
+    private final List<BackendVerdictChange> changes = new ArrayList<>();
     private final HealthTracker board =
             new HealthTracker(JUDGEMENT, InstantSource.fixed(NOW), () -> 0.5, changes::add, new NobodyElsewhere());
 
@@ -86,7 +86,7 @@ class NeverPassedTest {
         result(backend, Optional.empty(), 1);
     }
 
-    private Verdict verdict(Backend backend) {
+    private BackendVerdict verdict(Backend backend) {
         return board.verdicts().get(backend.id());
     }
 

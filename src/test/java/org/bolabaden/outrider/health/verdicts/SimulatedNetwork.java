@@ -33,7 +33,7 @@ final class SimulatedNetwork implements ReachabilityCheck {
     private static final double TOGETHER = 0.05;
 
     final HealthTracker board;
-    final List<VerdictChange> changes = new ArrayList<>();
+    final List<BackendVerdictChange> changes = new ArrayList<>();
     final List<String> events = new ArrayList<>();
     private final Random random;
     private final PriorityQueue<Happening> queue = new PriorityQueue<>();
@@ -86,7 +86,7 @@ final class SimulatedNetwork implements ReachabilityCheck {
         return START.plusNanos((long) (seconds * 1e9));
     }
 
-    private void changed(VerdictChange change) {
+    private void changed(BackendVerdictChange change) {
         if (change.before().status() != change.after().status()) {
             changes.add(change);
         }

@@ -9,7 +9,8 @@ import org.junit.jupiter.api.Test;
 
 class TimeoutStreakTest {
     private static final Instant NOW = Instant.parse("2026-11-28T10:00:00Z");
-    private static final Verdict UP = new Verdict(Verdict.Status.UP, NOW, "a test says so", Optional.empty());
+    private static final BackendVerdict UP =
+            new BackendVerdict(BackendVerdict.Status.UP, NOW, "a test says so", Optional.empty());
     private static final TimeoutStreak ROW = TimeoutStreak.begun(NOW, UP);
 
     /** Evidence that node2 was asked at that time and answered at once. */

@@ -82,7 +82,7 @@ class EdgeViewTest {
     @ParameterizedTest
     @CsvSource({"-75, 15, false", "-77, 13, true", "-36, 9, false", "-38, 7, true", "-4, 2, false", "-6, 1, true"})
     void theWarningComesWithASixthOfTheLifeLeftAndAtMostTwoWeeksBefore(int from, int to, boolean warned) {
-        assertThat(EdgeProblems.of(alone(Map.of(SHOP, shows(from, to))), Set.of()))
+        assertThat(EdgeCertificateFaults.of(alone(Map.of(SHOP, shows(from, to))), Set.of()))
                 .hasSize(warned ? 1 : 0);
     }
 }

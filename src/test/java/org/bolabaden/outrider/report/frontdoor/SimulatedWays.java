@@ -15,7 +15,7 @@ import org.bolabaden.outrider.config.registry.ServiceName;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 import org.bolabaden.outrider.plan.PlanUpdate;
 import org.bolabaden.outrider.plan.ServicePlan;
-import org.bolabaden.outrider.report.overview.WayEvidence;
+import org.bolabaden.outrider.report.verdict.WayEvidence;
 
 /** Gathers the evidence of a simulated node by the product's rules. It stands in for {@link WayWatch}'s clock, queue and sockets. */
 public final class SimulatedWays {

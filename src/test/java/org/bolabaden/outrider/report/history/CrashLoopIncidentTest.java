@@ -7,9 +7,9 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import org.bolabaden.outrider.report.overview.CrashLoops;
-import org.bolabaden.outrider.report.overview.Overview;
-import org.bolabaden.outrider.report.overview.UpdateGrace;
+import org.bolabaden.outrider.report.verdict.CrashLoops;
+import org.bolabaden.outrider.report.verdict.UpdateGrace;
+import org.bolabaden.outrider.report.verdict.Verdict;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.cause.Condition;
 import org.junit.jupiter.api.Test;
@@ -27,8 +27,8 @@ class CrashLoopIncidentTest {
             boolean down = second < 120 && second % 12 < 8;
             Condition condition = down ? Condition.DOWN : Condition.WELL;
             Cause crash = Cause.ofOutage("gone", "wiki", "wiki is down", "exited", "", now, List.of("wiki"));
-            Overview verdict =
-                    new Overview(condition, "", down ? List.of(crash) : List.of(), Map.of("wiki", condition), Map.of());
+            Verdict verdict =
+                    new Verdict(condition, "", down ? List.of(crash) : List.of(), Map.of("wiki", condition), Map.of());
             loops = loops.after(verdict, now);
             ended.addAll(open.see(loops.addedTo(verdict).causes(), UpdateGrace.NONE, now));
         }

@@ -18,9 +18,9 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.stream.IntStream;
-import org.bolabaden.outrider.report.overview.NotReadyCauses;
-import org.bolabaden.outrider.report.overview.Overview;
-import org.bolabaden.outrider.report.overview.UpdateGrace;
+import org.bolabaden.outrider.report.verdict.NotReadyCauses;
+import org.bolabaden.outrider.report.verdict.UpdateGrace;
+import org.bolabaden.outrider.report.verdict.Verdict;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.cause.Condition;
 import org.bolabaden.outrider.support.files.DirectoryListing;
@@ -75,7 +75,7 @@ class HistoryStageTest {
                 new Cause.About(Optional.empty(), Optional.of("www"), Optional.empty()),
                 List.of("www"));
         return new HistoryStage.Sample(
-                new Overview(
+                new Verdict(
                         condition,
                         "",
                         condition == Condition.DOWN ? List.of(down) : List.of(),

@@ -177,11 +177,11 @@ class FormsTest {
                 .toList();
 
         assertThat(problems.stream().flatMap(row -> row.events().stream()))
-                .containsExactlyInAnyOrderElementsOf(ProblemKind.ALL.stream()
+                .containsExactlyInAnyOrderElementsOf(NoticeKind.ALL.stream()
                         .flatMap(kind -> kind.opens().stream())
                         .toList());
         assertThat(problems)
-                .allSatisfy(row -> assertThat(ProblemKind.ALL).anySatisfy(kind -> {
+                .allSatisfy(row -> assertThat(NoticeKind.ALL).anySatisfy(kind -> {
                     assertThat(kind.opens()).containsAll(row.events());
                     assertThat(kind.closes()).containsAll(row.overWith());
                 }));

@@ -14,11 +14,11 @@ import org.bolabaden.outrider.support.observe.Event;
 final class Heard {
     static final Instant START = Instant.parse("2026-11-28T10:00:00Z");
 
-    private final ProblemTracker digest;
+    private final NoticeTracker digest;
     private Instant now = START;
 
     Heard(ReceiverRules rules) {
-        digest = new ProblemTracker("node1", rules, START);
+        digest = new NoticeTracker("node1", rules, START);
     }
 
     static ReceiverRules rules() {
@@ -63,7 +63,7 @@ final class Heard {
         return after(Duration.ofSeconds(seconds));
     }
 
-    ProblemTracker digest() {
+    NoticeTracker digest() {
         return digest;
     }
 

@@ -9,11 +9,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.bolabaden.outrider.health.replicas.ReplicaWatch;
-import org.bolabaden.outrider.health.verdicts.Verdict;
-import org.bolabaden.outrider.report.overview.CrashLoops;
-import org.bolabaden.outrider.report.overview.Facts;
-import org.bolabaden.outrider.report.overview.Overview;
-import org.bolabaden.outrider.report.overview.UpdateGrace;
+import org.bolabaden.outrider.health.verdicts.BackendVerdict;
+import org.bolabaden.outrider.report.verdict.CrashLoops;
+import org.bolabaden.outrider.report.verdict.Facts;
+import org.bolabaden.outrider.report.verdict.UpdateGrace;
+import org.bolabaden.outrider.report.verdict.Verdict;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.observe.Event;
 import org.junit.jupiter.api.Test;
@@ -30,7 +30,7 @@ class VerdictMessagesTest {
         Facts.OfBackend backend = new Facts.OfBackend(
                 node + ":80",
                 node,
-                up ? Verdict.Status.UP : Verdict.Status.DOWN,
+                up ? BackendVerdict.Status.UP : BackendVerdict.Status.DOWN,
                 up,
                 false,
                 false,
@@ -39,8 +39,8 @@ class VerdictMessagesTest {
         return new Facts.OfService(name, true, List.of(backend), List.of(), Optional.empty(), Optional.empty());
     }
 
-    private static Overview verdict(Facts.Contact birch, List<Cause> noted, Facts.OfService... services) {
-        return Overview.of(facts(birch, noted, services));
+    private static Verdict verdict(Facts.Contact birch, List<Cause> noted, Facts.OfService... services) {
+        return Verdict.of(facts(birch, noted, services));
     }
 
     private static Facts facts(Facts.Contact birch, List<Cause> noted, Facts.OfService... services) {
@@ -55,14 +55,14 @@ class VerdictMessagesTest {
                 noted);
     }
 
-    private static Overview wiki(boolean up, Cause... noted) {
+    private static Verdict wiki(boolean up, Cause... noted) {
         return verdict(Facts.Contact.ANSWERS, List.of(noted), site("wiki", "alder", up));
     }
 
-    private void lasts(int seconds, Overview verdict) {
+    private void lasts(int seconds, Verdict verdict) {
         for (int second = 0; second < seconds; second++) {
             loops = loops.after(verdict, heard.now());
-            Overview published = loops.addedTo(verdict);
+            Verdict published = loops.addedTo(verdict);
             headlines.add(published.headline());
             var _ = heard.digest().judged(new Alarms(published, muted::contains), heard.now());
             heard.told().ifPresent(sent::add);
@@ -107,7 +107,7 @@ class VerdictMessagesTest {
 
     @Test
     void aSilentNodeWithoutBackendsIsReportedButARestartOfItsOutriderIsNot() {
-        Overview silent = verdict(Facts.Contact.SILENT, List.of(), site("wiki", "alder", true));
+        Verdict silent = verdict(Facts.Contact.SILENT, List.of(), site("wiki", "alder", true));
         lasts(15, silent);
         lasts(60, wiki(true));
         assertThat(sent).isEmpty();
@@ -256,9 +256,9 @@ class VerdictMessagesTest {
     }
 
     /** Shop and wiki have a container on alder, which is up or not, and each one on birch that has the given state. */
-    private static Overview twins(boolean onAlder, boolean shopOnBirch, boolean wikiOnBirch, Facts.Contact birch) {
+    private static Verdict twins(boolean onAlder, boolean shopOnBirch, boolean wikiOnBirch, Facts.Contact birch) {
         Facts facts = facts(birch, List.of(), twin("shop", onAlder, shopOnBirch), twin("wiki", onAlder, wikiOnBirch));
-        Overview verdict = Overview.of(facts);
+        Verdict verdict = Verdict.of(facts);
         return verdict.allowing(UpdateGrace.of(facts, verdict, Set.of("shop", "wiki")));
     }
 

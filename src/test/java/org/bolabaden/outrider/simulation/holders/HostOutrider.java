@@ -47,7 +47,7 @@ import org.bolabaden.outrider.fleet.routing.RoutingMemory;
 import org.bolabaden.outrider.fleet.routing.SavedRouting;
 import org.bolabaden.outrider.fleet.routing.SimulatedDecisions;
 import org.bolabaden.outrider.health.drain.LocalDrains;
-import org.bolabaden.outrider.health.verdicts.Verdict;
+import org.bolabaden.outrider.health.verdicts.BackendVerdict;
 import org.bolabaden.outrider.plan.CheckedCopies;
 import org.bolabaden.outrider.plan.PlanInput;
 import org.bolabaden.outrider.plan.Planner;
@@ -64,7 +64,7 @@ final class HostOutrider {
     private final Map<NodeName, Boolean> answers = new TreeMap<>();
     private final Map<NodeName, Instant> dead;
     private Optional<NodeContainers> docker = Optional.empty();
-    private Map<BackendId, Verdict> verdicts = Map.of();
+    private Map<BackendId, BackendVerdict> verdicts = Map.of();
     private NodeReport report;
     private boolean due = true;
 
@@ -125,14 +125,14 @@ final class HostOutrider {
     }
 
     private boolean check() {
-        Map<BackendId, Verdict> before = verdicts;
+        Map<BackendId, BackendVerdict> before = verdicts;
         verdicts = last.running().registry().backends().stream()
                 .collect(Collectors.toMap(
                         Backend::id,
-                        backend -> new Verdict(
+                        backend -> new BackendVerdict(
                                 fleet.answering(host, backend.address()).isPresent()
-                                        ? Verdict.Status.UP
-                                        : Verdict.Status.DOWN,
+                                        ? BackendVerdict.Status.UP
+                                        : BackendVerdict.Status.DOWN,
                                 Instant.EPOCH,
                                 "",
                                 Optional.empty())));

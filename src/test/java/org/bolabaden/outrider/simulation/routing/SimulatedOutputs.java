@@ -23,7 +23,7 @@ import org.bolabaden.outrider.fleet.traefik.PassedRouters;
 import org.bolabaden.outrider.fleet.traefik.RouterFile;
 import org.bolabaden.outrider.fleet.traefik.model.Rule;
 import org.bolabaden.outrider.health.drain.Drains;
-import org.bolabaden.outrider.health.verdicts.Verdict;
+import org.bolabaden.outrider.health.verdicts.BackendVerdict;
 import org.bolabaden.outrider.plan.CheckedCopies;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.plan.PlanInput;
@@ -45,7 +45,7 @@ final class SimulatedOutputs {
     private final Instant begun;
     private final SimulatedVerdict verdict;
 
-    private Map<BackendId, Verdict> verdicts = Map.of();
+    private Map<BackendId, BackendVerdict> verdicts = Map.of();
     private Optional<Wanted> toRender = Optional.empty();
     private Optional<Wanted> rendered = Optional.empty();
 
@@ -53,7 +53,7 @@ final class SimulatedOutputs {
     private record Wanted(
             Registry registry,
             Drains drains,
-            Map<BackendId, Verdict> verdicts,
+            Map<BackendId, BackendVerdict> verdicts,
             List<Instance> seen,
             boolean awaitsNodes) {
 
@@ -70,12 +70,13 @@ final class SimulatedOutputs {
     }
 
     boolean check(OutriderProcess.Decision decided) {
-        Map<BackendId, Verdict> before = verdicts;
-        Map<BackendId, Verdict> next = new HashMap<>();
+        Map<BackendId, BackendVerdict> before = verdicts;
+        Map<BackendId, BackendVerdict> next = new HashMap<>();
         for (Service service : decided.routing().running().registry().services().values()) {
             service.backends()
                     .forEach(backend -> next.put(
-                            backend.id(), new Verdict(status(service, backend), Instant.EPOCH, "", Optional.empty())));
+                            backend.id(),
+                            new BackendVerdict(status(service, backend), Instant.EPOCH, "", Optional.empty())));
         }
         verdicts = next;
         return !next.equals(before);
@@ -89,22 +90,22 @@ final class SimulatedOutputs {
                 fleet.now());
     }
 
-    private Verdict.Status status(Service service, Backend backend) {
+    private BackendVerdict.Status status(Service service, Backend backend) {
         Machine owner = fleet.at(backend.node().value());
         if (!fleet.reaches(machine, owner)) {
-            return Verdict.Status.DOWN;
+            return BackendVerdict.Status.DOWN;
         }
         if (service.route().isEmpty()) {
             int port = backend.id().endpoint().port();
             return owner.containers().stream().anyMatch(one -> one.image().publishedPort() == port)
-                    ? Verdict.Status.UP
-                    : Verdict.Status.DOWN;
+                    ? BackendVerdict.Status.UP
+                    : BackendVerdict.Status.DOWN;
         }
         // A check cannot tell which of the owner's containers has answered.
         DiscoveredRoute route = service.route().get();
         boolean answered = owner.labels().http().routers().values().stream()
                 .anyMatch(router -> router.rule().orElseThrow().answer(route.host(), route.path()) == Rule.Answer.YES);
-        return answered ? Verdict.Status.UP : Verdict.Status.ABSENT;
+        return answered ? BackendVerdict.Status.UP : BackendVerdict.Status.ABSENT;
     }
 
     boolean writeSmallFiles(OutriderProcess.Decision decided) {

@@ -15,19 +15,19 @@ import org.bolabaden.outrider.fleet.routing.PassedService;
 import org.bolabaden.outrider.fleet.routing.Routing;
 import org.bolabaden.outrider.health.drain.Drains;
 import org.bolabaden.outrider.health.verdicts.BackendHealth;
-import org.bolabaden.outrider.health.verdicts.Verdict;
+import org.bolabaden.outrider.health.verdicts.BackendVerdict;
 import org.bolabaden.outrider.plan.EventSilences;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.plan.PlanUpdate;
 import org.bolabaden.outrider.plan.Proxies;
 import org.bolabaden.outrider.plan.ServicePlan;
 import org.bolabaden.outrider.report.frontdoor.SimulatedWays;
-import org.bolabaden.outrider.report.overview.EdgeEvidence;
-import org.bolabaden.outrider.report.overview.Facts;
-import org.bolabaden.outrider.report.overview.Findings;
-import org.bolabaden.outrider.report.overview.NodeState;
-import org.bolabaden.outrider.report.overview.Overview;
-import org.bolabaden.outrider.report.overview.WayEvidence;
+import org.bolabaden.outrider.report.verdict.EdgeEvidence;
+import org.bolabaden.outrider.report.verdict.Facts;
+import org.bolabaden.outrider.report.verdict.Findings;
+import org.bolabaden.outrider.report.verdict.NodeState;
+import org.bolabaden.outrider.report.verdict.Verdict;
+import org.bolabaden.outrider.report.verdict.WayEvidence;
 import org.bolabaden.outrider.support.cause.Condition;
 
 /** Makes a node's verdict without any finder of causes, and compares it with what the node's visitors get. */
@@ -43,10 +43,10 @@ final class SimulatedVerdict {
         this.visits = new Visits(fleet);
     }
 
-    void requireTrue(Routing routing, Plan ofServices, Map<BackendId, Verdict> checks, Drains drains) {
+    void requireTrue(Routing routing, Plan ofServices, Map<BackendId, BackendVerdict> checks, Drains drains) {
         Plan plan = new Plan(0, ofServices.services(), ofServices.forwarding(), routing.planned());
         NodeState state = state(routing.running(), plan, checks, drains);
-        Map<String, Condition> conditions = Overview.of(state).services();
+        Map<String, Condition> conditions = Verdict.of(state).services();
         Stream.concat(
                         plan.services().values().stream().map(ServicePlan::service),
                         plan.routing().passed().stream().map(PassedService::service))
@@ -78,7 +78,7 @@ final class SimulatedVerdict {
     }
 
     /** The state says nothing of peers or of HAProxy's servers, so that only checks, routers and requests can speak against a name. */
-    private NodeState state(Configuration running, Plan plan, Map<BackendId, Verdict> checks, Drains drains) {
+    private NodeState state(Configuration running, Plan plan, Map<BackendId, BackendVerdict> checks, Drains drains) {
         Instant now = fleet.now();
         PlanUpdate update = new PlanUpdate(plan, running, false, false, now, 0);
         List<WayEvidence> evidence = fleet.has(PlantedFault.BELIEVES_THE_WRITTEN_FILES)
@@ -102,7 +102,7 @@ final class SimulatedVerdict {
                 Findings.NONE);
     }
 
-    private static BackendHealth health(Verdict verdict) {
+    private static BackendHealth health(BackendVerdict verdict) {
         BackendHealth blank = BackendHealth.unverified(verdict.since());
         return new BackendHealth(
                 blank.state(),

@@ -74,12 +74,12 @@ class WorkerTest {
     @Test
     void aTroubleIsToldWhenItBeginsAndWhenItIsOver() {
         List<Event> told = new CopyOnWriteArrayList<>();
-        Trouble trouble = new Trouble(told::add);
+        TrackedFault fault = new TrackedFault(told::add);
 
-        trouble.ends(() -> Event.info("state_written"));
-        trouble.begins(() -> Event.warn("state_not_written"));
-        trouble.begins(() -> Event.warn("state_not_written"));
-        trouble.ends(() -> Event.info("state_written"));
+        fault.ends(() -> Event.info("state_written"));
+        fault.begins(() -> Event.warn("state_not_written"));
+        fault.begins(() -> Event.warn("state_not_written"));
+        fault.ends(() -> Event.info("state_written"));
 
         assertThat(told).extracting(Event::name).containsExactly("state_not_written", "state_written");
     }

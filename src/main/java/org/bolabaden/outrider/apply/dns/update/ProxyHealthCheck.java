@@ -17,7 +17,7 @@ import org.bolabaden.outrider.config.registry.DnsSettings.EdgeCheck;
 import org.bolabaden.outrider.support.http.HttpCaller;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
-import org.bolabaden.outrider.support.observe.Trouble;
+import org.bolabaden.outrider.support.observe.TrackedFault;
 import org.bolabaden.outrider.support.observe.Worker;
 
 /**
@@ -35,7 +35,7 @@ final class ProxyHealthCheck implements AutoCloseable {
     private final Supplier<Optional<String>> verdict;
     private final HttpCaller web;
     private final Duration pause;
-    private final Trouble trouble;
+    private final TrackedFault fault;
     private final Worker worker;
     private volatile ProxyHealth health = ProxyHealth.UNKNOWN;
 
@@ -44,7 +44,7 @@ final class ProxyHealthCheck implements AutoCloseable {
         this.check = check;
         this.web = web(vertx);
         this.pause = Collections.min(List.of(INTERVAL, check.after().dividedBy(LOOKS_TO_DEATH)));
-        this.trouble = new Trouble(events);
+        this.fault = new TrackedFault(events);
         this.worker = new Worker(
                 "dns-proxy-check",
                 LONGEST_TURN,
@@ -70,9 +70,9 @@ final class ProxyHealthCheck implements AutoCloseable {
         String asked = check.url().map(url -> " " + url).orElse("");
         now.dead()
                 .ifPresentOrElse(
-                        why -> trouble.begins(() -> Event.warn("edge_unhealthy")
+                        why -> fault.begins(() -> Event.warn("edge_unhealthy")
                                 .reason("our own proxies do not answer" + asked + ": " + why)),
-                        () -> trouble.ends(
+                        () -> fault.ends(
                                 () -> Event.info("edge_healthy").reason("our own proxies answer" + asked + " again")));
         return pause;
     }

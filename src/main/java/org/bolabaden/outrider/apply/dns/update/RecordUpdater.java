@@ -203,8 +203,8 @@ final class RecordUpdater implements ZoneUpdate.Witness, AutoCloseable {
         tools.counts().count("failure");
         String why = String.valueOf(failure.getMessage());
         reports.failed(why);
-        Instant since = status.trouble().map(DnsStatus.Trouble::since).orElseGet(tools.clock()::instant);
-        show(status.sets(), Optional.of(new DnsStatus.Trouble(since, why)));
+        Instant since = status.trouble().map(DnsStatus.Fault::since).orElseGet(tools.clock()::instant);
+        show(status.sets(), Optional.of(new DnsStatus.Fault(since, why)));
         if (failure.retryAfter().isPresent()) {
             // A provider that asked for a pause is not called earlier, even if the facts change.
             known = Optional.empty();
@@ -213,7 +213,7 @@ final class RecordUpdater implements ZoneUpdate.Witness, AutoCloseable {
                 failures, failure.retryAfter(), ThreadLocalRandom.current().nextDouble());
     }
 
-    private void show(List<DnsStatus.OfSet> sets, Optional<DnsStatus.Trouble> trouble) {
+    private void show(List<DnsStatus.OfSet> sets, Optional<DnsStatus.Fault> trouble) {
         Optional<Instant> looked = trouble.isPresent()
                 ? status.looked()
                 : Optional.of(tools.clock().instant());

@@ -3,7 +3,7 @@ package org.bolabaden.outrider.config.registry.load;
 import java.util.List;
 import org.bolabaden.outrider.config.registry.Check;
 import org.bolabaden.outrider.config.registry.yaml.Key;
-import org.bolabaden.outrider.config.registry.yaml.Problems;
+import org.bolabaden.outrider.config.registry.yaml.Mistakes;
 import org.bolabaden.outrider.config.registry.yaml.Values;
 
 /** One kind of check: the keys that are specific to it, and how a check is built from them. */
@@ -25,7 +25,7 @@ interface CheckKind {
     }
 
     /** Reports values that are valid individually but not together. Inherited values have already been merged in. */
-    default void verify(Values own, Problems problems) {}
+    default void verify(Values own, Mistakes mistakes) {}
 
     /** Builds the check, and fills in the remaining defaults. */
     Check build(Check.Common common, Values own);

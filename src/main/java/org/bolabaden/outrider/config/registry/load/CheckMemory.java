@@ -8,7 +8,7 @@ import org.bolabaden.outrider.config.registry.HeaderValue;
 import org.bolabaden.outrider.config.registry.Regex;
 import org.bolabaden.outrider.config.registry.RegexSize;
 import org.bolabaden.outrider.config.registry.TcpExpectation;
-import org.bolabaden.outrider.config.registry.yaml.Problems;
+import org.bolabaden.outrider.config.registry.yaml.Mistakes;
 
 /**
  * Estimates and limits the memory that the texts and expressions of a registry's checks will take. A small file can ask for much, because
@@ -22,12 +22,12 @@ final class CheckMemory {
     // An expected text comes with a search table of four bytes for each of its own.
     private static final int BYTES_OF_EXPECTED = 5;
 
-    private final Problems problems;
+    private final Mistakes mistakes;
     private final Set<Regex> compiled = new HashSet<>();
     private long bytes;
 
-    CheckMemory(Problems problems) {
-        this.problems = problems;
+    CheckMemory(Mistakes mistakes) {
+        this.mistakes = mistakes;
     }
 
     /** Returns true if the limit was passed. That was reported, and no more checks should be made. */
@@ -47,7 +47,7 @@ final class CheckMemory {
                 .mapToLong(regex -> BYTES_OF_STEP * RegexSize.of(regex.text()))
                 .sum();
         if (isExhausted()) {
-            problems.add(
+            mistakes.add(
                     service.name(),
                     "the checks of all backends need more than " + MOST_MIB
                             + " MiB from here on, expected fewer or shorter headers, texts and expressions");

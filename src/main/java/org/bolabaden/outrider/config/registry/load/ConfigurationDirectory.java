@@ -24,7 +24,7 @@ import org.bolabaden.outrider.config.registry.yaml.EnvironmentOverlay;
 import org.bolabaden.outrider.config.registry.yaml.FileContext;
 import org.bolabaden.outrider.config.registry.yaml.ForeignFile;
 import org.bolabaden.outrider.config.registry.yaml.MappingSchema;
-import org.bolabaden.outrider.config.registry.yaml.Problems;
+import org.bolabaden.outrider.config.registry.yaml.Mistakes;
 import org.bolabaden.outrider.config.registry.yaml.SourceFile;
 import org.bolabaden.outrider.config.registry.yaml.SourcePosition;
 import org.bolabaden.outrider.config.registry.yaml.Yaml;
@@ -81,9 +81,9 @@ public final class ConfigurationDirectory {
      * @throws ConfigurationException with every mistake of the file and the environment
      */
     public NodeSettings settings() throws ConfigurationException {
-        Problems problems = new Problems();
-        NodeSettings settings = settings(problems);
-        problems.throwIfAny();
+        Mistakes mistakes = new Mistakes();
+        NodeSettings settings = settings(mistakes);
+        mistakes.throwIfAny();
         return settings;
     }
 
@@ -103,9 +103,9 @@ public final class ConfigurationDirectory {
      * @throws ConfigurationException with every mistake of all its files
      */
     public LoadedRegistry load(NodeSettings settings) throws ConfigurationException {
-        Problems problems = new Problems();
-        LoadedRegistry loaded = registry(settings, problems);
-        problems.throwIfAny();
+        Mistakes mistakes = new Mistakes();
+        LoadedRegistry loaded = registry(settings, mistakes);
+        mistakes.throwIfAny();
         return loaded;
     }
 
@@ -117,11 +117,11 @@ public final class ConfigurationDirectory {
      * @throws ConfigurationException with every mistake of all its files
      */
     public Registry registryOf(Path source, NodeSettings settings) throws ConfigurationException {
-        Problems problems = new Problems();
-        Registry registry = loader(Origin.GENERATION, source, settings, EarlierLoad.NONE, problems)
+        Mistakes mistakes = new Mistakes();
+        Registry registry = loader(Origin.GENERATION, source, settings, EarlierLoad.NONE, mistakes)
                 .load(source)
                 .registry();
-        problems.throwIfAny();
+        mistakes.throwIfAny();
         return registry;
     }
 
@@ -132,10 +132,10 @@ public final class ConfigurationDirectory {
      */
     public Optional<Registry> wholeCopy(Path source, NodeSettings settings, Set<String> names, String version)
             throws ConfigurationException {
-        Problems problems = new Problems();
-        LoadedRegistry loaded = loader(Origin.GENERATION, source, settings, EarlierLoad.NONE, problems)
+        Mistakes mistakes = new Mistakes();
+        LoadedRegistry loaded = loader(Origin.GENERATION, source, settings, EarlierLoad.NONE, mistakes)
                 .load(source);
-        problems.throwIfAny();
+        mistakes.throwIfAny();
         return loaded.contents().keySet().equals(names)
                         && loaded.registry().version().equals(version)
                 ? Optional.of(loaded.registry())
@@ -153,9 +153,9 @@ public final class ConfigurationDirectory {
      * @throws ConfigurationException with every mistake of the file
      */
     public Optional<DistributionSettings> distribution() throws ConfigurationException {
-        Problems problems = new Problems();
-        Optional<DistributionSettings> settings = distribution(problems);
-        problems.throwIfAny();
+        Mistakes mistakes = new Mistakes();
+        Optional<DistributionSettings> settings = distribution(mistakes);
+        mistakes.throwIfAny();
         return settings;
     }
 
@@ -170,20 +170,20 @@ public final class ConfigurationDirectory {
      * @param found receives the registry, if there is one and it is valid
      */
     public List<ConfigurationError> lint(Consumer<Registry> found) {
-        Problems problems = new Problems();
-        NodeSettings settings = settings(problems);
-        Optional<DistributionSettings> distribution = distribution(problems);
+        Mistakes mistakes = new Mistakes();
+        NodeSettings settings = settings(mistakes);
+        Optional<DistributionSettings> distribution = distribution(mistakes);
         boolean settingsAlone = !given.isEmpty()
                 && !given.containsKey(FileKind.SERVICES)
                 && distribution.flatMap(DistributionSettings::git).isEmpty()
                 && Files.notExists(settings.source());
         if (source(settings, distribution).isThere() && !settingsAlone) {
-            Registry registry = registry(settings, problems).registry();
-            if (problems.none()) {
+            Registry registry = registry(settings, mistakes).registry();
+            if (mistakes.none()) {
                 found.accept(registry);
             }
         }
-        return problems.sorted();
+        return mistakes.sorted();
     }
 
     /**
@@ -225,7 +225,7 @@ public final class ConfigurationDirectory {
         return Files.notExists(watcherFile())
                 && Files.notExists(distributionFile())
                 && !Files.isRegularFile(directory)
-                && Files.notExists(settings(new Problems()).source(), LinkOption.NOFOLLOW_LINKS);
+                && Files.notExists(settings(new Mistakes()).source(), LinkOption.NOFOLLOW_LINKS);
     }
 
     /** Returns where watcher.yaml is, or would be. */
@@ -238,18 +238,18 @@ public final class ConfigurationDirectory {
         return given.getOrDefault(FileKind.DISTRIBUTION, FileKind.DISTRIBUTION.in(directory));
     }
 
-    private NodeSettings settings(Problems problems) {
+    private NodeSettings settings(Mistakes mistakes) {
         Path path = watcherFile();
         Yaml nothing = new Yaml.Mapping(SourcePosition.startOf(path), List.of());
         Yaml written = Files.notExists(path)
                 ? nothing
-                : SourceFile.read(path, problems)
-                        .flatMap(file -> settings(file, nothing, problems))
+                : SourceFile.read(path, mistakes)
+                        .flatMap(file -> settings(file, nothing, mistakes))
                         .orElse(nothing);
-        TemplateOutputs.check(written, directory, problems);
+        TemplateOutputs.check(written, directory, mistakes);
         return WatcherSchema.FORM
-                .decode(environment.over(written, WatcherSchema.FORM), new DecodeContext(problems, ownFile()))
-                .or(() -> WatcherSchema.FORM.decode(nothing, new DecodeContext(new Problems(), ownFile())))
+                .decode(environment.over(written, WatcherSchema.FORM), new DecodeContext(mistakes, ownFile()))
+                .or(() -> WatcherSchema.FORM.decode(nothing, new DecodeContext(new Mistakes(), ownFile())))
                 .orElseThrow(() -> new IllegalStateException("an empty watcher.yaml means the defaults"));
     }
 
@@ -261,47 +261,47 @@ public final class ConfigurationDirectory {
      * Reads watcher.yaml. A file with only comments means the defaults. A completely empty file is a mistake, because a
      * full disk or a broken copy leaves one.
      */
-    private static Optional<Yaml> settings(SourceFile file, Yaml nothing, Problems problems) {
+    private static Optional<Yaml> settings(SourceFile file, Yaml nothing, Mistakes mistakes) {
         if (YamlReader.isEmpty(file)) {
-            problems.add(
+            mistakes.add(
                     SourcePosition.startOf(file.path()),
                     "the file is empty, expected this node's settings; to have the defaults, delete it or write a comment");
             return Optional.empty();
         }
-        return YamlReader.isBlank(file) ? Optional.of(nothing) : read(file, WatcherSchema.FORM, problems);
+        return YamlReader.isBlank(file) ? Optional.of(nothing) : read(file, WatcherSchema.FORM, mistakes);
     }
 
     /** Parses the file. If none of its keys belongs to the schema, it is reported as the wrong kind of file. */
-    private static Optional<Yaml> read(SourceFile file, MappingSchema<?> form, Problems problems) {
-        Optional<Yaml> tree = new YamlReader(problems, KnownKeys::has).read(file);
+    private static Optional<Yaml> read(SourceFile file, MappingSchema<?> form, Mistakes mistakes) {
+        Optional<Yaml> tree = new YamlReader(mistakes, KnownKeys::has).read(file);
         if (tree.filter(read -> ForeignFile.is(read, form)).isEmpty()) {
             return tree;
         }
-        problems.add(SourcePosition.startOf(file.path()), "has no key that belongs here, expected " + form.expected());
+        mistakes.add(SourcePosition.startOf(file.path()), "has no key that belongs here, expected " + form.expected());
         return Optional.empty();
     }
 
-    private LoadedRegistry registry(NodeSettings settings, Problems problems) {
-        RegistrySource source = source(settings, distribution(problems));
-        Optional<Path> file = source.file(problems);
+    private LoadedRegistry registry(NodeSettings settings, Mistakes mistakes) {
+        RegistrySource source = source(settings, distribution(mistakes));
+        Optional<Path> file = source.file(mistakes);
         if (file.isEmpty()) {
             registryPaths = source.watched();
             return new LoadedRegistry(Registry.EMPTY, "", Collections.emptySortedMap());
         }
         EarlierLoad earlier = lastGood.under(settings.rights());
-        Problems found = new Problems();
+        Mistakes found = new Mistakes();
         RegistryLoader loader = loader(Origin.USER, file.get(), settings, earlier, found);
         LoadedRegistry loaded = loader.load(file.get());
         if (!found.none() && !earlier.files().isEmpty()) {
             // Only a load of the whole text has the right places and words for a mistake.
-            found = new Problems();
+            found = new Mistakes();
             loader = loader(Origin.USER, file.get(), settings, EarlierLoad.NONE, found);
             loaded = loader.load(file.get());
         }
         if (found.none()) {
             lastGood = loader.forNextLoad(loaded.registry());
         }
-        problems.addAll(found);
+        mistakes.addAll(found);
         Set<Path> paths = new TreeSet<>(loader.watched());
         paths.addAll(source.watched());
         registryPaths = Set.copyOf(paths);
@@ -318,22 +318,22 @@ public final class ConfigurationDirectory {
     }
 
     private RegistryLoader loader(
-            Origin origin, Path source, NodeSettings settings, EarlierLoad earlier, Problems problems) {
+            Origin origin, Path source, NodeSettings settings, EarlierLoad earlier, Mistakes mistakes) {
         return new RegistryLoader(
                 origin,
                 source,
                 new FileContext(directory, KnownKeys::has, Optional.of(new RegistryLimits(settings.rights()))),
-                new RegistryAssembly(settings, problems),
+                new RegistryAssembly(settings, mistakes),
                 earlier,
-                problems);
+                mistakes);
     }
 
-    private Optional<DistributionSettings> distribution(Problems problems) {
+    private Optional<DistributionSettings> distribution(Mistakes mistakes) {
         Path path = distributionFile();
         return Files.notExists(path)
                 ? Optional.empty()
-                : SourceFile.read(path, problems)
-                        .flatMap(file -> read(file, DistributionSchema.FORM, problems))
-                        .flatMap(tree -> DistributionSchema.FORM.decode(tree, new DecodeContext(problems, ownFile())));
+                : SourceFile.read(path, mistakes)
+                        .flatMap(file -> read(file, DistributionSchema.FORM, mistakes))
+                        .flatMap(tree -> DistributionSchema.FORM.decode(tree, new DecodeContext(mistakes, ownFile())));
     }
 }

@@ -12,33 +12,33 @@ import java.util.Map;
 import java.util.Set;
 import org.bolabaden.outrider.config.registry.ServiceName;
 import org.bolabaden.outrider.config.registry.yaml.Located;
+import org.bolabaden.outrider.config.registry.yaml.Mistakes;
 import org.bolabaden.outrider.config.registry.yaml.NearestName;
-import org.bolabaden.outrider.config.registry.yaml.Problems;
 import org.bolabaden.outrider.config.registry.yaml.UniqueNames;
 import org.bolabaden.outrider.support.observe.QuotableText;
 
 /** Reports mistakes in {@code depends_on}: unknown names, a service that depends on itself, cycles. */
 final class DependencyCheck {
     private final Map<ServiceName, List<Located<ServiceName>>> parents = new LinkedHashMap<>();
-    private final Problems problems;
+    private final Mistakes mistakes;
 
-    private DependencyCheck(List<RawService> services, Problems problems) {
-        this.problems = problems;
+    private DependencyCheck(List<RawService> services, Mistakes mistakes) {
+        this.mistakes = mistakes;
         services.forEach(service ->
                 parents.putIfAbsent(service.name().value(), service.keys().list(ServiceSchema.DEPENDS_ON)));
     }
 
-    static void check(List<RawService> services, Problems problems) {
-        DependencyCheck dependencies = new DependencyCheck(services, problems);
+    static void check(List<RawService> services, Mistakes mistakes) {
+        DependencyCheck dependencies = new DependencyCheck(services, mistakes);
         dependencies.parents.forEach(dependencies::checkNames);
         dependencies.checkCycles();
     }
 
     private void checkNames(ServiceName service, List<Located<ServiceName>> named) {
-        UniqueNames once = new UniqueNames("duplicate dependency", problems);
+        UniqueNames once = new UniqueNames("duplicate dependency", mistakes);
         for (Located<ServiceName> parent : named) {
             if (parent.value().equals(service)) {
-                problems.add(
+                mistakes.add(
                         parent, QuotableText.name(service.value()) + " depends on itself, expected another service");
             } else if (!parents.containsKey(parent.value())) {
                 List<String> known =
@@ -46,7 +46,7 @@ final class DependencyCheck {
                 String remedy = NearestName.of(parent.value().value(), known)
                         .map(near -> "did you mean '" + near + "'?")
                         .orElse("expected the name of a service");
-                problems.add(
+                mistakes.add(
                         parent, "no service " + QuotableText.name(parent.value().value()) + ", " + remedy);
             } else {
                 once.claim(parent.value(), parent);
@@ -76,7 +76,7 @@ final class DependencyCheck {
                 }
                 Located<ServiceName> parent = left.next();
                 if (open.containsKey(parent.value()) && !parent.value().equals(here)) {
-                    problems.add(
+                    mistakes.add(
                             parent,
                             "the services depend on each other: " + cycle(path, parent.value())
                                     + ", expected no cycle");

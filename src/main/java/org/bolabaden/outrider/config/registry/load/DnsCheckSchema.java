@@ -4,7 +4,7 @@ import java.util.List;
 import org.bolabaden.outrider.config.registry.Check;
 import org.bolabaden.outrider.config.registry.Check.Dns.RecordType;
 import org.bolabaden.outrider.config.registry.yaml.Key;
-import org.bolabaden.outrider.config.registry.yaml.Problems;
+import org.bolabaden.outrider.config.registry.yaml.Mistakes;
 import org.bolabaden.outrider.config.registry.yaml.Values;
 import org.bolabaden.outrider.support.names.HostName;
 
@@ -50,12 +50,12 @@ final class DnsCheckSchema implements CheckKind {
     }
 
     @Override
-    public void verify(Values own, Problems problems) {
+    public void verify(Values own, Mistakes mistakes) {
         RecordType record = own.value(RECORD);
         own.located(ANSWER)
                 .filter(answer -> !fits(answer.value(), record))
                 .ifPresent(answer ->
-                        problems.add(answer, "does not fit a record of type " + record + ", expected " + fit(record)));
+                        mistakes.add(answer, "does not fit a record of type " + record + ", expected " + fit(record)));
     }
 
     private static boolean fits(String answer, RecordType record) {

@@ -22,7 +22,7 @@ import org.bolabaden.outrider.config.registry.yaml.Key;
 import org.bolabaden.outrider.config.registry.yaml.ListSchema;
 import org.bolabaden.outrider.config.registry.yaml.Located;
 import org.bolabaden.outrider.config.registry.yaml.MappingSchema;
-import org.bolabaden.outrider.config.registry.yaml.Problems;
+import org.bolabaden.outrider.config.registry.yaml.Mistakes;
 import org.bolabaden.outrider.config.registry.yaml.ScalarSchema;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.observe.QuotableText;
@@ -185,16 +185,16 @@ final class DnsSchema {
 
     /** Returns the record names, and reports any that is repeated or lies outside the zone. */
     private static List<String> names(Fields fields) {
-        Problems problems = fields.where().problems();
+        Mistakes mistakes = fields.where().problems();
         Optional<String> zone = fields.get(ZONE);
         Set<String> known = new LinkedHashSet<>();
         for (Located<String> name : fields.list(NAMES)) {
             String shown = QuotableText.name(name.value());
             if (!known.add(name.value())) {
-                problems.add(name, shown + " stands here twice, expected it once");
+                mistakes.add(name, shown + " stands here twice, expected it once");
             }
             if (zone.isPresent() && !isIn(name.value(), zone.get())) {
-                problems.add(name, shown + " is not in the zone, expected a name in " + QuotableText.part(zone.get()));
+                mistakes.add(name, shown + " is not in the zone, expected a name in " + QuotableText.part(zone.get()));
             }
         }
         return List.copyOf(known);

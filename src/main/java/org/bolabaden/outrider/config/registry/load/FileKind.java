@@ -8,7 +8,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.yaml.Key;
 import org.bolabaden.outrider.config.registry.yaml.MappingSchema;
-import org.bolabaden.outrider.config.registry.yaml.Problems;
+import org.bolabaden.outrider.config.registry.yaml.Mistakes;
 import org.bolabaden.outrider.config.registry.yaml.SourceFile;
 import org.bolabaden.outrider.config.registry.yaml.Yaml;
 import org.bolabaden.outrider.config.registry.yaml.YamlReader;
@@ -51,7 +51,7 @@ public enum FileKind {
     }
 
     private static Set<String> keys(Path file) {
-        Problems reportedByTheLoad = new Problems();
+        Mistakes reportedByTheLoad = new Mistakes();
         Optional<Yaml> tree = SourceFile.read(file, reportedByTheLoad)
                 .flatMap(new YamlReader(reportedByTheLoad, KnownKeys::has)::read);
         return tree.orElse(null) instanceof Yaml.Mapping mapping

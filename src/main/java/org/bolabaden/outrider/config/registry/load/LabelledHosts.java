@@ -12,7 +12,7 @@ import org.bolabaden.outrider.config.registry.NodeName;
 import org.bolabaden.outrider.config.registry.Section;
 import org.bolabaden.outrider.config.registry.ServedHost;
 import org.bolabaden.outrider.config.registry.yaml.Located;
-import org.bolabaden.outrider.config.registry.yaml.Problems;
+import org.bolabaden.outrider.config.registry.yaml.Mistakes;
 
 /**
  * Collects the entries under {@code http:} that have no {@code backends}. Container labels say where these services
@@ -22,7 +22,7 @@ final class LabelledHosts {
     private final boolean expected;
     private final Set<NodeName> nodes;
     private final NodeLookup lookup;
-    private final Problems problems;
+    private final Mistakes mistakes;
     private final Map<String, ServedHost> all = new HashMap<>();
 
     /**
@@ -30,11 +30,11 @@ final class LabelledHosts {
      *
      * @param expected whether discovery is on; if it is not, an entry without backends is a mistake
      */
-    LabelledHosts(boolean expected, Set<NodeName> nodes, NodeLookup lookup, Problems problems) {
+    LabelledHosts(boolean expected, Set<NodeName> nodes, NodeLookup lookup, Mistakes mistakes) {
         this.expected = expected;
         this.nodes = nodes;
         this.lookup = lookup;
-        this.problems = problems;
+        this.mistakes = mistakes;
     }
 
     static boolean has(RawService service) {
@@ -44,14 +44,14 @@ final class LabelledHosts {
     /** Adds an entry without backends, with its check if it has one. */
     void add(RawService service, Optional<Check> check) {
         if (!expected) {
-            problems.add(
+            mistakes.add(
                     service.name(),
                     "'backends' is missing, expected a list of at least one backend, or 'discovery: {}' in this file if"
                             + " containers' labels say where it runs");
         }
         if (service.keys().list(SiteSchema.HOSTS).stream()
                 .anyMatch(host -> host.place().equals(service.name().place()))) {
-            problems.add(service.name(), "a pattern needs backends, expected them, or the full name that labels give");
+            mistakes.add(service.name(), "a pattern needs backends, expected them, or the full name that labels give");
         }
         all.put(
                 NodeLookup.lower(service.name().value().value()),
@@ -72,7 +72,7 @@ final class LabelledHosts {
         }
         service.keys()
                 .located(ServiceSchema.CHECK)
-                .ifPresent(at -> problems.add(
+                .ifPresent(at -> mistakes.add(
                         at, "goes through each node's Traefik, expected one of type http without address and port"));
         return Optional.empty();
     }
@@ -84,7 +84,7 @@ final class LabelledHosts {
             if (nodes.contains(node)) {
                 found.add(node);
             } else {
-                problems.add(one, "is no node, expected one of " + nodes);
+                mistakes.add(one, "is no node, expected one of " + nodes);
             }
         }
         return found;

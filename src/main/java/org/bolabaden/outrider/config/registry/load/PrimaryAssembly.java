@@ -13,7 +13,7 @@ import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.ServiceName;
 import org.bolabaden.outrider.config.registry.load.PrimarySchema.Choice;
 import org.bolabaden.outrider.config.registry.yaml.Located;
-import org.bolabaden.outrider.config.registry.yaml.Problems;
+import org.bolabaden.outrider.config.registry.yaml.Mistakes;
 import org.bolabaden.outrider.config.registry.yaml.Values;
 import org.bolabaden.outrider.support.observe.QuotableText;
 import org.bolabaden.outrider.support.secret.Login;
@@ -25,7 +25,7 @@ import org.bolabaden.outrider.support.tls.CheckTls;
  * @param nodes resolves hosts to the addresses of nodes
  * @param problems collects the mistakes
  */
-record PrimaryAssembly(NodeLookup nodes, Problems problems) {
+record PrimaryAssembly(NodeLookup nodes, Mistakes problems) {
     /** Returns how the service's primary is determined, or empty if it has no primary. */
     Optional<PrimarySource> source(Values written, Check check, List<Backend> backends) {
         Optional<PrimarySource> sentinels = written.get(PrimarySchema.SENTINEL)

@@ -6,7 +6,7 @@ import java.util.function.UnaryOperator;
 import org.bolabaden.outrider.config.registry.Check;
 import org.bolabaden.outrider.config.registry.yaml.Key;
 import org.bolabaden.outrider.config.registry.yaml.Located;
-import org.bolabaden.outrider.config.registry.yaml.Problems;
+import org.bolabaden.outrider.config.registry.yaml.Mistakes;
 import org.bolabaden.outrider.config.registry.yaml.Values;
 
 /**
@@ -49,11 +49,11 @@ record RawCheck(Optional<CheckKind> kind, Values written, Optional<Parts> parts)
     }
 
     /** Reports the keys at this level that a check of the given kind cannot have. */
-    void refuseUnfit(CheckKind actual, Problems problems) {
+    void refuseUnfit(CheckKind actual, Mistakes mistakes) {
         for (Key<?> key : CheckKinds.KEYS) {
             written.located(key)
                     .filter(value -> !actual.takes(key, value.value()))
-                    .ifPresent(unfit -> problems.add(
+                    .ifPresent(unfit -> mistakes.add(
                             unfit,
                             "does not fit a check of type " + actual.word() + ", expected "
                                     + (actual.keys().contains(key) && actual == CheckKinds.HTTP
@@ -73,11 +73,11 @@ record RawCheck(Optional<CheckKind> kind, Values written, Optional<Parts> parts)
             Located<?> serviceName,
             Check.Schedule defaultSchedule,
             UnaryOperator<String> addressOf,
-            Problems problems) {
-        actual.verify(written, problems);
+            Mistakes mistakes) {
+        actual.verify(written, mistakes);
         actual.required().stream()
                 .filter(key -> !written.has(key))
-                .forEach(key -> problems.add(
+                .forEach(key -> mistakes.add(
                         serviceName.place(),
                         serviceName.path() + ".check." + key.name() + ": is missing for a check of type "
                                 + actual.word() + ", expected " + key.form().expected()));

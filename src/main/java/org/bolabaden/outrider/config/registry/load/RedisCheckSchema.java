@@ -5,7 +5,7 @@ import java.time.Duration;
 import java.util.List;
 import org.bolabaden.outrider.config.registry.Check;
 import org.bolabaden.outrider.config.registry.yaml.Key;
-import org.bolabaden.outrider.config.registry.yaml.Problems;
+import org.bolabaden.outrider.config.registry.yaml.Mistakes;
 import org.bolabaden.outrider.config.registry.yaml.ScalarSchema;
 import org.bolabaden.outrider.config.registry.yaml.Values;
 import org.bolabaden.outrider.support.secret.Login;
@@ -37,11 +37,11 @@ final class RedisCheckSchema implements CheckKind {
     }
 
     @Override
-    public void verify(Values own, Problems problems) {
+    public void verify(Values own, Mistakes mistakes) {
         if (own.get(PASSWORD_FILE).isEmpty()) {
             own.located(USER)
                     .ifPresent(
-                            user -> problems.add(user, "a user without a password, expected password_file beside it"));
+                            user -> mistakes.add(user, "a user without a password, expected password_file beside it"));
         }
     }
 

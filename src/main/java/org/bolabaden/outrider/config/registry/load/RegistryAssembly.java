@@ -28,7 +28,7 @@ import org.bolabaden.outrider.config.registry.UpstreamTls;
 import org.bolabaden.outrider.config.registry.WireProtocol;
 import org.bolabaden.outrider.config.registry.load.BackendSchema.RawBackend;
 import org.bolabaden.outrider.config.registry.yaml.Located;
-import org.bolabaden.outrider.config.registry.yaml.Problems;
+import org.bolabaden.outrider.config.registry.yaml.Mistakes;
 import org.bolabaden.outrider.config.registry.yaml.UniqueNames;
 import org.bolabaden.outrider.config.registry.yaml.Values;
 import org.bolabaden.outrider.support.names.Endpoint;
@@ -43,7 +43,7 @@ final class RegistryAssembly {
     static final int MOST_NODES = 1_000;
 
     private final NodeSettings settings;
-    private final Problems problems;
+    private final Mistakes mistakes;
     private final List<RawService> services = new ArrayList<>();
     private final Map<NodeName, Node> nodes = new LinkedHashMap<>();
     private final UniqueNames nodeNames;
@@ -60,12 +60,12 @@ final class RegistryAssembly {
      *
      * @param settings this node's name and the fallback defaults of checks
      */
-    RegistryAssembly(NodeSettings settings, Problems problems) {
+    RegistryAssembly(NodeSettings settings, Mistakes mistakes) {
         this.settings = settings;
-        this.problems = problems;
-        this.nodeNames = new UniqueNames("duplicate node", problems);
-        this.places = new SharedPlaces(problems);
-        this.checkMemory = new CheckMemory(problems);
+        this.mistakes = mistakes;
+        this.nodeNames = new UniqueNames("duplicate node", mistakes);
+        this.places = new SharedPlaces(mistakes);
+        this.checkMemory = new CheckMemory(mistakes);
     }
 
     void add(RawRegistry file) {
@@ -83,7 +83,7 @@ final class RegistryAssembly {
                                 row.value().get(RegistrySchema.ADDRESS),
                                 row.value().list(MaintenanceSchema.KEY)));
                 if (nodes.size() == MOST_NODES + 1) {
-                    problems.add(
+                    mistakes.add(
                             row.name(),
                             "more than " + MOST_NODES + " nodes, expected fewer; divide them into several groups");
                 }
@@ -92,7 +92,7 @@ final class RegistryAssembly {
         for (RawService service : file.services()) {
             size += SERVICE_SIZE + service.keys().list(ServiceSchema.BACKENDS).size();
             if (isTooLarge()) {
-                problems.add(
+                mistakes.add(
                         service.name(),
                         "services.yaml is too large from here on, expected at most " + LARGEST
                                 + " backends in all its files, where each service counts as " + SERVICE_SIZE
@@ -118,7 +118,7 @@ final class RegistryAssembly {
      */
     Registry build(String version, UnaryOperator<Service> shared) {
         places.claim(services);
-        DependencyCheck.check(services, problems);
+        DependencyCheck.check(services, mistakes);
         MachineAddresses machine = MachineAddresses.read();
         NodeLookup lookup = new NodeLookup(nodes.values(), directHosts(), settings.node(), machine::has);
         OwnBinds binds = OwnBinds.here(settings, machine::has);
@@ -131,7 +131,7 @@ final class RegistryAssembly {
                             .map(made ->
                                     made.withPortConflicts(binds.among(made.section(), made.port(), made.backends())))
                             .ifPresent(made -> {
-                                SiteSchema.verify(made, service.keys(), problems);
+                                SiteSchema.verify(made, service.keys(), mistakes);
                                 places.agree(made, service.name());
                                 built.putIfAbsent(made.name(), shared.apply(made));
                             }));
@@ -151,7 +151,7 @@ final class RegistryAssembly {
     /** Returns the settings of the hosts whose backends come from container labels. */
     private Map<String, ServedHost> hosts(NodeLookup lookup) {
         LabelledHosts hosts =
-                new LabelledHosts(discovers || settings.discovery().isPresent(), nodes.keySet(), lookup, problems);
+                new LabelledHosts(discovers || settings.discovery().isPresent(), nodes.keySet(), lookup, mistakes);
         services.stream()
                 .filter(LabelledHosts::has)
                 .takeWhile(_ -> !checkMemory.isExhausted())
@@ -173,7 +173,7 @@ final class RegistryAssembly {
 
         return service.readsOf().isEmpty()
                 ? Optional.of(build(service, lookup))
-                : new PrimaryAssembly(lookup, problems)
+                : new PrimaryAssembly(lookup, mistakes)
                         .readPool(
                                 service,
                                 service.readsOf().flatMap(of -> Optional.ofNullable(earlier.get(of.service()))));
@@ -184,7 +184,7 @@ final class RegistryAssembly {
         Check check = check(service, lookup);
         WireProtocol wire = WireSchema.of(service, check);
         UpstreamTls tls = WireSchema.tls(service, check, wire);
-        UniqueNames endpoints = new UniqueNames("duplicate backend", problems);
+        UniqueNames endpoints = new UniqueNames("duplicate backend", mistakes);
         List<Backend> backends = new ArrayList<>();
         for (Located<RawBackend> written : keys.list(ServiceSchema.BACKENDS)) {
             Endpoint at = written.value().endpoint();
@@ -202,7 +202,7 @@ final class RegistryAssembly {
                 service.boundPort(),
                 keys.value(ServiceSchema.BALANCE),
                 keys.get(ServiceSchema.CACHE),
-                new PrimaryAssembly(lookup, problems).source(keys, check, backends),
+                new PrimaryAssembly(lookup, mistakes).source(keys, check, backends),
                 keys.list(ServiceSchema.DEPENDS_ON).stream().map(Located::value).toList(),
                 keys.list(MaintenanceSchema.KEY),
                 backends,
@@ -221,7 +221,7 @@ final class RegistryAssembly {
         RawCheck all = RegistrySchema.inherited(defaults, service.section()).under(own);
         CheckKind kind = all.kind().orElse(CheckKinds.of(service.section()));
         if (own.kind().isEmpty()) {
-            own.refuseUnfit(kind, problems);
+            own.refuseUnfit(kind, mistakes);
         }
         if (all.parts().isEmpty()) {
             return single(all, kind, service, lookup);
@@ -246,14 +246,14 @@ final class RegistryAssembly {
         RawCheck whole = ground.under(written);
         CheckKind kind = whole.kind().orElseThrow();
         if (written.kind().isEmpty()) {
-            written.refuseUnfit(kind, problems);
+            written.refuseUnfit(kind, mistakes);
         }
         return single(whole, kind, service, lookup);
     }
 
     private Check single(RawCheck check, CheckKind kind, RawService service, NodeLookup lookup) {
         Check made =
-                check.resolve(kind, service.name(), settings.healthChecks().schedule(), lookup::addressOf, problems);
+                check.resolve(kind, service.name(), settings.healthChecks().schedule(), lookup::addressOf, mistakes);
         checkMemory.add(service, made);
         return made;
     }

@@ -20,7 +20,7 @@ import org.bolabaden.outrider.config.registry.yaml.FileContext;
 import org.bolabaden.outrider.config.registry.yaml.ForeignFile;
 import org.bolabaden.outrider.config.registry.yaml.Located;
 import org.bolabaden.outrider.config.registry.yaml.MappingSchema;
-import org.bolabaden.outrider.config.registry.yaml.Problems;
+import org.bolabaden.outrider.config.registry.yaml.Mistakes;
 import org.bolabaden.outrider.config.registry.yaml.SourceFile;
 import org.bolabaden.outrider.config.registry.yaml.SourcePosition;
 import org.bolabaden.outrider.config.registry.yaml.Yaml;
@@ -52,7 +52,7 @@ public final class RegistryLoader {
 
     private final Origin origin;
     private final Path base;
-    private final Problems problems;
+    private final Mistakes mistakes;
     private final RegistryAssembly assembly;
     private final FileContext context;
     private final EarlierLoad earlier;
@@ -70,11 +70,11 @@ public final class RegistryLoader {
             FileContext context,
             RegistryAssembly assembly,
             EarlierLoad earlier,
-            Problems problems) {
+            Mistakes mistakes) {
         this.earlier = earlier;
         this.origin = origin;
         this.base = Optional.ofNullable(source.getParent()).orElse(Path.of(""));
-        this.problems = problems;
+        this.mistakes = mistakes;
         this.assembly = assembly;
         this.context = context;
     }
@@ -103,7 +103,7 @@ public final class RegistryLoader {
     private void read(Path file, MappingSchema<RawRegistry> form, List<Path> chain) {
         watched.add(file);
         Optional<SourceFile> source =
-                assembly.isTooLarge() || isTooLarge() ? Optional.empty() : SourceFile.read(file, problems);
+                assembly.isTooLarge() || isTooLarge() ? Optional.empty() : SourceFile.read(file, mistakes);
         if (source.isEmpty()) {
             return;
         }
@@ -112,7 +112,7 @@ public final class RegistryLoader {
         Optional<RawRegistry> written = decode(source.get(), form, !chain.isEmpty());
         bytes += source.get().bytes().length;
         if (isTooLarge()) {
-            problems.add(
+            mistakes.add(
                     SourcePosition.startOf(file),
                     "services.yaml is too large from here on, expected at most " + MOST_MIB + " MiB and " + MOST_VALUES
                             + " values in all its files");
@@ -131,7 +131,7 @@ public final class RegistryLoader {
     }
 
     private Optional<RawRegistry> decode(SourceFile source, MappingSchema<RawRegistry> form, boolean included) {
-        Problems own = new Problems();
+        Mistakes own = new Mistakes();
         Optional<ServicesInText.Shortened> text = source.text(own).map(earlier.of(source.path())::shorten);
         Optional<Yaml> tree = text.flatMap(some -> new YamlReader(own, context.keys()).parse(source, some.text()));
         NavigableSet<Integer> linesWithFiles = new TreeSet<>();
@@ -143,7 +143,7 @@ public final class RegistryLoader {
             values += all.map(ServicesInText::mostValues).orElse(0);
             all.ifPresentOrElse(
                     services -> files.put(source.path(), services),
-                    () -> problems.add(SourcePosition.startOf(source.path()), "must be read as a whole"));
+                    () -> mistakes.add(SourcePosition.startOf(source.path()), "must be read as a whole"));
             return all.map(services -> new RawRegistry(written.get().keys(), services.services()));
         }
         values += tree.map(Yaml::size).orElse(0);
@@ -151,14 +151,14 @@ public final class RegistryLoader {
                 && (included
                         ? ForeignFile.isNoPartOf(form, source, tree)
                         : tree.filter(read -> ForeignFile.is(read, form)).isPresent())) {
-            problems.add(
+            mistakes.add(
                     SourcePosition.startOf(source.path()),
                     "cannot be included in services.yaml, expected " + form.expected()
                             + (included
                                     ? "; name files of services in 'include' alone, and keep secrets in another directory"
                                     : ""));
         } else {
-            problems.addAll(own);
+            mistakes.addAll(own);
         }
         return written;
     }
@@ -170,12 +170,12 @@ public final class RegistryLoader {
             if (found.isEmpty() && !IncludePattern.isGlob(pattern.value()) && origin == Origin.USER) {
                 // The missing file is watched, so that it is noticed when it appears.
                 watched.add(directory.resolve(pattern.value()).normalize());
-                problems.add(
+                mistakes.add(
                         pattern, "no such file: " + QuotableText.name(pattern.value()) + ", expected a file or a glob");
             }
             found.forEach(file -> includeFile(file, pattern, chain));
         } catch (IOException failed) {
-            problems.add(
+            mistakes.add(
                     pattern,
                     "cannot be looked up: " + failed.getMessage() + ", expected directories that can be listed");
         }
@@ -188,18 +188,18 @@ public final class RegistryLoader {
         Optional<Path> real = realPath(file);
         if (real.isEmpty()) {
             watched.add(file);
-            problems.add(pattern, "'" + file + "' is a link to nothing, expected a file");
+            mistakes.add(pattern, "'" + file + "' is a link to nothing, expected a file");
         } else if (!real.get().startsWith(realPath(base).orElse(base))) {
             watched.add(file);
-            problems.add(pattern, "'" + file + "' leads out of the configuration directory, expected a file inside it");
+            mistakes.add(pattern, "'" + file + "' leads out of the configuration directory, expected a file inside it");
         } else if (chain.stream().anyMatch(open -> realPath(open).equals(real))) {
             List<String> names =
                     new ArrayList<>(chain.stream().map(Path::toString).toList());
             names.add(file.toString());
-            problems.add(
+            mistakes.add(
                     pattern, "include cycle: " + String.join(" -> ", names) + ", expected no file to include itself");
         } else if (begun.size() >= MOST_FILES) {
-            problems.add(pattern, "more than " + MOST_FILES + " files, expected fewer");
+            mistakes.add(pattern, "more than " + MOST_FILES + " files, expected fewer");
         } else if (!begun.contains(real.get())) {
             read(file, RegistrySchema.INCLUDED, chain);
         }

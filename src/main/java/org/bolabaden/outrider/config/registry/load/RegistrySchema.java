@@ -17,7 +17,7 @@ import org.bolabaden.outrider.config.registry.yaml.Key;
 import org.bolabaden.outrider.config.registry.yaml.ListSchema;
 import org.bolabaden.outrider.config.registry.yaml.Located;
 import org.bolabaden.outrider.config.registry.yaml.MappingSchema;
-import org.bolabaden.outrider.config.registry.yaml.Problems;
+import org.bolabaden.outrider.config.registry.yaml.Mistakes;
 import org.bolabaden.outrider.config.registry.yaml.ScalarSchema;
 import org.bolabaden.outrider.config.registry.yaml.Schema;
 import org.bolabaden.outrider.config.registry.yaml.SourceFile;
@@ -146,11 +146,11 @@ public final class RegistrySchema {
                 Optional.empty());
     }
 
-    private static Optional<RawService> readPool(RawService service, Located<Values> pool, Problems problems) {
+    private static Optional<RawService> readPool(RawService service, Located<Values> pool, Mistakes mistakes) {
         ServiceName primary = service.name().value();
         String name = primary.value() + ENDING;
         if (ServiceSchema.TCP_NAME.parse(name).isEmpty()) {
-            problems.add(
+            mistakes.add(
                     pool,
                     "the service's name is too long for one, expected at most "
                             + (ServiceSchema.LONGEST_NAME - ENDING.length()) + " characters");
@@ -168,12 +168,12 @@ public final class RegistrySchema {
      * Returns the first mistake in a registry's text, or empty if there is none. Each key is checked by itself only.
      */
     public static Optional<String> mistake(String yaml) {
-        Problems problems = new Problems();
-        new YamlReader(problems, KnownKeys::has)
+        Mistakes mistakes = new Mistakes();
+        new YamlReader(mistakes, KnownKeys::has)
                 .read(SourceFile.of(Path.of(""), yaml.getBytes(StandardCharsets.UTF_8)))
                 .ifPresent(tree -> INCLUDED.decode(
                         tree,
-                        new DecodeContext(problems, new FileContext(Path.of(""), KnownKeys::has, Optional.empty()))));
-        return problems.sorted().stream().findFirst().map(ConfigurationError::message);
+                        new DecodeContext(mistakes, new FileContext(Path.of(""), KnownKeys::has, Optional.empty()))));
+        return mistakes.sorted().stream().findFirst().map(ConfigurationError::message);
     }
 }

@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.bolabaden.outrider.config.registry.DistributionSettings;
 import org.bolabaden.outrider.config.registry.NodeSettings;
-import org.bolabaden.outrider.config.registry.yaml.Problems;
+import org.bolabaden.outrider.config.registry.yaml.Mistakes;
 import org.bolabaden.outrider.config.registry.yaml.SourcePosition;
 
 /**
@@ -18,8 +18,8 @@ import org.bolabaden.outrider.config.registry.yaml.SourcePosition;
  */
 record RegistrySource(Path directory, NodeSettings settings, DistributionSettings distribution) {
     /** Returns the registry's first file. If it cannot be located, the problem is reported and the result is empty. */
-    Optional<Path> file(Problems problems) {
-        return distribution.git().isEmpty() ? Optional.of(settings.source()) : pulled(problems);
+    Optional<Path> file(Mistakes mistakes) {
+        return distribution.git().isEmpty() ? Optional.of(settings.source()) : pulled(mistakes);
     }
 
     /** Returns whether there is a registry to read. It is false only before the first commit has been fetched. */
@@ -36,11 +36,11 @@ record RegistrySource(Path directory, NodeSettings settings, DistributionSetting
         return DistributionSettings.current(settings.stateDir());
     }
 
-    private Optional<Path> pulled(Problems problems) {
+    private Optional<Path> pulled(Mistakes mistakes) {
         Path home = directory.toAbsolutePath().normalize();
         Path source = settings.source().toAbsolutePath().normalize();
         if (!source.startsWith(home)) {
-            problems.add(
+            mistakes.add(
                     SourcePosition.startOf(directory.resolve("watcher.yaml")),
                     "source: is outside of the configuration directory, but distribution.yaml has method: git; expected a"
                             + " file's name relative to 'path' of the repository, or method: none");
@@ -50,7 +50,7 @@ record RegistrySource(Path directory, NodeSettings settings, DistributionSetting
             // The link is resolved once, so that all files of one load come from the same commit.
             return Optional.of(current().toRealPath().resolve(home.relativize(source)));
         } catch (IOException nothing) {
-            problems.add(
+            mistakes.add(
                     SourcePosition.startOf(directory.resolve("distribution.yaml")),
                     "no commit was fetched yet, expected one in " + current() + ", where 'outrider run' puts it");
             return Optional.empty();

@@ -13,7 +13,7 @@ import org.bolabaden.outrider.config.registry.yaml.Key;
 import org.bolabaden.outrider.config.registry.yaml.ListSchema;
 import org.bolabaden.outrider.config.registry.yaml.Located;
 import org.bolabaden.outrider.config.registry.yaml.MappingSchema;
-import org.bolabaden.outrider.config.registry.yaml.Problems;
+import org.bolabaden.outrider.config.registry.yaml.Mistakes;
 import org.bolabaden.outrider.config.registry.yaml.UniqueNames;
 import org.bolabaden.outrider.config.registry.yaml.Values;
 import org.bolabaden.outrider.support.names.Endpoint;
@@ -97,7 +97,7 @@ final class SentinelSchema {
     }
 
     /** Builds the Sentinel settings, once the addresses of the nodes are known. */
-    static SentinelSettings resolve(Values written, NodeLookup nodes, Problems problems) {
+    static SentinelSettings resolve(Values written, NodeLookup nodes, Mistakes mistakes) {
         Optional<String> own = written.get(SENTINEL_USER);
         Optional<Login> redis = written.get(PASSWORD_FILE).map(file -> new Login(written.get(USER), file));
         // If the Sentinels have their own password, it is unlikely to belong to the Redis user, so that user is not
@@ -108,7 +108,7 @@ final class SentinelSchema {
         CheckTls tls = written.value(TLS);
         return new SentinelSettings(
                 written.value(MASTER),
-                reached(written.value(SENTINELS), nodes, problems),
+                reached(written.value(SENTINELS), nodes, mistakes),
                 redis,
                 login,
                 tls,
@@ -120,8 +120,8 @@ final class SentinelSchema {
      * Resolves the Sentinels' addresses and reports duplicates. A Sentinel listed twice, even under two names, would
      * count twice in every majority.
      */
-    private static List<Endpoint> reached(List<Located<Endpoint>> sentinels, NodeLookup nodes, Problems problems) {
-        UniqueNames once = new UniqueNames("duplicate sentinel", problems);
+    private static List<Endpoint> reached(List<Located<Endpoint>> sentinels, NodeLookup nodes, Mistakes mistakes) {
+        UniqueNames once = new UniqueNames("duplicate sentinel", mistakes);
         List<Endpoint> reached = new ArrayList<>();
         for (Located<Endpoint> written : sentinels) {
             Endpoint at = written.value();

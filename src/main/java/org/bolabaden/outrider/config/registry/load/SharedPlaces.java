@@ -12,7 +12,7 @@ import org.bolabaden.outrider.config.registry.NodeLookup;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.Site;
 import org.bolabaden.outrider.config.registry.yaml.Located;
-import org.bolabaden.outrider.config.registry.yaml.Problems;
+import org.bolabaden.outrider.config.registry.yaml.Mistakes;
 import org.bolabaden.outrider.config.registry.yaml.UniqueNames;
 import org.bolabaden.outrider.config.registry.yaml.Values;
 
@@ -21,7 +21,7 @@ import org.bolabaden.outrider.config.registry.yaml.Values;
  * have compatible settings.
  */
 final class SharedPlaces {
-    private final Problems problems;
+    private final Mistakes mistakes;
     private final UniqueNames names;
     private final UniqueNames hosts;
     private final UniqueNames paths;
@@ -29,13 +29,13 @@ final class SharedPlaces {
     private final UniqueNames serverNames;
     private final Map<Object, Service> first = new HashMap<>();
 
-    SharedPlaces(Problems problems) {
-        this.problems = problems;
-        this.names = new UniqueNames("duplicate name of a service", problems);
-        this.hosts = new UniqueNames("duplicate host", problems);
-        this.paths = new UniqueNames("duplicate path at the host", problems);
-        this.ports = new UniqueNames("duplicate port", problems);
-        this.serverNames = new UniqueNames("duplicate name at this port", problems);
+    SharedPlaces(Mistakes mistakes) {
+        this.mistakes = mistakes;
+        this.names = new UniqueNames("duplicate name of a service", mistakes);
+        this.hosts = new UniqueNames("duplicate host", mistakes);
+        this.paths = new UniqueNames("duplicate path at the host", mistakes);
+        this.ports = new UniqueNames("duplicate port", mistakes);
+        this.serverNames = new UniqueNames("duplicate name at this port", mistakes);
     }
 
     /**
@@ -123,7 +123,7 @@ final class SharedPlaces {
         Service other = first.computeIfAbsent(place, free -> service);
         if (!value.apply(other.site().entrance())
                 .equals(value.apply(service.site().entrance()))) {
-            problems.add(
+            mistakes.add(
                     at, "shares a " + shared + " with " + other.name() + ", expected the same " + key + " at both");
         }
     }

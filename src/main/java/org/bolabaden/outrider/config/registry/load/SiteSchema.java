@@ -15,7 +15,7 @@ import org.bolabaden.outrider.config.registry.yaml.Key;
 import org.bolabaden.outrider.config.registry.yaml.ListSchema;
 import org.bolabaden.outrider.config.registry.yaml.Located;
 import org.bolabaden.outrider.config.registry.yaml.MappingSchema;
-import org.bolabaden.outrider.config.registry.yaml.Problems;
+import org.bolabaden.outrider.config.registry.yaml.Mistakes;
 import org.bolabaden.outrider.config.registry.yaml.ScalarSchema;
 import org.bolabaden.outrider.config.registry.yaml.Schema;
 import org.bolabaden.outrider.config.registry.yaml.TableSchema;
@@ -209,8 +209,8 @@ final class SiteSchema {
     }
 
     /** Reports keys of a service that do not go together. */
-    static void verify(Service service, Values keys, Problems problems) {
-        BiConsumer<Key<?>, String> refuse = (key, why) -> keys.located(key).ifPresent(at -> problems.add(at, why));
+    static void verify(Service service, Values keys, Mistakes mistakes) {
+        BiConsumer<Key<?>, String> refuse = (key, why) -> keys.located(key).ifPresent(at -> mistakes.add(at, why));
         Site site = service.site();
         if (site.changes().stripPath() && site.reach().paths().isEmpty()) {
             refuse.accept(STRIP_PATH, "there is no path to strip, expected paths such as [/api] beside it");

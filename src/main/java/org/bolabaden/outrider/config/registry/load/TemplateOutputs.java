@@ -8,7 +8,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.NodeSettings;
 import org.bolabaden.outrider.config.registry.yaml.Located;
-import org.bolabaden.outrider.config.registry.yaml.Problems;
+import org.bolabaden.outrider.config.registry.yaml.Mistakes;
 import org.bolabaden.outrider.config.registry.yaml.UniqueNames;
 import org.bolabaden.outrider.config.registry.yaml.Yaml;
 import org.bolabaden.outrider.support.observe.QuotableText;
@@ -27,8 +27,8 @@ final class TemplateOutputs {
      * @param watcher watcher.yaml as written
      * @param directory what relative paths are relative to
      */
-    static void check(Yaml watcher, Path directory, Problems problems) {
-        UniqueNames outputs = new UniqueNames("two templates write the same file", problems);
+    static void check(Yaml watcher, Path directory, Mistakes mistakes) {
+        UniqueNames outputs = new UniqueNames("two templates write the same file", mistakes);
         List<Yaml> templates = value(watcher, "templates") instanceof Yaml.Sequence list ? list.items() : List.of();
         Set<Path> read = read(watcher, templates, directory);
         for (int i = 0; i < templates.size(); i++) {
@@ -38,7 +38,7 @@ final class TemplateOutputs {
                 Path file = absolute(directory, output.value());
                 outputs.claim(file, output);
                 if (read.contains(file)) {
-                    problems.add(
+                    mistakes.add(
                             output,
                             QuotableText.name(output.value().toString())
                                     + " is a file that Outrider reads, expected another one to write");

@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.List;
 import org.bolabaden.outrider.config.registry.Check;
 import org.bolabaden.outrider.config.registry.yaml.Key;
-import org.bolabaden.outrider.config.registry.yaml.Problems;
+import org.bolabaden.outrider.config.registry.yaml.Mistakes;
 import org.bolabaden.outrider.config.registry.yaml.Values;
 
 /** Describes the keys of a check of a TLS handshake. */
@@ -26,10 +26,10 @@ final class TlsCheckSchema implements CheckKind {
     }
 
     @Override
-    public void verify(Values own, Problems problems) {
+    public void verify(Values own, Mistakes mistakes) {
         own.located(CheckTlsSchema.TLS)
                 .filter(tls -> !tls.value().wanted())
-                .ifPresent(off -> problems.add(off, "a check of type tls cannot go without, expected true or how"));
+                .ifPresent(off -> mistakes.add(off, "a check of type tls cannot go without, expected true or how"));
     }
 
     @Override

@@ -11,7 +11,7 @@ import org.bolabaden.outrider.support.observe.QuotableText;
  * @param problems collects the mistakes
  * @param file the settings that apply to the whole file
  */
-public record DecodeContext(String path, Problems problems, FileContext file) {
+public record DecodeContext(String path, Mistakes problems, FileContext file) {
     // BEGIN and END, which no key contains, mark a user-chosen key in a path. Whether the key is safe to show is
     // decided only when a mistake is reported, because most registries are valid, and large.
     private static final char BEGIN = '\u0002';
@@ -19,7 +19,7 @@ public record DecodeContext(String path, Problems problems, FileContext file) {
     private static final Pattern CHOSEN = Pattern.compile(BEGIN + "([^" + END + "]*)" + END);
 
     /** Creates the context for the root of a file. */
-    public DecodeContext(Problems problems, FileContext file) {
+    public DecodeContext(Mistakes problems, FileContext file) {
         this("", problems, file);
     }
 

@@ -35,7 +35,7 @@ public final class ForeignFile {
         }
         Pattern begun = Pattern.compile("(?m)^[{\"' \\t]*(?:" + String.join("|", names) + ")[\"']?\\s*(?::|$)");
         return !YamlReader.isBlank(source)
-                && source.text(new Problems())
+                && source.text(new Mistakes())
                         .filter(text -> !begun.matcher(text).find())
                         .isPresent();
     }

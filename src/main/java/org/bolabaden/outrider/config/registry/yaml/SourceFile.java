@@ -42,27 +42,27 @@ public final class SourceFile {
     }
 
     /** Reads a regular file. Pipes and devices are refused, because reading them could block forever. */
-    public static Optional<SourceFile> read(Path path, Problems problems) {
+    public static Optional<SourceFile> read(Path path, Mistakes mistakes) {
         SourcePosition start = SourcePosition.startOf(path);
         try {
             if (Files.exists(path) && !Files.isRegularFile(path)) {
-                problems.add(start, "not a regular file, expected a YAML file");
+                mistakes.add(start, "not a regular file, expected a YAML file");
                 return Optional.empty();
             }
             try (InputStream in = Files.newInputStream(path)) {
                 byte[] bytes = in.readNBytes(LARGEST + 1);
                 if (bytes.length > LARGEST) {
-                    problems.add(start, "the file is too large, expected at most " + LARGEST / 1024 / 1024 + " MiB");
+                    mistakes.add(start, "the file is too large, expected at most " + LARGEST / 1024 / 1024 + " MiB");
                     return Optional.empty();
                 }
                 return Optional.of(new SourceFile(path, bytes));
             }
         } catch (NoSuchFileException missing) {
-            problems.add(start, "no such file, expected a readable YAML file");
+            mistakes.add(start, "no such file, expected a readable YAML file");
         } catch (AccessDeniedException denied) {
-            problems.add(start, "permission denied, expected a file that this user may read");
+            mistakes.add(start, "permission denied, expected a file that this user may read");
         } catch (IOException failed) {
-            problems.add(start, "cannot be read: " + failed.getMessage());
+            mistakes.add(start, "cannot be read: " + failed.getMessage());
         }
         return Optional.empty();
     }
@@ -70,11 +70,11 @@ public final class SourceFile {
     /**
      * Returns the text without a byte order mark. An invalid byte or a control character is reported with its position.
      */
-    public Optional<String> text(Problems problems) {
+    public Optional<String> text(Mistakes mistakes) {
         SavedText saved = SavedText.of(bytes);
         String text = saved.text();
         if (!saved.isWhole()) {
-            problems.add(
+            mistakes.add(
                     placeAfter(text),
                     "not UTF-8 text, expected a YAML file in UTF-8: save it in that encoding, not in a code page such as"
                             + " Latin-1 or Windows-1252");
@@ -83,7 +83,7 @@ public final class SourceFile {
         int forbidden = indexOfForbidden(text);
         if (forbidden >= 0) {
             String name = "U+%04X".formatted((int) text.charAt(forbidden));
-            problems.add(placeAfter(text.substring(0, forbidden)), "control character " + name + ", expected text");
+            mistakes.add(placeAfter(text.substring(0, forbidden)), "control character " + name + ", expected text");
             return Optional.empty();
         }
         return Optional.of(text);

@@ -7,7 +7,7 @@ import org.bolabaden.outrider.support.observe.QuotableText;
 /** Checks that names are unique. A second claim of a name is a mistake, whose message gives both positions. */
 public final class UniqueNames {
     private final String noun;
-    private final Problems problems;
+    private final Mistakes mistakes;
     private final Map<Object, SourcePosition> claimed = new HashMap<>();
 
     /**
@@ -15,9 +15,9 @@ public final class UniqueNames {
      *
      * @param noun what is claimed, as in "duplicate backend"
      */
-    public UniqueNames(String noun, Problems problems) {
+    public UniqueNames(String noun, Mistakes mistakes) {
         this.noun = noun;
-        this.problems = problems;
+        this.mistakes = mistakes;
     }
 
     /**
@@ -30,7 +30,7 @@ public final class UniqueNames {
         SourcePosition first = claimed.putIfAbsent(key, by.place());
         if (first != null) {
             String value = String.valueOf(by.value());
-            problems.add(
+            mistakes.add(
                     by.place(),
                     by.path() + ": " + noun + (QuotableText.isName(value) ? " '" + value + "'" : "") + ", already at "
                             + first + ", expected it once");

@@ -14,7 +14,7 @@ import org.snakeyaml.engine.v2.schema.JsonSchema;
  *
  * @param keys tests whether a word is a key of Outrider's files, which a message may quote
  */
-public record YamlReader(Problems problems, Predicate<String> keys) {
+public record YamlReader(Mistakes problems, Predicate<String> keys) {
     /** Begins the message about a tag that is not YAML's own, such as Compose's {@code !reset}. */
     public static final String FOREIGN_TAG = "a tag, which begins with !,";
 
@@ -43,7 +43,7 @@ public record YamlReader(Problems problems, Predicate<String> keys) {
     /** Parses a text in place of the file's own. */
     public Optional<Yaml> parse(SourceFile file, String text) {
         // Mistakes in values are collected separately, and dropped if the file turns out not to be valid YAML.
-        Problems inValues = new Problems();
+        Mistakes inValues = new Mistakes();
         try {
             Optional<Yaml> root = new YamlComposer<>(
                             text, new JsonSchema(), MOST_VALUES, new TreeBuilder(file.path(), inValues))

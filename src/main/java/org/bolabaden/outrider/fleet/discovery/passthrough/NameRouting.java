@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.NodeName;
 import org.bolabaden.outrider.fleet.discovery.links.PassedPortTests;
 import org.bolabaden.outrider.fleet.traefik.PassedRouters;
-import org.bolabaden.outrider.health.verdicts.Verdict;
+import org.bolabaden.outrider.health.verdicts.BackendVerdict;
 
 /**
  * Makes the pass-through routers for one TLS server name. They lead only to an owner that has passed the connection
@@ -177,7 +177,7 @@ record NameRouting(NameChoice choice, Leases leases, Set<NodeName> granted, Pass
         boolean down = claim.standing() == NameClaim.Standing.DOWN && !drained;
         return new PassedCopies.Copy(
                 self,
-                down ? Verdict.Status.DOWN : Verdict.Status.UP,
+                down ? BackendVerdict.Status.DOWN : BackendVerdict.Status.UP,
                 drained,
                 chosen,
                 chosen && claim.kind() == NameClaim.Kind.TCP,
@@ -189,19 +189,19 @@ record NameRouting(NameChoice choice, Leases leases, Set<NodeName> granted, Pass
         boolean drained = outages.isDrained(owner.node(), choice.name());
         boolean gets = chosen.equals(Optional.of(owner.node()));
         boolean inUse = gets || leases.isEnding(choice.name(), owner.node());
-        BiFunction<Verdict.Status, String, PassedCopies.Copy> copy =
+        BiFunction<BackendVerdict.Status, String, PassedCopies.Copy> copy =
                 (health, why) -> new PassedCopies.Copy(owner.node(), health, drained, gets, inUse, why);
         if (outages.isUnreachable(owner)) {
-            return copy.apply(Verdict.Status.DOWN, "the Traefik of " + owner.node() + " does not answer");
+            return copy.apply(BackendVerdict.Status.DOWN, "the Traefik of " + owner.node() + " does not answer");
         }
         if (owner.is(NameClaim.Standing.DOWN) && !drained) {
-            return copy.apply(Verdict.Status.DOWN, CONTAINER_DOWN);
+            return copy.apply(BackendVerdict.Status.DOWN, CONTAINER_DOWN);
         }
         if (chosen.isEmpty() && choice.own().isEmpty() && choice.wanted().contains(owner)) {
-            return copy.apply(Verdict.Status.UNVERIFIED, lacking(owner));
+            return copy.apply(BackendVerdict.Status.UNVERIFIED, lacking(owner));
         }
         return copy.apply(
-                Verdict.Status.UP,
+                BackendVerdict.Status.UP,
                 owner.node() + " reports its router " + owner.claim().router());
     }
 

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import org.bolabaden.outrider.config.registry.Copies;
 import org.bolabaden.outrider.config.registry.NodeName;
-import org.bolabaden.outrider.health.verdicts.Verdict;
+import org.bolabaden.outrider.health.verdicts.BackendVerdict;
 
 /**
  * The copies of a passed name that this node is to serve, for the verdict and for drains.
@@ -23,11 +23,11 @@ public record PassedCopies(SniName name, Copies setting, List<Copy> all, Optiona
      * @param inUse whether a drain must still wait for this node's Traefik
      */
     public record Copy(
-            NodeName node, Verdict.Status status, boolean drained, boolean chosen, boolean inUse, String why) {
+            NodeName node, BackendVerdict.Status status, boolean drained, boolean chosen, boolean inUse, String why) {
 
         /** Returns true if this node's connections for the name reach this copy. */
         public boolean serves() {
-            return chosen && status == Verdict.Status.UP;
+            return chosen && status == BackendVerdict.Status.UP;
         }
     }
 }

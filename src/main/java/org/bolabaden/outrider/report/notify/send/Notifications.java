@@ -16,8 +16,8 @@ import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.Stage;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.report.notify.Alarms;
-import org.bolabaden.outrider.report.notify.ProblemTracker;
-import org.bolabaden.outrider.report.overview.LatestOverview;
+import org.bolabaden.outrider.report.notify.NoticeTracker;
+import org.bolabaden.outrider.report.verdict.LatestVerdict;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventLog;
@@ -30,7 +30,7 @@ public final class Notifications implements Stage {
     private final InstantSource clock;
     private final EventLog events;
     private final DeliveryCounts counts;
-    private final LatestOverview verdict;
+    private final LatestVerdict verdict;
     private final Supplier<Plan> plan;
     private final Runnable unfollow;
     private volatile Map<String, ReceiverWorker> receiverWorkers = Map.of();
@@ -42,7 +42,7 @@ public final class Notifications implements Stage {
             InstantSource clock,
             EventLog events,
             DeliveryCounts counts,
-            LatestOverview verdict,
+            LatestVerdict verdict,
             Supplier<Plan> plan) {
         this.node = node;
         this.sender = sender;
@@ -111,27 +111,27 @@ public final class Notifications implements Stage {
 
     /** Ends the open problems of everything that the new settings and registry no longer list. */
     public void dropUnlisted(NodeSettings settings, Registry registry) {
-        Set<ProblemTracker.Listed> listed = listed(settings, registry);
+        Set<NoticeTracker.Listed> listed = listed(settings, registry);
         receiverWorkers.values().forEach(worker -> worker.dropUnlisted(listed::contains));
     }
 
-    private static Set<ProblemTracker.Listed> listed(NodeSettings settings, Registry registry) {
-        Set<ProblemTracker.Listed> all = new HashSet<>();
+    private static Set<NoticeTracker.Listed> listed(NodeSettings settings, Registry registry) {
+        Set<NoticeTracker.Listed> all = new HashSet<>();
         settings.receivers().forEach(receiver -> all.add(unserved(receiver.name())));
         settings.templates()
                 .forEach(template -> all.add(unserved(template.output().toString())));
         registry.services().values().forEach(service -> {
             Optional<String> name = Optional.of(service.name().value());
-            all.add(new ProblemTracker.Listed(name, Optional.empty()));
+            all.add(new NoticeTracker.Listed(name, Optional.empty()));
             service.backends()
-                    .forEach(backend -> all.add(new ProblemTracker.Listed(
+                    .forEach(backend -> all.add(new NoticeTracker.Listed(
                             name, Optional.of(backend.id().endpoint().toString()))));
         });
         return all;
     }
 
-    private static ProblemTracker.Listed unserved(String what) {
-        return new ProblemTracker.Listed(Optional.empty(), Optional.of(what));
+    private static NoticeTracker.Listed unserved(String what) {
+        return new NoticeTracker.Listed(Optional.empty(), Optional.of(what));
     }
 
     /** Stops all receivers' threads. A message that is being sent may be lost. */

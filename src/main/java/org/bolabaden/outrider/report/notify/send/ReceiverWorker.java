@@ -15,19 +15,19 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Receiver;
 import org.bolabaden.outrider.report.notify.Alarms;
 import org.bolabaden.outrider.report.notify.Message;
-import org.bolabaden.outrider.report.notify.ProblemTracker;
+import org.bolabaden.outrider.report.notify.NoticeTracker;
 import org.bolabaden.outrider.report.notify.ReceiverRules;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
 import org.bolabaden.outrider.support.observe.RecordedEvent;
-import org.bolabaden.outrider.support.observe.Trouble;
+import org.bolabaden.outrider.support.observe.TrackedFault;
 import org.bolabaden.outrider.support.observe.Worker;
 import org.bolabaden.outrider.support.time.Backoff;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The thread of one receiver. Events arrive through a bounded queue, and a {@link ProblemTracker} keeps what is to be
+ * The thread of one receiver. Events arrive through a bounded queue, and a {@link NoticeTracker} keeps what is to be
  * sent. A slow or retried delivery holds up nothing else, and the next attempt reports the state by then.
  */
 final class ReceiverWorker implements AutoCloseable {
@@ -45,13 +45,13 @@ final class ReceiverWorker implements AutoCloseable {
     private final EventSink events;
     private final DeliveryCounts counts;
     private final Supplier<Optional<Alarms>> alarms;
-    private final ProblemTracker tracker;
+    private final NoticeTracker tracker;
     private final BlockingQueue<RecordedEvent> queue = new ArrayBlockingQueue<>(QUEUE);
     private final AtomicLong overflowed = new AtomicLong();
-    private final AtomicReference<@Nullable Predicate<ProblemTracker.Listed>> listed = new AtomicReference<>();
+    private final AtomicReference<@Nullable Predicate<NoticeTracker.Listed>> listed = new AtomicReference<>();
     private final AtomicReference<@Nullable List<Cause>> inherited = new AtomicReference<>();
     private final Worker worker;
-    private final Trouble outage;
+    private final TrackedFault outage;
     private volatile Receiver receiver;
     // This field and the following ones are used only by the worker's thread.
     private Receiver followed;
@@ -77,8 +77,8 @@ final class ReceiverWorker implements AutoCloseable {
         this.clock = clock;
         this.events = events;
         this.counts = counts;
-        this.outage = new Trouble(events);
-        this.tracker = new ProblemTracker(node, ReceiverRules.of(receiver), clock.instant());
+        this.outage = new TrackedFault(events);
+        this.tracker = new NoticeTracker(node, ReceiverRules.of(receiver), clock.instant());
         this.worker = new Worker(
                 "notify-" + receiver.name(), LONGEST_TURN, LONGEST_SLEEP, Duration.ZERO, this::turn, this::failed);
         worker.start();
@@ -112,7 +112,7 @@ final class ReceiverWorker implements AutoCloseable {
     }
 
     /** Ends the problems of services and backends that are no longer configured. */
-    void dropUnlisted(Predicate<ProblemTracker.Listed> now) {
+    void dropUnlisted(Predicate<NoticeTracker.Listed> now) {
         listed.set(now);
         worker.wake();
     }
@@ -169,7 +169,7 @@ final class ReceiverWorker implements AutoCloseable {
             notBefore = Instant.EPOCH;
             failures = 0;
         }
-        Predicate<ProblemTracker.Listed> now = listed.getAndSet(null);
+        Predicate<NoticeTracker.Listed> now = listed.getAndSet(null);
         if (now != null) {
             tracker.retain(now, clock.instant());
         }

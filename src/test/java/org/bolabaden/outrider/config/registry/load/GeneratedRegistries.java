@@ -24,7 +24,7 @@ import org.bolabaden.outrider.config.registry.yaml.Key;
 import org.bolabaden.outrider.health.drain.Drains;
 import org.bolabaden.outrider.health.sentinel.Epoch;
 import org.bolabaden.outrider.health.sentinel.Primary;
-import org.bolabaden.outrider.health.verdicts.Verdict;
+import org.bolabaden.outrider.health.verdicts.BackendVerdict;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.plan.PlanInput;
 import org.bolabaden.outrider.plan.Planner;
@@ -92,18 +92,18 @@ public final class GeneratedRegistries {
     /** A plan for it in which backends are up, down, unverified or unknown, with and without an address, by seed. */
     public static Plan plan(Registry registry, long seed) {
         Random random = new Random(~seed);
-        Map<BackendId, Verdict> verdicts = new LinkedHashMap<>();
+        Map<BackendId, BackendVerdict> verdicts = new LinkedHashMap<>();
         double up = random.nextInt(4) / 3.0;
         for (Backend backend : registry.backends()) {
-            Verdict.Status status = random.nextDouble() < up
-                    ? Verdict.Status.UP
-                    : Verdict.Status.values()[random.nextInt(Verdict.Status.values().length)];
+            BackendVerdict.Status status = random.nextDouble() < up
+                    ? BackendVerdict.Status.UP
+                    : BackendVerdict.Status.values()[random.nextInt(BackendVerdict.Status.values().length)];
             String address =
                     random.nextBoolean() ? "10.0.0." + random.nextInt(256) : "2001:db8::" + random.nextInt(999);
             if (random.nextInt(10) > 0) {
                 verdicts.put(
                         backend.id(),
-                        new Verdict(
+                        new BackendVerdict(
                                 status,
                                 Instant.EPOCH,
                                 "because\nof ${it} {{x}} \"'#",

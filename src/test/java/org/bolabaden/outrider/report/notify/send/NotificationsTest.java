@@ -23,7 +23,7 @@ import org.bolabaden.outrider.config.registry.Receiver;
 import org.bolabaden.outrider.config.registry.Receiver.Pace;
 import org.bolabaden.outrider.config.registry.Receiver.Selection;
 import org.bolabaden.outrider.plan.Plan;
-import org.bolabaden.outrider.report.overview.LatestOverview;
+import org.bolabaden.outrider.report.verdict.LatestVerdict;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventJson;
 import org.bolabaden.outrider.support.observe.EventLog;
@@ -54,7 +54,7 @@ class NotificationsTest {
             Clock.systemUTC(),
             events,
             new DeliveryCounts(meters),
-            new LatestOverview(),
+            new LatestVerdict(),
             () -> Plan.EMPTY);
 
     @AfterEach

@@ -1,0 +1,386 @@
+package org.bolabaden.outrider.report.notify;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.support.cause.Cause;
+import org.bolabaden.outrider.support.observe.Event;
+
+/**
+ * Tracks what one receiver has been told, and what is still to be sent. It depends only on verdicts, events and
+ * times, and is not thread-safe.
+ *
+ * <p>It stores no messages, only the state of each fault. A message is the difference between that state and what
+ * the receiver was last told. So an undelivered message needs no queue: the next attempt reports the state by then.
+ *
+ * <ul>
+ *   <li>The first item starts a wait of {@code group_for}, and items that arrive meanwhile join the same message.
+ *   <li>A fault is reported once, and its end only if the fault was. A fault that ends before it is reported gets
+ *       no message, only a line in the next one within an hour. The third time, it does cause a message.
+ *   <li>A reported fault that ends and returns before its end was reported counts as unchanged.
+ *   <li>An open fault is reported again after {@code repeat_after}.
+ *   <li>A message beyond the {@link MessageRateLimit} waits, and then sums up what has happened. A site or node that is
+ *       down does not wait. Its end does, so that one which comes and goes cannot flood the receiver.
+ *   <li>While a site is down, no event reports that a fault of it is over.
+ * </ul>
+ */
+public final class NoticeTracker {
+    private static final int BRIEF_TIMES_TO_TELL = 3;
+    private static final Duration BRIEF_KEPT = Duration.ofHours(1);
+    // Problems and events beyond these limits are only counted. A mass failure of 1,000 backends fits, and gives one
+    // message of counts and some names.
+    private static final int MOST_PROBLEMS = 10_000;
+    private static final int MOST_NEWS = 200;
+
+    private final String node;
+    private final Map<NoticeKey, Notice> notices = new LinkedHashMap<>();
+    private final Map<NoticeKey, Counted> news = new LinkedHashMap<>();
+    private final Map<NoticeKey, Counted> briefs = new LinkedHashMap<>();
+    private final WaitingAlarms waiting = new WaitingAlarms();
+    private final WaitingEvents ofUpdates = new WaitingEvents();
+    private ReceiverRules rules;
+    private MessageRateLimit allowance;
+    private Optional<Instant> waitingSince = Optional.empty();
+    private long missed;
+
+    /**
+     * An event or brief fault with the number of times that it occurred.
+     *
+     * @param problem the last occurrence
+     */
+    private record Counted(Notice problem, int times) {
+        static Counted again(Counted before, Counted one) {
+            return new Counted(one.problem(), before.times() + 1);
+        }
+
+        boolean isForgotten(Instant now) {
+            return times < BRIEF_TIMES_TO_TELL && !problem.since().isAfter(now.minus(BRIEF_KEPT));
+        }
+
+        MessageLine item(MessageLine.Kind kind) {
+            return problem.item(kind, times);
+        }
+    }
+
+    /** Creates the tracker for a receiver that has been told nothing yet. */
+    public NoticeTracker(String node, ReceiverRules rules, Instant now) {
+        this.node = node;
+        this.rules = rules;
+        this.allowance = MessageRateLimit.full(rules.pace().mostPerHour(), now);
+    }
+
+    /** Applies changed rules for the receiver. What it has been told is still remembered. */
+    public void follow(ReceiverRules changed) {
+        rules = changed;
+    }
+
+    /** Records an event, if it concerns the receiver. */
+    public void heard(Event event, Instant at) {
+        if (!rules.concerns(event)) {
+            return;
+        }
+        ofUpdates.endBy(event);
+        switch (NoticeKey.role(event)) {
+            case OPENS -> {
+                // A receiver that names its events gets them as they come.
+                if (!rules.selection().events().isEmpty()
+                        || notices.containsKey(NoticeKey.of(event))
+                        || !ofUpdates.holds(event, at)) {
+                    opens(event, at);
+                }
+            }
+            case CLOSES -> closes(NoticeKey.of(event), at, event.reason());
+            case CLOSES_WITH_NEWS, NEWS -> {
+                if (!closes(NoticeKey.of(event), at, event.reason()) && rules.isTold(event)) {
+                    news(event, at);
+                }
+            }
+            case FORGETS -> forgets(event, at);
+        }
+        waitFrom(at);
+    }
+
+    /**
+     * Compares the faults with the verdict.
+     *
+     * @return when to do so again even if the verdict has not changed
+     */
+    public Optional<Instant> judged(Alarms alarms, Instant now) {
+        waiting.lasting(alarms, now).forEach(this::raise);
+        ofUpdates.lasting(alarms.grace(), now).forEach(problem -> opens(problem.event(), problem.since()));
+        waiting
+                .notFoundAgain(
+                        key -> notices.containsKey(key)
+                                && notices.get(key).told().isPresent(),
+                        now)
+                .stream()
+                .filter(alarm -> rules.isTold(alarm.asEvent()))
+                .forEach(alarm -> notices.put(
+                        alarm.key(),
+                        Notice.open(alarm.asEvent(), alarm.cause().since())
+                                .of(alarm)
+                                .toldAt(now)));
+        for (Notice problem : List.copyOf(notices.values())) {
+            problem.alarm().ifPresent(alarm -> {
+                if (!alarms.raised().containsKey(alarm.key())) {
+                    ends(alarm, problem, alarms.endOf(alarm, now));
+                } else if (problem.isOver()) {
+                    notices.put(alarm.key(), problem.goesOn(problem.event()));
+                }
+            });
+        }
+        waitFrom(now);
+        return Stream.concat(waiting.nextReady(now).stream(), ofUpdates.ends()).min(Instant::compareTo);
+    }
+
+    /** Takes the causes that the previous process left open. Those that do not come again are reported as over. */
+    public void resume(List<Cause> open, Instant now) {
+        waiting.inherit(open, now);
+    }
+
+    private void raise(WaitingAlarms.Seen seen) {
+        Alarm alarm = seen.alarm();
+        Notice known = notices.get(alarm.key());
+        Event event = alarm.asEvent();
+        if (known != null) {
+            notices.put(alarm.key(), known.goesOn(event).of(alarm));
+        } else if (rules.isTold(event)) {
+            notices.put(alarm.key(), Notice.open(event, seen.since()).of(alarm));
+            // The alarm's own wait counts as grouping, but not as a delay of the message.
+            Instant since = later(seen.since(), seen.ready().minus(alarm.patience()));
+            waitingSince = waitingSince.filter(since::isAfter).or(() -> Optional.of(since));
+        }
+    }
+
+    private void ends(Alarm alarm, Notice problem, Optional<Notice.End> end) {
+        if (problem.told().isEmpty()) {
+            notices.remove(alarm.key());
+            end.filter(how -> alarm.isOutage() && !how.forgotten())
+                    .ifPresent(how -> brief(alarm.key(), problem.over(how.at(), Optional.empty()), how.at()));
+        } else if (end.isPresent()
+                && (!problem.isOver() || problem.isForgotten() != end.get().forgotten())) {
+            Notice.End how = end.get();
+            notices.put(
+                    alarm.key(),
+                    how.forgotten() ? problem.forgotten(how.at(), how.reason()) : problem.over(how.at(), how.reason()));
+        }
+    }
+
+    /** Returns true if the key's service is down, as the receiver knows or is about to learn. */
+    private boolean isDown(NoticeKey subject) {
+        Notice outage = notices.get(NoticeKey.ofOutage(subject.service()));
+        return outage != null && !outage.isOver();
+    }
+
+    private boolean endsLater(NoticeKey subject, Notice problem) {
+        return problem.isOver() && isDown(subject);
+    }
+
+    /** Returns true if a site or node is down, and the receiver has not been told. */
+    public boolean hasNewOutage() {
+        return notices.values().stream().anyMatch(Notice::isNewOutage);
+    }
+
+    private boolean takesOnlyOutages(Instant now) {
+        return hasNewOutage() && allowance.next(now, rules.pace().mostPerHour()).isAfter(now);
+    }
+
+    /** Records that a number of events were dropped before they reached the tracker. */
+    public void missed(long events, Instant at) {
+        missed += events;
+        waitFrom(at);
+    }
+
+    /**
+     * Ends the faults of everything that is no longer configured.
+     *
+     * @param listed tests whether a service, one of its backends, a rendered file or a receiver is still configured
+     */
+    public void retain(Predicate<Listed> listed, Instant at) {
+        Predicate<NoticeKey> unlisted =
+                subject -> subject.isListed() && !listed.test(new Listed(subject.service(), subject.backend()));
+        ofUpdates.drop(unlisted);
+        List<NoticeKey> gone = notices.entrySet().stream()
+                .filter(one -> one.getValue().alarm().isEmpty())
+                .map(Map.Entry::getKey)
+                .filter(unlisted)
+                .toList();
+        gone.forEach(subject -> closes(subject, at, Optional.of("no longer listed")));
+        waitFrom(at);
+    }
+
+    /**
+     * Identifies what a fault is about: a service, or one of its backends. Without a service, {@code backend} holds
+     * the name of a rendered file or a receiver, as in events.
+     */
+    public record Listed(Optional<String> service, Optional<String> backend) {}
+
+    private void opens(Event event, Instant at) {
+        NoticeKey subject = NoticeKey.of(event);
+        Notice known = notices.get(subject);
+        if (known != null) {
+            notices.put(subject, known.goesOn(event));
+        } else if (notices.size() < MOST_PROBLEMS) {
+            notices.put(subject, Notice.open(event, at));
+        } else {
+            missed++;
+        }
+    }
+
+    /** Ends a fault. Returns whether there was one that the receiver was told of, or would have been. */
+    private boolean closes(NoticeKey subject, Instant at, Optional<String> reason) {
+        Notice known = notices.get(subject);
+        if (known == null) {
+            return false;
+        }
+        Notice over = known.isOver() ? known : known.over(at, reason);
+        if (over.told().isPresent()) {
+            notices.put(subject, over);
+        } else {
+            notices.remove(subject);
+            brief(subject, over, at);
+        }
+        return true;
+    }
+
+    /** Ends all faults of the event's service. One that the receiver was not told of leaves no trace. */
+    private void forgets(Event event, Instant at) {
+        Predicate<NoticeKey> ofService = subject -> subject.service().equals(event.service());
+        briefs.keySet().removeIf(ofService);
+        notices.entrySet()
+                .removeIf(one ->
+                        ofService.test(one.getKey()) && one.getValue().told().isEmpty());
+        notices.replaceAll(
+                (subject, problem) -> ofService.test(subject) ? problem.forgotten(at, event.reason()) : problem);
+    }
+
+    private void news(Event event, Instant at) {
+        NoticeKey subject = NoticeKey.of(event);
+        if (news.containsKey(subject) || news.size() < MOST_NEWS) {
+            news.merge(subject, new Counted(Notice.open(event, at), 1), Counted::again);
+        } else {
+            missed++;
+        }
+    }
+
+    private void brief(NoticeKey subject, Notice over, Instant at) {
+        briefs.values().removeIf(brief -> brief.isForgotten(at));
+        if (!isDown(subject) && (briefs.containsKey(subject) || briefs.size() < MOST_NEWS)) {
+            briefs.merge(subject, new Counted(over, 1), Counted::again);
+        }
+    }
+
+    /** Starts the grouping wait at the first item that is worth a message, and cancels it if no such item is left. */
+    private void waitFrom(Instant at) {
+        waitingSince = isWorthAMessage() ? Optional.of(waitingSince.orElse(at)) : Optional.empty();
+    }
+
+    private boolean isWorthAMessage() {
+        return missed > 0
+                || !news.isEmpty()
+                || notices.entrySet().stream()
+                        .anyMatch(one -> one.getValue().isUntold() && !endsLater(one.getKey(), one.getValue()))
+                || briefs.values().stream().anyMatch(brief -> brief.times() >= BRIEF_TIMES_TO_TELL);
+    }
+
+    /**
+     * Returns when the next message is due, not before {@code now}. It is empty if none is due until another event
+     * occurs.
+     */
+    public Optional<Instant> due(Instant now) {
+        return Stream.concat(waitingSince.map(since -> grouped(since, now)).stream(), repetition().stream())
+                .min(Instant::compareTo)
+                .map(at -> at.isBefore(now) ? now : at)
+                .map(at -> hasNewOutage()
+                        ? at
+                        : later(at, allowance.next(now, rules.pace().mostPerHour())));
+    }
+
+    /** Returns when the grouping wait ends. If the clock was put back since it began, it ends at once. */
+    private Instant grouped(Instant since, Instant now) {
+        return since.isAfter(now) ? now : since.plus(rules.pace().groupFor());
+    }
+
+    private Optional<Instant> repetition() {
+        Duration after = rules.pace().repeatAfter();
+        return after.isZero()
+                ? Optional.empty()
+                : notices.values().stream()
+                        .filter(problem -> !problem.isOver())
+                        .flatMap(problem -> problem.told().stream())
+                        .min(Instant::compareTo)
+                        .map(told -> told.plus(after));
+    }
+
+    private static Instant later(Instant one, Instant other) {
+        return one.isAfter(other) ? one : other;
+    }
+
+    /** Returns the message to send now. It counts as delivered only once {@link #told} is called. */
+    public Message message(Instant now) {
+        int open = (int)
+                notices.values().stream().filter(problem -> !problem.isOver()).count();
+        if (takesOnlyOutages(now)) {
+            List<MessageLine> outages = notices.values().stream()
+                    .filter(Notice::isNewOutage)
+                    .map(problem -> problem.item(MessageLine.Kind.BAD, 1))
+                    .toList();
+            return new Message(node, now, outages, open, 0, Optional.empty(), false);
+        }
+        List<MessageLine> items = new ArrayList<>();
+        notices.forEach((subject, problem) -> {
+            if (!endsLater(subject, problem)) {
+                item(problem, now).ifPresent(items::add);
+            }
+        });
+        news.values().forEach(counted -> items.add(counted.item(MessageLine.Kind.NEWS)));
+        briefs.values().stream()
+                .filter(brief -> !brief.isForgotten(now))
+                .forEach(brief -> items.add(brief.item(MessageLine.Kind.BRIEF)));
+        return new Message(node, now, items, open, missed, heldBack(now), false);
+    }
+
+    private Optional<MessageLine> item(Notice problem, Instant now) {
+        if (problem.isOver()) {
+            return Optional.of(
+                    problem.item(problem.isForgotten() ? MessageLine.Kind.FORGOTTEN : MessageLine.Kind.OVER, 1));
+        }
+        if (problem.isUntold()) {
+            return Optional.of(problem.item(MessageLine.Kind.BAD, 1));
+        }
+        Duration after = rules.pace().repeatAfter();
+        return problem.told()
+                .filter(told -> !after.isZero() && !now.isBefore(told.plus(after)))
+                .map(told -> problem.item(MessageLine.Kind.STILL, 1));
+    }
+
+    private Optional<Duration> heldBack(Instant now) {
+        // A short delay beyond the grouping wait is normal thread scheduling, and is not reported.
+        return waitingSince
+                .map(since -> Duration.between(since.plus(rules.pace().groupFor()), now))
+                .filter(late -> late.compareTo(Duration.ofSeconds(30)) > 0);
+    }
+
+    /** Records that the message was delivered. */
+    public void told(Message message) {
+        Instant now = message.at();
+        if (takesOnlyOutages(now)) {
+            notices.replaceAll((_, problem) -> problem.isNewOutage() ? problem.toldAt(now) : problem);
+            waitFrom(now);
+            return;
+        }
+        notices.entrySet().removeIf(one -> one.getValue().isOver() && !isDown(one.getKey()));
+        notices.replaceAll((subject, problem) -> item(problem, now).isPresent() ? problem.toldAt(now) : problem);
+        news.clear();
+        briefs.clear();
+        missed = 0;
+        waitingSince = Optional.empty();
+        allowance = allowance.spent(now, rules.pace().mostPerHour());
+    }
+}

@@ -1,0 +1,97 @@
+package org.bolabaden.outrider.report.verdict;
+
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.bolabaden.outrider.support.cause.Cause;
+import org.bolabaden.outrider.support.cause.Condition;
+import org.bolabaden.outrider.support.observe.NameList;
+
+/** The one sentence at the top of the overview. It says first of all what visitors experience. */
+record Headline(Condition condition, String text) {
+    static Headline of(Facts facts, VerdictWords words, List<Cause> causes, Map<String, Condition> services) {
+        String self = words.node(facts.self().name());
+        if (facts.isolation().isPresent()) {
+            return new Headline(Condition.DOWN, self + " is cut off");
+        }
+        Optional<String> proxy =
+                facts.self().deadProxies().keySet().stream().sorted().findFirst();
+        if (proxy.isPresent() && !facts.self().planned()) {
+            return new Headline(Condition.DOWN, proxy.get() + " on " + self + " is down");
+        }
+        List<String> down = named(services, Condition.DOWN);
+        if (!down.isEmpty()) {
+            return new Headline(
+                    Condition.DOWN,
+                    are(words, down) + " down: "
+                            + NameList.of(down.stream().sorted().toList()) + because(causes, down));
+        }
+        // Entries with the condition WELL are only notes, so they are skipped when the headline is chosen.
+        Optional<Cause> worst = causes.stream()
+                .filter(cause -> cause.condition() != Condition.WELL)
+                .findFirst();
+        if (worst.filter(cause -> cause.condition() == Condition.DOWN).isPresent()) {
+            return new Headline(Condition.DOWN, worst.get().title());
+        }
+        // Without the socket, healthy backends are no evidence that the services are up.
+        Optional<Cause> socket = causes.stream()
+                .filter(cause -> cause.kind().equals(DegradingCause.SOCKET.word()))
+                .findFirst();
+        if (socket.isPresent()) {
+            return new Headline(Condition.TROUBLE, socket.get().title());
+        }
+        long troubles =
+                causes.stream().filter(cause -> cause.condition().isBad()).count();
+        Headline served =
+                served(words, services, troubles > 0 || causes.stream().anyMatch(DegradingCause::includes));
+        if (worst.isEmpty()) {
+            return served;
+        }
+        return new Headline(
+                Collections.min(List.of(served.condition, worst.get().condition())),
+                served.text + "; "
+                        + (troubles > 1
+                                ? troubles + " things need a look"
+                                : worst.get().title()));
+    }
+
+    /**
+     * Names a certificate or DNS fault that explains all services that are down. Without it the reader would look at
+     * the containers.
+     */
+    private static String because(List<Cause> causes, List<String> down) {
+        return causes.stream()
+                .filter(cause -> cause.kind().equals(CheckFaultCauses.KIND)
+                        && cause.down().size() == down.size())
+                .findFirst()
+                .map(cause -> ", because " + cause.title())
+                .orElse("");
+    }
+
+    private static Headline served(VerdictWords words, Map<String, Condition> services, boolean trouble) {
+        List<String> unknown = named(services, Condition.UNKNOWN);
+        List<String> planned = named(services, Condition.PLANNED);
+        if (services.isEmpty()) {
+            return new Headline(Condition.UNKNOWN, "No services yet");
+        }
+        if (!unknown.isEmpty()) {
+            return new Headline(Condition.UNKNOWN, are(words, unknown) + " being checked");
+        }
+        if (!planned.isEmpty()) {
+            return new Headline(Condition.PLANNED, are(words, planned) + " out as planned");
+        }
+        return new Headline(Condition.WELL, trouble ? "All " + words.noun() + "s are up" : "All is well");
+    }
+
+    private static String are(VerdictWords words, List<String> services) {
+        return words.services(services) + (services.size() == 1 ? " is" : " are");
+    }
+
+    private static List<String> named(Map<String, Condition> services, Condition wanted) {
+        return services.entrySet().stream()
+                .filter(one -> one.getValue() == wanted)
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+}

@@ -1,0 +1,32 @@
+package org.bolabaden.outrider.report.verdict;
+
+import java.util.List;
+import org.bolabaden.outrider.support.cause.Cause;
+import org.bolabaden.outrider.support.cause.Condition;
+
+/** Says that the link to a living node is missing, and what follows for visitors. */
+final class LinkCause {
+    private LinkCause() {}
+
+    /**
+     * Returns the cause for a missing link. The given services are down because no other way leads to their backends.
+     */
+    static Cause of(VerdictWords words, Facts.OfNode node, Facts.MissingLink link, List<String> down) {
+        String name = words.node(node.name());
+        String via = words.node(link.via());
+        String served =
+                link.requests() ? "its containers' names are served by way of " + via : "it is heard by way of " + via;
+        return new Cause(
+                "link",
+                node.name(),
+                down.isEmpty() ? Condition.TROUBLE : Condition.DOWN,
+                "no direct link to " + name,
+                down.isEmpty() ? served : words.affected(down),
+                via + " reaches " + name + ", and this node does not"
+                        + (node.why().isEmpty() ? "" : ": " + node.why()),
+                "Look at the private network and the firewalls between the two nodes. With WireGuard: 'wg show'.",
+                node.since(),
+                Cause.About.ofNode(node.name()),
+                down);
+    }
+}

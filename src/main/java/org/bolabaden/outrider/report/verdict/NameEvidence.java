@@ -1,0 +1,127 @@
+package org.bolabaden.outrider.report.verdict;
+
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BinaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.NodeName;
+import org.bolabaden.outrider.fleet.routing.WantedName;
+import org.bolabaden.outrider.report.verdict.WayEvidence.Result;
+import org.bolabaden.outrider.support.cause.VisitorStep;
+
+/** Weighs the evidence for every service and every row of the name table. A name of which nothing was seen does not pass. Pure. */
+final class NameEvidence {
+
+    private static final Comparator<WayEvidence> WORST_FIRST = Comparator.comparing(WayEvidence::result);
+
+    private final NodeState state;
+    private final Map<String, WayEvidence> byName = new LinkedHashMap<>();
+
+    NameEvidence(NodeState state, List<Facts.OfService> services) {
+        this.state = state;
+        Map<String, List<WayEvidence>> ways =
+                state.edge().ways().stream().collect(Collectors.groupingBy(WayEvidence::name));
+        for (Facts.OfService service : services) {
+            WayEvidence own = weigh(service.name(), ways.getOrDefault(service.name(), List.of()));
+            byName.put(service.name(), ofOwners(service, own).orElse(own));
+        }
+        state.plan().services().values().stream()
+                .filter(service -> ServiceFacts.servesBesidePrimary(service, state.proxies()))
+                .forEach(service ->
+                        byName.computeIfPresent(service.service().name().value(), (_, own) -> unplanned(own)));
+        rowsWithoutService()
+                .forEach(row -> ofRow(row, ways.getOrDefault(row.host(), List.of()))
+                        .ifPresent(found -> byName.putIfAbsent(row.host(), found)));
+    }
+
+    /** Returns the deciding evidence for each service, and for each wanted host that has become none. */
+    Map<String, WayEvidence> all() {
+        return byName;
+    }
+
+    /** A failure on any way counts. Otherwise each host needs one proxy that was seen to serve it. */
+    private static WayEvidence weigh(String name, List<WayEvidence> ways) {
+        if (ways.size() < 2) {
+            return ways.isEmpty()
+                    ? WayEvidence.of(name, "", Result.PENDING, "no request has been answered yet")
+                    : ways.getFirst();
+        }
+        WayEvidence worst = Collections.min(ways, WORST_FIRST);
+        if (worst.result().fails()) {
+            return ways.stream().anyMatch(way -> way.result() == Result.ANSWERED)
+                    ? worst.with(Result.PARTLY_FAILED, worst.step(), worst.seen(), worst.next())
+                    : worst;
+        }
+        Map<String, WayEvidence> best = new LinkedHashMap<>();
+        ways.forEach(way -> best.merge(way.host(), way, BinaryOperator.maxBy(WORST_FIRST)));
+        return Collections.min(best.values(), WORST_FIRST);
+    }
+
+    /** The container's node sees more of the way than this one, so its words come first. */
+    private Optional<WayEvidence> ofOwners(Facts.OfService service, WayEvidence own) {
+        if (state.edge().ofOwners().isEmpty()) {
+            return Optional.empty();
+        }
+        Set<String> serving = service.backends().stream()
+                .filter(Facts.OfBackend::serving)
+                .map(Facts.OfBackend::node)
+                .collect(Collectors.toSet());
+        List<Facts.OfName> failing = state.edge().ofOwners().stream()
+                .filter(name -> name.services().contains(service.name()) && serving.contains(name.node()))
+                .toList();
+        Result result = failing.size() < serving.size() ? Result.PARTLY_FAILED : Result.FAILED;
+        return failing.stream()
+                .findFirst()
+                .map(first -> new WayEvidence(
+                        service.name(),
+                        own.host(),
+                        result,
+                        VisitorStep.CONTAINER,
+                        "on " + first.node() + ", " + first.fault().why(),
+                        first.fault().next(),
+                        ""));
+    }
+
+    private static WayEvidence unplanned(WayEvidence own) {
+        return own.result().passes()
+                ? own.with(Result.PENDING, VisitorStep.ROUTER, "HAProxy also uses a server that is not the primary", "")
+                : own;
+    }
+
+    /** The rows of services.yaml and of ports always become services. A name under {@code tls.domains} asks only for a certificate. */
+    private Stream<WantedName> rowsWithoutService() {
+        List<WantedName> rows = state.plan().routing().names().rows().stream()
+                .filter(row -> row.node().isPresent() && row.source() != WantedName.Source.TLS_DOMAINS)
+                .filter(row -> !row.host().isEmpty() && !byName.containsKey(row.host()))
+                .toList();
+        Set<String> served =
+                rows.isEmpty() ? Set.of() : ServiceHosts.of(state.plan()).keySet();
+        return rows.stream().filter(row -> !served.contains(row.host()));
+    }
+
+    /** Returns nothing for a name that this node need not serve: its node is drained, or keeps it at home. */
+    private Optional<WayEvidence> ofRow(WantedName row, List<WayEvidence> ways) {
+        NodeName node = row.node().orElseThrow();
+        if (state.planned().reason(node).isPresent()
+                || (ways.isEmpty() && row.refusal().isPresent())) {
+            return Optional.empty();
+        }
+        if (!ways.isEmpty() || node.value().equals(state.self().name())) {
+            return Optional.of(weigh(row.host(), ways));
+        }
+        return Optional.of(new WayEvidence(
+                row.host(),
+                row.host(),
+                Result.UNVERIFIED,
+                VisitorStep.ROUTER,
+                "a container on " + node + " asks for the name, and this node has no service for it",
+                "'outrider discovered' says why.",
+                ""));
+    }
+}

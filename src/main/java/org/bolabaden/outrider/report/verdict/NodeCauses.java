@@ -1,0 +1,280 @@
+package org.bolabaden.outrider.report.verdict;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import org.bolabaden.outrider.health.drain.Drain;
+import org.bolabaden.outrider.health.drain.DrainTarget;
+import org.bolabaden.outrider.health.verdicts.Isolation;
+import org.bolabaden.outrider.report.verdict.Facts.Contact;
+import org.bolabaden.outrider.report.verdict.Facts.OfBackend;
+import org.bolabaden.outrider.report.verdict.Facts.OfNode;
+import org.bolabaden.outrider.report.verdict.Facts.OfService;
+import org.bolabaden.outrider.support.cause.Cause;
+import org.bolabaden.outrider.support.cause.Condition;
+
+/** Works out the condition of each node, and the causes that concern a node as a whole. */
+final class NodeCauses {
+    // If up to this many containers of a node fail together, each is told with what its node has found.
+    private static final int FEW = 3;
+
+    private final Facts facts;
+    private final NameCauses names;
+    private final VerdictWords words;
+    private final ServiceCauses judged;
+    private final Map<String, List<OfBackend>> backends = new HashMap<>();
+    /** By node, the services that are down and have a backend there. */
+    private final Map<String, Set<String>> down = new HashMap<>();
+
+    private final List<Cause> causes = new ArrayList<>();
+    private final Set<String> failed = new HashSet<>();
+    private final Map<String, Condition> conditions = new LinkedHashMap<>();
+
+    NodeCauses(Facts facts, VerdictWords words, ServiceCauses judged, NameCauses names) {
+        this.names = names;
+        this.judged = judged;
+        this.facts = facts;
+        this.words = words;
+        for (OfService service : facts.services()) {
+            boolean isDown = judged.conditions().get(service.name()) == Condition.DOWN
+                    && service.deadProxy().isEmpty();
+            for (OfBackend backend : service.backends()) {
+                backends.computeIfAbsent(backend.node(), any -> new ArrayList<>())
+                        .add(backend);
+                if (isDown) {
+                    down.computeIfAbsent(backend.node(), any -> new LinkedHashSet<>())
+                            .add(service.name());
+                }
+            }
+        }
+        facts.isolation().ifPresent(cut -> causes.add(cutOff(cut)));
+        facts.nodes().forEach(node -> conditions.put(node.name(), judge(node)));
+        facts.drains().forEach(drain -> causes.add(drained(drain)));
+    }
+
+    List<Cause> causes() {
+        return causes;
+    }
+
+    /** Returns the nodes whose backends are all down for one reason, which a cause of the node explains. */
+    Set<String> failed() {
+        return failed;
+    }
+
+    Map<String, Condition> conditions() {
+        return conditions;
+    }
+
+    private Condition judge(OfNode node) {
+        if (facts.isOutOfSight(node.name())) {
+            return Condition.UNKNOWN;
+        }
+        if (node.planned()) {
+            return Condition.PLANNED;
+        }
+        List<OfBackend> own = backends.getOrDefault(node.name(), List.of());
+        new TreeMap<>(node.deadProxies()).forEach((proxy, why) -> causes.add(deadProxy(node, proxy, why)));
+        if (node.slow() && own.stream().noneMatch(NodeCauses::isDownBySlowness)) {
+            causes.add(slow(node));
+        }
+        if (node.link().isPresent()) {
+            return judgeWithoutLink(node, node.link().get(), own);
+        }
+        boolean allDown =
+                own.stream().allMatch(OfBackend::isDown) && own.stream().anyMatch(OfBackend::isTrouble);
+        // A single failed backend does not show that its host has failed.
+        boolean hostFailed = allDown
+                && own.stream().noneMatch(backend -> backend.hasCheckFault() || names.replaces(backend))
+                && (own.size() > FEW
+                        || own.stream()
+                                .allMatch(backend -> names.ofContainer(backend).isEmpty()))
+                && (own.size() > 1 || node.contact() == Contact.SILENT);
+        if (hostFailed) {
+            failed.add(node.name());
+            causes.add(failure(node, own));
+            return Condition.DOWN;
+        }
+        if (node.contact() == Contact.SILENT) {
+            causes.add(silent(node));
+        }
+        if (allDown || !node.deadProxies().isEmpty() || facts.isolation().isPresent()) {
+            return Condition.DOWN;
+        }
+        return node.contact() == Contact.SILENT || node.slow() || own.stream().anyMatch(OfBackend::isTrouble)
+                ? Condition.TROUBLE
+                : Condition.WELL;
+    }
+
+    /**
+     * Returns the condition of a node that other nodes reach but this one does not. Its backends that give no answer at
+     * all are blamed on that broken link; its other failed backends are reported separately.
+     */
+    private Condition judgeWithoutLink(OfNode node, Facts.MissingLink link, List<OfBackend> own) {
+        boolean cut = own.stream().anyMatch(backend -> backend.isDown() && backend.silent());
+        if (cut) {
+            failed.add(node.name());
+        }
+        List<String> services = cut ? judged.withDependents(down.getOrDefault(node.name(), Set.of())) : List.of();
+        causes.add(LinkCause.of(words, node, link, services));
+        if (node.contact() == Contact.SILENT) {
+            causes.add(silent(node));
+        }
+        return node.deadProxies().isEmpty() ? Condition.TROUBLE : Condition.DOWN;
+    }
+
+    private Cause failure(OfNode node, List<OfBackend> own) {
+        String name = words.node(node.name());
+        boolean silent = node.contact() != Contact.ANSWERS && own.stream().allMatch(OfBackend::silent);
+        boolean host = silent || node.contact() == Contact.SILENT || node.contact() == Contact.DOUBTFUL;
+        List<String> services = judged.withDependents(down.getOrDefault(node.name(), Set.of()));
+        return new Cause(
+                "node",
+                node.name(),
+                services.isEmpty() ? Condition.TROUBLE : Condition.DOWN,
+                host ? name + " is down" : "all backends on " + name + " are down",
+                VerdictWords.count(own.size(), "backend") + ", " + words.affected(services),
+                own.getFirst().name() + ": " + own.getFirst().why(),
+                withDns(
+                        node,
+                        silent
+                                ? "Look at that host's power and network. If it is away on purpose: 'outrider drain "
+                                        + name
+                                        + "'."
+                                        + (services.isEmpty()
+                                                ? ""
+                                                : " If a site with labels is gone for good: 'outrider forget NAME'.")
+                                : "Look at Docker on " + name + ": 'docker ps -a'."),
+                own.stream()
+                        .map(OfBackend::since)
+                        .max(Comparator.naturalOrder())
+                        .orElseThrow(),
+                Cause.About.ofNode(node.name()),
+                services);
+    }
+
+    private static String withDns(OfNode node, String next) {
+        return node.dns().isEmpty() ? next : next + " " + node.dns();
+    }
+
+    private Cause deadProxy(OfNode node, String proxy, String why) {
+        String name = words.node(node.name());
+        List<String> services = facts.services().stream()
+                .filter(service ->
+                        node.equals(facts.self()) && service.deadProxy().equals(Optional.of(proxy)))
+                .map(OfService::name)
+                .toList();
+        return new Cause(
+                "proxy",
+                node.name() + "/" + proxy,
+                Condition.DOWN,
+                proxy + " on " + name + " is down",
+                "visitors who come by it get nothing",
+                why,
+                withDns(
+                        node,
+                        "Start " + proxy + " on " + name + ". If it runs, correct "
+                                + (proxy.equals(Facts.HAPROXY)
+                                        ? "haproxy.socket in watcher.yaml there. HAProxy needs 'stats socket ADDRESS mode 660 level admin' for that address."
+                                        : "traefik.api in watcher.yaml there.")),
+                facts.now(),
+                Cause.About.ofNode(node.name()),
+                services);
+    }
+
+    private static boolean isDownBySlowness(OfBackend backend) {
+        return backend.hasCheckFault() && backend.fault().equals(Optional.of(CheckFault.SLOW_TRAEFIK));
+    }
+
+    /** Returns the cause for a slow Traefik that has taken no backend out. It has the key of the one that has. */
+    private Cause slow(OfNode node) {
+        return new Cause(
+                CheckFaultCauses.KIND,
+                CheckFaultCauses.subject(node.name(), CheckFault.SLOW_TRAEFIK),
+                Condition.TROUBLE,
+                CheckFault.SLOW_TRAEFIK.title(words.node(node.name())),
+                "its visitors wait",
+                "it keeps answering new connections late, so Outrider asks it less often",
+                CheckFault.SLOW_TRAEFIK.next(),
+                facts.now(),
+                Cause.About.ofNode(node.name()),
+                List.of());
+    }
+
+    private Cause silent(OfNode node) {
+        String name = words.node(node.name());
+        if (node.why().contains(Facts.OTHER_NAME)) {
+            return new Cause(
+                    "sidecar",
+                    node.name(),
+                    Condition.TROUBLE,
+                    "the machine at " + name + "'s address has another node's name",
+                    "two machines may be called the same",
+                    node.why(),
+                    "Correct 'node:' in watcher.yaml there, or the address that this node has for " + name + ".",
+                    node.since(),
+                    Cause.About.ofNode(node.name()),
+                    List.of());
+        }
+        return new Cause(
+                "sidecar",
+                node.name(),
+                Condition.TROUBLE,
+                "Outrider on " + name + " does not answer",
+                "its proxies may follow no change",
+                node.why(),
+                withDns(
+                        node,
+                        "If that host runs and can be reached, start Outrider there, or open its api.listen to this node."),
+                node.since(),
+                Cause.About.ofNode(node.name()),
+                List.of());
+    }
+
+    private Cause cutOff(Isolation cut) {
+        String self = facts.self().name();
+        return new Cause(
+                "isolation",
+                self,
+                Condition.DOWN,
+                "this node seems cut off",
+                "nothing is known of the others",
+                cut.reason(),
+                "Look at this node's network, and at the page of another node.",
+                cut.since(),
+                Cause.About.ofNode(self),
+                List.of());
+    }
+
+    private Cause drained(Drain drain) {
+        String target = drain.target().toString();
+        Cause.About about =
+                switch (drain.target()) {
+                    case DrainTarget.OfNode _ -> Cause.About.ofNode(target);
+                    case DrainTarget.OfService _ -> Cause.About.ofService(target);
+                    case DrainTarget.OfBackend of ->
+                        Cause.About.ofService(of.backend().service().value());
+                };
+        String name = about.node().map(words::node).orElse(target);
+        List<OfBackend> there = about.node().map(backends::get).orElse(List.of());
+        boolean stopped = !there.isEmpty() && there.stream().allMatch(OfBackend::isDown);
+        return new Cause(
+                "drain",
+                target + " by " + drain.by(),
+                Condition.PLANNED,
+                name + " is drained" + (stopped ? " and stopped" : ""),
+                drain.reason().orElse(""),
+                "",
+                "'outrider undrain " + name + "' gives it back.",
+                drain.since(),
+                about,
+                List.of());
+    }
+}

@@ -1,0 +1,100 @@
+package org.bolabaden.outrider.report.verdict;
+
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.Backend;
+import org.bolabaden.outrider.config.registry.Section;
+import org.bolabaden.outrider.config.registry.Service;
+import org.bolabaden.outrider.config.registry.ServiceName;
+import org.bolabaden.outrider.fleet.routing.PassedService;
+import org.bolabaden.outrider.health.probe.FailureReason;
+import org.bolabaden.outrider.health.verdicts.BackendHealth;
+import org.bolabaden.outrider.health.verdicts.BackendVerdict;
+import org.bolabaden.outrider.plan.Proxies;
+import org.bolabaden.outrider.plan.ServerPlan;
+import org.bolabaden.outrider.plan.ServicePlan;
+
+/** Joins the plan, the checks and what HAProxy has into the facts of each service. Pure. */
+record ServiceFacts(NodeState state) {
+
+    private static final Set<FailureReason.Kind> NO_HOST =
+            Set.of(FailureReason.Kind.CONNECT_TIMEOUT, FailureReason.Kind.UNREACHABLE);
+
+    List<Facts.OfService> all() {
+        return Stream.concat(
+                        state.plan().services().values().stream()
+                                .map(service -> service(service, state.proxies().served(service))),
+                        state.plan().routing().passed().stream().map(this::passed))
+                .toList();
+    }
+
+    /** Returns true if the plan has one server for all clients, and the proxy sends clients to another. */
+    static boolean servesBesidePrimary(ServicePlan service, Proxies proxies) {
+        if (!service.exclusive() || service.servers().stream().noneMatch(ServerPlan::serving)) {
+            return false;
+        }
+        Proxies.Served served = proxies.served(service);
+        return service.servers().stream().anyMatch(server -> served.serving(server) && !server.serving());
+    }
+
+    private Facts.OfService service(ServicePlan one, Proxies.Served served) {
+        Service service = one.service();
+        boolean site = service.section() == Section.HTTP;
+        Optional<String> deadProxy = state.self().deadProxies().containsKey(Facts.HAPROXY)
+                        && !served.servers().isEmpty()
+                ? Optional.of(Facts.HAPROXY)
+                : Optional.of(Facts.TRAEFIK)
+                        .filter(proxy -> site && state.self().deadProxies().containsKey(proxy));
+        return new Facts.OfService(
+                service.name().value(),
+                site,
+                one.servers().stream()
+                        .map(server -> backend(server, deadProxy.isPresent() ? Proxies.Served.AS_PLANNED : served))
+                        .filter(backend -> backend.status() != BackendVerdict.Status.ABSENT || backend.serving())
+                        .toList(),
+                service.dependsOn().stream().map(ServiceName::value).toList(),
+                one.panic(),
+                deadProxy);
+    }
+
+    private Facts.OfService passed(PassedService passed) {
+        List<Facts.OfBackend> backends = passed.byBackend().entrySet().stream()
+                .map(one -> new Facts.OfBackend(
+                        one.getKey().id().endpoint().toString(),
+                        one.getKey().node().value(),
+                        one.getValue().status(),
+                        one.getValue().serves(),
+                        false,
+                        one.getValue().drained()
+                                || state.planned().reason(one.getKey().node()).isPresent(),
+                        state.now(),
+                        one.getValue().why()))
+                .toList();
+        Optional<String> deadProxy =
+                Optional.of(Facts.TRAEFIK).filter(state.self().deadProxies()::containsKey);
+        return new Facts.OfService(
+                passed.service().name().value(), false, backends, List.of(), Optional.empty(), deadProxy);
+    }
+
+    private Facts.OfBackend backend(ServerPlan server, Proxies.Served served) {
+        Backend backend = server.backend();
+        BackendVerdict verdict = Objects.requireNonNullElseGet(
+                        state.health().get(backend.id()), () -> BackendHealth.unverified(state.now()))
+                .verdict();
+        Optional<Proxies.Out> out = verdict.alive() ? served.out(server) : Optional.empty();
+        Optional<FailureReason> failure = out.isEmpty() ? verdict.evidence().lastFailure() : Optional.empty();
+        return new Facts.OfBackend(
+                backend.id().endpoint().toString(),
+                backend.node().value(),
+                out.isPresent() ? BackendVerdict.Status.DOWN : verdict.status(),
+                served.serving(server),
+                failure.filter(why -> NO_HOST.contains(why.kind())).isPresent(),
+                state.planned().reason(backend).isPresent(),
+                out.isPresent() ? state.now() : state.downSince().getOrDefault(backend.id(), verdict.since()),
+                out.map(Proxies.Out::reason).orElse(verdict.up() ? server.reason() : verdict.reason()),
+                failure.map(_ -> state.findings().checks().get(backend.id())));
+    }
+}

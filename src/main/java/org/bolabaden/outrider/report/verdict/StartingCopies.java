@@ -1,0 +1,54 @@
+package org.bolabaden.outrider.report.verdict;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.bolabaden.outrider.config.registry.NodeName;
+import org.bolabaden.outrider.config.registry.ServiceName;
+import org.bolabaden.outrider.fleet.gone.GoneNames;
+import org.bolabaden.outrider.support.cause.Cause;
+import org.bolabaden.outrider.support.cause.Condition;
+
+/** Says in the verdict that a container is starting. That is a note while another copy serves, and else a part of the outage. Pure. */
+public final class StartingCopies {
+    private static final String KIND = "starting";
+    private static final Set<String> OF_THE_CONTAINER = Set.of("service", GoneNames.CAUSE);
+
+    private StartingCopies() {}
+
+    public static Cause note(ServiceName service, NodeName node, Instant now) {
+        return new Cause(
+                KIND,
+                service + "/" + node,
+                Condition.WELL,
+                service + " is starting on " + node,
+                "",
+                "its container has started, and is not ready yet",
+                "",
+                now,
+                Cause.About.ofService(service.value()),
+                List.of());
+    }
+
+    /** Returns the verdict in which the outage of each service with such a note says so. */
+    static Verdict named(Verdict verdict) {
+        Set<String> starting = verdict.causes().stream()
+                .filter(cause -> cause.kind().equals(KIND))
+                .flatMap(cause -> cause.about().service().stream())
+                .collect(Collectors.toSet());
+        return verdict.with(cause -> OF_THE_CONTAINER.contains(cause.kind()) && starting.contains(cause.subject())
+                ? new Cause(
+                        cause.kind(),
+                        cause.subject(),
+                        cause.condition(),
+                        cause.title(),
+                        "its container is starting",
+                        cause.why(),
+                        cause.next(),
+                        cause.since(),
+                        cause.about(),
+                        cause.down())
+                : cause);
+    }
+}

@@ -1,0 +1,157 @@
+package org.bolabaden.outrider.report.verdict;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.net.InetAddress;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.Backend;
+import org.bolabaden.outrider.config.registry.NodeName;
+import org.bolabaden.outrider.config.registry.Registry;
+import org.bolabaden.outrider.fleet.gone.GoneNames;
+import org.bolabaden.outrider.fleet.routing.NameTable;
+import org.bolabaden.outrider.fleet.routing.PlannedRouting;
+import org.bolabaden.outrider.fleet.routing.WantedName;
+import org.bolabaden.outrider.fleet.traefik.OwnFiles;
+import org.bolabaden.outrider.health.drain.Drains;
+import org.bolabaden.outrider.health.verdicts.BackendHealth;
+import org.bolabaden.outrider.plan.EventSilences;
+import org.bolabaden.outrider.plan.Plan;
+import org.bolabaden.outrider.plan.Proxies;
+import org.bolabaden.outrider.plan.Situation;
+import org.bolabaden.outrider.report.verdict.WayEvidence.Result;
+import org.bolabaden.outrider.support.cause.Cause;
+import org.bolabaden.outrider.support.cause.Condition;
+import org.bolabaden.outrider.support.cause.VisitorStep;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The evidence decides, with every finder switched off. The site's checks pass throughout. */
+class NodeJudgeTest {
+
+    private static final Instant NOW = Instant.parse("2026-11-22T10:00:00Z");
+    private static final Backend BACKEND = Situation.peer("birch");
+    private static final Plan PLAN = new Situation().up(BACKEND).decide().plan();
+
+    private static WayEvidence way(String name, Result result) {
+        return new WayEvidence(
+                name,
+                name,
+                result,
+                VisitorStep.CONTAINER,
+                "GET / is answered with 502",
+                "Write a line.",
+                "Requests go to birch:80");
+    }
+
+    private static NodeState state(Plan plan, WayEvidence... ways) {
+        return new NodeState(
+                NOW,
+                plan,
+                Map.of(BACKEND.id(), BackendHealth.adopted(NOW, InetAddress.getLoopbackAddress())),
+                Proxies.SILENT,
+                EventSilences.planned(new Registry("1", Map.of(), Map.of(), false), Drains.NONE, NOW),
+                List.of(new Facts.OfNode("alder", Facts.Contact.ANSWERS, NOW, "", Map.of(), false)),
+                Optional.empty(),
+                Map.of(),
+                List.of(),
+                EdgeEvidence.of(List.of(ways)),
+                Findings.NONE);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "ANSWERED,WELL,true",
+        "SPARED,WELL,true",
+        "PENDING,UNKNOWN,true",
+        "UNVERIFIED,UNKNOWN,true",
+        "PARTLY_FAILED,TROUBLE,true",
+        "FAILED,DOWN,false"
+    })
+    void theWayDecidesAndOnlyAFailureChangesTheExitCode(Result seen, Condition expected, boolean ok) {
+        Verdict verdict = Verdict.of(state(PLAN, way("site", seen)));
+
+        assertThat(verdict.condition()).isEqualTo(expected);
+        assertThat(verdict.services()).containsEntry("site", expected);
+        assertThat(verdict.isOk()).isEqualTo(ok);
+    }
+
+    @Test
+    void thePlanAloneMakesNoSiteWellButCountsForItsUptime() {
+        Verdict verdict = Verdict.of(state(PLAN));
+
+        assertThat(verdict.headline()).isEqualTo("All checks pass; site is not verified yet");
+        assertThat(verdict.byChecks().services()).containsEntry("site", Condition.WELL);
+    }
+
+    @Test
+    void aFailureSaysWhatWasSeenUnlessAFinderKnowsWhy() {
+        NodeState failing = state(PLAN, way("site", Result.FAILED));
+        Cause found = Cause.ofOutage("login", "site", "its login server is dead", "", "", NOW, List.of("site"));
+
+        assertThat(Verdict.of(failing).causes())
+                .extracting(Cause::why)
+                .containsExactly("GET / is answered with 502. Requests go to birch:80");
+        assertThat(Verdict.of(failing.with(new Findings(List.of(found), List.of(), Map.of())))
+                        .causes())
+                .containsExactly(found);
+    }
+
+    @Test
+    void aWantedNameThatHasBecomeNoServiceIsJudgedToo() {
+        NameTable names = new NameTable(Stream.of("alder", "birch")
+                .map(node -> new WantedName(
+                        "on." + node,
+                        443,
+                        WantedName.Source.HTTP_ROUTER,
+                        Optional.of(new NodeName(node)),
+                        "web@docker",
+                        Optional.empty()))
+                .toList());
+        Plan plan = new Plan(
+                1,
+                Map.of(),
+                PLAN.forwarding(),
+                new PlannedRouting(names, List.of(), OwnFiles.NONE, false, false, GoneNames.NONE));
+
+        Verdict verdict = Verdict.of(state(plan, way("on.alder", Result.FAILED)));
+
+        assertThat(verdict.services()).containsEntry("on.alder", Condition.DOWN);
+        assertThat(verdict.unverified()).containsExactly("on.birch");
+    }
+
+    @Test
+    void aVerdictIsPublishedOnlyWhenItChanges() {
+        LatestVerdict latest = new LatestVerdict();
+        List<Condition> told = new ArrayList<>();
+        latest.follow(verdict -> told.add(verdict.condition()));
+        Verdict down = Verdict.of(state(PLAN, way("site", Result.FAILED)));
+
+        latest.publish(down);
+        latest.publish(down.with(cause -> cause.began(NOW.plusSeconds(2))));
+        latest.publish(Verdict.of(state(PLAN, way("site", Result.ANSWERED))));
+
+        assertThat(told).containsExactly(Condition.DOWN, Condition.WELL);
+    }
+
+    @Test
+    void aStartingContainerIsANoteUnlessItsSiteIsDown() {
+        NodeState served = state(PLAN, way("site", Result.ANSWERED));
+        Cause note = StartingCopies.note(BACKEND.id().service(), BACKEND.node(), NOW);
+        Cause gone = Cause.ofOutage("gone", "site", "site is down", "", "", NOW, List.of("site"));
+
+        assertThat(Verdict.of(served.with(new Findings(List.of(note), List.of(), Map.of()))))
+                .returns(Condition.WELL, Verdict::condition)
+                .returns(List.of(note), Verdict::causes);
+        assertThat(Verdict.of(served.with(new Findings(List.of(note, gone), List.of(), Map.of())))
+                        .causes()
+                        .getFirst()
+                        .sentence())
+                .isEqualTo("site is down: its container is starting");
+    }
+}

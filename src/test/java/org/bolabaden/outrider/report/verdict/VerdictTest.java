@@ -1,0 +1,370 @@
+package org.bolabaden.outrider.report.verdict;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.health.verdicts.BackendVerdict.Status;
+import org.bolabaden.outrider.report.verdict.Facts.Contact;
+import org.bolabaden.outrider.support.cause.Cause;
+import org.bolabaden.outrider.support.cause.Condition;
+import org.bolabaden.outrider.support.cause.NameFault;
+import org.bolabaden.outrider.support.cause.StepFault;
+import org.bolabaden.outrider.support.cause.VisitorStep;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class VerdictTest {
+    private static final Instant NOW = Instant.parse("2026-11-28T10:00:00Z");
+
+    private static Facts.OfBackend on(String node, Status status) {
+        return new Facts.OfBackend(node + ":80", node, status, status == Status.UP, false, false, NOW, "refused");
+    }
+
+    private static Facts.OfBackend untrusted(String node) {
+        return new Facts.OfBackend(
+                node + ":443",
+                node,
+                Status.DOWN,
+                false,
+                false,
+                false,
+                NOW,
+                "tls:untrusted",
+                Optional.of(CheckFault.UNTRUSTED_CERTIFICATE));
+    }
+
+    private static Facts.OfService site(String name, Facts.OfBackend... backends) {
+        return new Facts.OfService(name, true, List.of(backends), List.of(), Optional.empty(), Optional.empty());
+    }
+
+    private static Verdict of(Contact second, Facts.OfService... services) {
+        return of(second, List.of(), services);
+    }
+
+    private static Verdict of(Contact second, List<Cause> noted, Facts.OfService... services) {
+        return Verdict.of(new Facts(
+                NOW,
+                List.of(
+                        new Facts.OfNode("a", Contact.ANSWERS, NOW, "", Map.of(), false),
+                        new Facts.OfNode("b", second, NOW, "", Map.of(), false)),
+                List.of(services),
+                List.of(),
+                Optional.empty(),
+                noted));
+    }
+
+    private static Facts.OfName fails(String host, VisitorStep step, boolean outage, String... services) {
+        StepFault fault = new StepFault(
+                step, step.word(), "no " + step.word(), "why " + step.word(), "mend " + step.word(), outage);
+        return new Facts.OfName(new NameFault(host, fault), "b", List.of(services));
+    }
+
+    private static Verdict of(List<Facts.OfName> names, Facts.OfService... services) {
+        return Verdict.of(new Facts(
+                NOW,
+                List.of(
+                        new Facts.OfNode("a", Contact.ANSWERS, NOW, "", Map.of(), false),
+                        new Facts.OfNode("b", Contact.ANSWERS, NOW, "", Map.of(), false)),
+                List.of(services),
+                List.of(),
+                Optional.empty(),
+                List.of(),
+                names));
+    }
+
+    @Test
+    void aNameThatHasNotEvenBecomeAServiceIsDown() {
+        Verdict verdict = of(List.of(fails("blog", VisitorStep.OWNER_ROUTER, true)), site("www", on("a", Status.UP)));
+
+        assertThat(verdict.headline()).isEqualTo("1 site is down: blog");
+        assertThat(verdict.isOk()).isFalse();
+        assertThat(verdict.causes()).extracting(Cause::title).containsExactly("blog has no owner_router");
+    }
+
+    @Test
+    void aRefusedTwinIsTroubleWhileAnotherServes() {
+        Verdict verdict =
+                of(List.of(fails("www", VisitorStep.OWNER_ROUTER, true, "www")), site("www", on("a", Status.UP)));
+
+        assertThat(verdict.headline()).isEqualTo("All sites are up; www has no owner_router");
+    }
+
+    @Test
+    void aCertificateThatIsOnItsWayDoesNotHideTheFaultOfItsContainer() {
+        StepFault ordering =
+                new StepFault(VisitorStep.CERTIFICATE, StepFault.AWAITED, "no certificate yet", "", "wait", false);
+        Facts.OfName awaited = new Facts.OfName(new NameFault("www", ordering), "a", List.of("www"));
+
+        Verdict verdict =
+                of(List.of(awaited, fails("www", VisitorStep.CONTAINER, false, "www")), site("www", untrusted("b")));
+
+        assertThat(verdict.causes()).extracting(Cause::next).containsExactly("mend container", "wait");
+    }
+
+    @Test
+    void theCauseIsTheFirstStepThatFails() {
+        Facts.OfName dns = fails("www", VisitorStep.DNS, false, "www");
+        Facts.OfName certificate = fails("www", VisitorStep.CERTIFICATE, false, "www");
+        Facts.OfName container = fails("www", VisitorStep.CONTAINER, false, "www");
+
+        Verdict all = of(List.of(container, certificate, dns), site("www", untrusted("b")));
+        Verdict inDns = of(List.of(container, certificate), site("www", untrusted("b")));
+        Verdict certified = of(List.of(container), site("www", on("b", Status.DOWN)));
+
+        assertThat(List.of(all, inDns, certified))
+                .extracting(verdict -> verdict.causes().getFirst())
+                .allSatisfy(cause -> assertThat(cause.down()).containsExactly("www"))
+                .extracting(Cause::next)
+                .containsExactly("mend dns", "mend certificate", "mend container");
+        assertThat(certified.causes()).hasSize(1);
+    }
+
+    @Test
+    void aMissingRecordDoesNotHideADeadContainer() {
+        Verdict verdict = of(List.of(fails("www", VisitorStep.DNS, false, "www")), site("www", on("b", Status.DOWN)));
+
+        assertThat(verdict.causes()).extracting(Cause::title).containsExactly("www is down", "www has no dns");
+    }
+
+    @Test
+    void twoContainersWithMistakesAreNotBlamedOnTheirNodesDocker() {
+        Verdict verdict = of(
+                List.of(
+                        fails("www", VisitorStep.CONTAINER, false, "www"),
+                        fails("shop", VisitorStep.CONTAINER, false, "shop")),
+                site("www", on("b", Status.DOWN)),
+                site("shop", on("b", Status.DOWN)));
+
+        assertThat(verdict.causes()).extracting(Cause::next).containsExactly("mend container", "mend container");
+    }
+
+    @Test
+    void aSiteThatAStageKnowsToFailIsDownThoughItsChecksPass() {
+        Cause outage = Cause.ofOutage("front_door", "www", "www answers 404", "why", "next", NOW, List.of("www"));
+
+        Verdict verdict = of(Contact.ANSWERS, List.of(outage), site("www", on("a", Status.UP)));
+
+        assertThat(verdict.headline()).isEqualTo("1 site is down: www");
+        assertThat(verdict.services()).containsEntry("www", Condition.DOWN);
+        assertThat(verdict.causes()).containsExactly(outage);
+    }
+
+    @Test
+    void aHostThatAnswersIsNotCalledDownWithItsBackends() {
+        Verdict verdict = of(
+                Contact.ANSWERS,
+                site("www", on("a", Status.UP), on("b", Status.DOWN)),
+                site("shop", on("a", Status.UP), on("b", Status.DOWN)));
+
+        assertThat(verdict.headline()).isEqualTo("All sites are up; all backends on b are down");
+        assertThat(verdict.causes()).extracting(Cause::effect).containsExactly("2 backends, no site affected");
+    }
+
+    @Test
+    void aCertificateIsOneCauseBesideWhatElseIsWrongOnItsNode() {
+        Verdict verdict = of(
+                Contact.ANSWERS,
+                site("www", untrusted("b")),
+                site("wiki", untrusted("b")),
+                site("shop", on("b", Status.DOWN)));
+
+        assertThat(verdict.headline()).isEqualTo("3 sites are down: shop, wiki and www");
+        assertThat(verdict.causes())
+                .extracting(Cause::sentence)
+                .containsExactly(
+                        "the certificate of b is not trusted here: 2 backends, 2 sites affected",
+                        "shop is down: no healthy backend");
+    }
+
+    @Test
+    void whatDependsOnADeadServiceIsNoCauseOfItsOwn() {
+        Verdict verdict = of(
+                Contact.ANSWERS,
+                site("db", on("a", Status.DOWN)),
+                new Facts.OfService(
+                        "shop",
+                        true,
+                        List.of(on("b", Status.DOWN)),
+                        List.of("db"),
+                        Optional.empty(),
+                        Optional.empty()));
+
+        assertThat(verdict.headline()).isEqualTo("2 sites are down: db and shop");
+        assertThat(verdict.causes())
+                .extracting(Cause::sentence)
+                .containsExactly("db is down: no healthy backend, and with it 1 site");
+    }
+
+    @Test
+    void whatIsNotCheckedYetIsNeitherWellNorDown() {
+        assertThat(of(Contact.DOUBTFUL, site("www", on("b", Status.UNVERIFIED))).headline())
+                .isEqualTo("1 site is being checked");
+    }
+
+    private static Facts.OfBackend drained(String node) {
+        return new Facts.OfBackend(node + ":80", node, Status.UP, false, false, true, NOW, "drained");
+    }
+
+    @Test
+    void oneDeadBackendOfTwoIsTroubleAndLeavesTheStatusOk() {
+        Verdict verdict = of(Contact.ANSWERS, site("www", on("a", Status.UP), on("b", Status.DOWN)));
+
+        assertThat(verdict.condition()).isEqualTo(Condition.TROUBLE);
+        assertThat(verdict.isOk()).isTrue();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "registry, false",
+        "registry_held, false",
+        "distribution, false",
+        "output, false",
+        "discovery, false",
+        "hop, false",
+        "dns, false",
+        "certificate, true",
+        "conflict, true",
+        "front_door, true",
+        "stuck, true"
+    })
+    void theKindOfAFaultDecidesWhetherTheStatusStaysOk(String kind, boolean ok) {
+        Cause fault = Cause.ofConfiguration(kind, "", "title", "why", "next", NOW);
+
+        assertThat(of(Contact.ANSWERS, List.of(fault), site("www", on("a", Status.UP)))
+                        .isOk())
+                .isEqualTo(ok);
+    }
+
+    @Test
+    void aServiceInPanicDegradesTheStatus() {
+        Facts.OfService panicking = new Facts.OfService(
+                "www", true, List.of(on("a", Status.UP)), List.of(), Optional.of("1 of 3 is up"), Optional.empty());
+
+        assertThat(of(Contact.ANSWERS, panicking).isOk()).isFalse();
+    }
+
+    @Test
+    void aServiceWhoseBackendsAreAllDrainedDegradesTheStatusWithACause() {
+        Verdict verdict =
+                of(Contact.ANSWERS, site("www", drained("a")), site("shop", drained("a"), on("b", Status.UP)));
+
+        assertThat(verdict.isOk()).isFalse();
+        assertThat(verdict.headline()).isEqualTo("1 site is out as planned");
+        assertThat(verdict.causes())
+                .extracting(Cause::why)
+                .containsExactly("www: the backends are drained or in a maintenance window");
+    }
+
+    @Test
+    void aProxyThatIsStoppedOnADrainedNodeDegradesTheStatusAndIsNotDown() {
+        Verdict verdict = Verdict.of(new Facts(
+                NOW,
+                List.of(new Facts.OfNode("a", Contact.ANSWERS, NOW, "", Map.of(Facts.TRAEFIK, "refused"), true)),
+                List.of(site("www", on("b", Status.UP))),
+                List.of(),
+                Optional.empty(),
+                List.of()));
+
+        assertThat(verdict.isOk()).isFalse();
+        assertThat(verdict.condition()).isEqualTo(Condition.PLANNED);
+        assertThat(verdict.headline()).isEqualTo("All sites are up; Traefik on a is stopped");
+    }
+
+    @Test
+    void theHeadlineDoesNotSayThatAllIsWellWhileAFileIsBeingChecked() {
+        Cause checking = NotReadyCauses.waiting("/etc/http.cfg", "http.cfg is being checked", "why", NOW);
+
+        Verdict verdict = of(Contact.ANSWERS, List.of(checking), site("www", on("a", Status.UP)));
+
+        assertThat(verdict.isOk()).isFalse();
+        assertThat(verdict.headline()).isEqualTo("All sites are up; http.cfg is being checked");
+    }
+
+    @Test
+    void whatIsDownHasACauseAndWhatNobodyServesIsNeverWell() {
+        Random random = new Random(1);
+        List<Status> statuses = List.of(Status.UP, Status.UP, Status.DOWN, Status.DOWN, Status.HELD, Status.UNVERIFIED);
+        for (int round = 0; round < 5_000; round++) {
+            Facts.OfService[] services = IntStream.range(0, 1 + random.nextInt(3))
+                    .mapToObj(i -> new Facts.OfService(
+                            "s" + i,
+                            true,
+                            Stream.of("a", "b")
+                                    .filter(any -> random.nextInt(4) > 0)
+                                    .map(node -> random.nextInt(8) == 0
+                                            ? untrusted(node)
+                                            : on(node, statuses.get(random.nextInt(6))))
+                                    .toList(),
+                            i > 0 && random.nextBoolean() ? List.of("s" + (i - 1)) : List.of(),
+                            Optional.empty(),
+                            Optional.empty()))
+                    .toArray(Facts.OfService[]::new);
+
+            Verdict verdict = of(Contact.values()[random.nextInt(4)], services);
+
+            assertThat(verdict.isOk())
+                    .as("round %d", round)
+                    .isEqualTo(Stream.of(services)
+                            .allMatch(service -> service.backends().stream().anyMatch(Facts.OfBackend::serving)));
+            assertThat(verdict.isOk() || !verdict.causes().isEmpty())
+                    .as("round %d", round)
+                    .isTrue();
+
+            for (Facts.OfService service : services) {
+                boolean served = service.backends().stream().anyMatch(Facts.OfBackend::serving);
+                assertThat(served || verdict.condition() != Condition.WELL)
+                        .as("round %d", round)
+                        .isTrue();
+                assertThat(verdict.causes().stream()
+                                .anyMatch(cause -> cause.down().contains(service.name())))
+                        .as("round %d", round)
+                        .isEqualTo(verdict.services().get(service.name()) == Condition.DOWN);
+            }
+        }
+    }
+
+    private static Verdict withSlowTraefik(Facts.OfService... services) {
+        return Verdict.of(new Facts(
+                NOW,
+                List.of(
+                        new Facts.OfNode("a", Contact.ANSWERS, NOW, "", Map.of(), false),
+                        new Facts.OfNode("b", Contact.ANSWERS, NOW, "", Map.of(), false, Optional.empty(), true, "")),
+                List.of(services),
+                List.of(),
+                Optional.empty(),
+                List.of()));
+    }
+
+    @Test
+    void aSlowTraefikIsOneCauseWhetherOrNotItsBackendsAreOut() {
+        Facts.OfBackend out = new Facts.OfBackend(
+                "b:443",
+                "b",
+                Status.DOWN,
+                false,
+                false,
+                false,
+                NOW,
+                "response_timeout",
+                Optional.of(CheckFault.SLOW_TRAEFIK));
+
+        Verdict serving = withSlowTraefik(site("www", on("b", Status.UP)));
+        Verdict takenOut = withSlowTraefik(site("www", on("a", Status.UP), out), site("shop", on("a", Status.UP), out));
+
+        assertThat(serving.causes())
+                .extracting(Cause::sentence)
+                .containsExactly("Traefik on b is slow: its visitors wait");
+        assertThat(takenOut.causes()).singleElement().satisfies(cause -> {
+            assertThat(cause.sentence()).isEqualTo("Traefik on b is slow: 2 backends, no site affected");
+            assertThat(cause.key()).isEqualTo(serving.causes().getFirst().key());
+            assertThat(cause.next()).startsWith("Give it more CPU");
+        });
+    }
+}
