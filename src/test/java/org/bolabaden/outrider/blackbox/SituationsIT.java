@@ -221,8 +221,10 @@ class SituationsIT {
         int[][] places = {{1, 2, 3}, {2, 3}, {1}, {2}, {1, 3}, {3}};
         for (int i = 0; i < places.length; i++) {
             String host = SITES.get(i) + ".example.org";
+            boolean local = places[i][0] == 1;
             String servers = IntStream.of(places[i])
-                    .mapToObj(on -> "server node" + on + " " + hosts.get(on - 1).endpoint())
+                    .mapToObj(on -> "server node" + on + " " + hosts.get(on - 1).endpoint()
+                            + (local && on > 1 ? " check backup" : " check"))
                     .collect(Collectors.joining("\n"));
             proxy.httpFrontend(SITES.get(i), host).backend(host, "mode http", servers);
             sites.append(site(SITES.get(i), places[i]));
