@@ -12,6 +12,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.cause.Condition;
+import org.bolabaden.outrider.support.cause.StepFault;
 import org.bolabaden.outrider.support.observe.NameList;
 
 /**
@@ -86,6 +87,10 @@ public final class CrashLoops {
             }
         });
         for (Cause cause : verdict.causes().reversed()) {
+            // The wait for a first certificate shows and hides as a new site's routers arrive.
+            if (cause.subject().startsWith(StepFault.AWAITED)) {
+                continue;
+            }
             cause.about()
                     .service()
                     .filter(cause.down()::contains)

@@ -12,6 +12,7 @@ import org.bolabaden.outrider.report.verdict.UpdateGrace;
 import org.bolabaden.outrider.report.verdict.Verdict;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.cause.Condition;
+import org.bolabaden.outrider.support.cause.StepFault;
 import org.junit.jupiter.api.Test;
 
 class CrashLoopIncidentTest {
@@ -36,5 +37,21 @@ class CrashLoopIncidentTest {
         assertThat(Incident.withoutCrashesOfLoops(ended))
                 .extracting(Incident::text, Incident::began)
                 .containsExactly(tuple("wiki keeps going down", start));
+    }
+
+    @Test
+    void aNewSiteThatWaitsForItsCertificateIsInNoCrashLoop() {
+        Instant start = Instant.parse("2026-11-28T10:00:00Z");
+        Cause down = Cause.ofOutage("name", "wiki", "wiki has no certificate yet", "", "", start, List.of("wiki"));
+        Cause awaited = new Cause("name", StepFault.AWAITED, Condition.DOWN, down.title(), "", "", "", start, down.about(), down.down());
+        Verdict waiting = new Verdict(Condition.DOWN, "", List.of(awaited), Map.of("wiki", Condition.DOWN), Map.of());
+        Verdict well = new Verdict(Condition.WELL, "", List.of(), Map.of("wiki", Condition.WELL), Map.of());
+        CrashLoops loops = CrashLoops.NONE;
+
+        for (int second = 0; second < 10; second++) {
+            loops = loops.after(second % 2 == 0 ? waiting : well, start.plusSeconds(second));
+        }
+
+        assertThat(loops.addedTo(well).causes()).isEmpty();
     }
 }
