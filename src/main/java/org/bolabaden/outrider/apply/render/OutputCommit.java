@@ -7,12 +7,14 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
 import org.bolabaden.outrider.apply.render.check.Candidate;
 import org.bolabaden.outrider.apply.render.check.ValidateResult;
 import org.bolabaden.outrider.apply.render.store.OutputStore;
 import org.bolabaden.outrider.apply.render.store.RenderedOutput;
 import org.bolabaden.outrider.apply.render.text.ErrorText;
 import org.bolabaden.outrider.config.registry.NodeSettings.Template;
+import org.bolabaden.outrider.config.registry.Proxy;
 import org.bolabaden.outrider.support.files.AtomicFile;
 import org.bolabaden.outrider.support.files.FileContent;
 
@@ -52,6 +54,20 @@ record OutputCommit(
      * an earlier update. Returns the files that were written.
      */
     List<WrittenOutput> commit(List<OutputAction.Due> due, List<Template> templates) {
+        // The user's commands run side by side, and one that has ended late is checked together with the new files.
+        if (templates.stream().anyMatch(template -> !template.validate().isEmpty())) {
+            return commitTogether(due, templates);
+        }
+        // Traefik learns of a dead copy only by its file, which therefore does not wait for "haproxy -c".
+        Map<Boolean, List<OutputAction.Due>> forTraefik = due.stream()
+                .collect(Collectors.partitioningBy(next -> next.rendered().proxy() == Proxy.TRAEFIK));
+        List<WrittenOutput> written =
+                new ArrayList<>(commitTogether(forTraefik.getOrDefault(true, List.of()), templates));
+        written.addAll(commitTogether(forTraefik.getOrDefault(false, List.of()), templates));
+        return written;
+    }
+
+    private List<WrittenOutput> commitTogether(List<OutputAction.Due> due, List<Template> templates) {
         List<ValidateRun> resumed = trials.resumed();
         if (due.isEmpty() && resumed.isEmpty()) {
             return List.of();

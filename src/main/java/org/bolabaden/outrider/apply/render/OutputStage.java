@@ -6,6 +6,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.LongConsumer;
@@ -13,7 +14,7 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.apply.render.model.LoginFile;
 import org.bolabaden.outrider.apply.render.model.TemplateModelBuilder;
 import org.bolabaden.outrider.apply.render.model.TraefikBeside;
-import org.bolabaden.outrider.config.registry.BackendId;
+import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.NodeSettings;
 import org.bolabaden.outrider.config.registry.Proxy;
 import org.bolabaden.outrider.config.registry.Service;
@@ -86,13 +87,22 @@ public final class OutputStage implements Stage, CauseSource {
             return other != null && absentTwins().equals(other.absentTwins());
         }
 
-        private List<BackendId> absentTwins() {
+        /** Returns true if this node's own twin has just become absent. Its visitors fail until Traefik has the new file. */
+        boolean losesOwnTwin(@Nullable Wanted before) {
+            return before != null
+                    && !Set.copyOf(before.absentTwins())
+                            .containsAll(absentTwins().stream()
+                                    .filter(Backend::local)
+                                    .toList());
+        }
+
+        private List<Backend> absentTwins() {
             return plan.services().values().stream()
                     .filter(service -> service.service().route().isPresent()
                             && service.servers().size() > 1)
                     .flatMap(service -> service.servers().stream())
                     .filter(server -> server.caveats().contains(ServerPlan.Caveat.ABSENT))
-                    .map(server -> server.backend().id())
+                    .map(ServerPlan::backend)
                     .toList();
         }
 
@@ -146,6 +156,9 @@ public final class OutputStage implements Stage, CauseSource {
             pace = pace.wanted(configured, next.undecided(), now)
                     .awaiting(next.awaitsNodes())
                     .among(next.plan().services().size());
+            if (next.losesOwnTwin(wanted)) {
+                pace = pace.urgent(now);
+            }
             wanted = next;
         });
     }

@@ -96,6 +96,15 @@ public record RenderSchedule(
         return new RenderSchedule(lastRun, configuredAt, verdictAt, undecided, first, awaitsNodes, count);
     }
 
+    /** Returns a copy whose next rendering waits for no first check, unless it is the first since the start. */
+    RenderSchedule urgent(long now) {
+        return at(now - forFirstChecks());
+    }
+
+    private long forFirstChecks() {
+        return FOR_FIRST_CHECKS.toNanos() + services * FOR_EACH_SERVICE.toNanos();
+    }
+
     /** Returns a copy that records a rendering begun at {@code now}, with no changes left waiting. */
     public RenderSchedule ran(long now) {
         return new RenderSchedule(now, NEVER, NEVER, undecided, false, awaitsNodes, services);
@@ -111,8 +120,7 @@ public record RenderSchedule(
         }
         long due = lastRun + COMPARING.toNanos();
         if (configuredAt != NEVER) {
-            long wait = FOR_FIRST_CHECKS.toNanos() + services * FOR_EACH_SERVICE.toNanos();
-            due = Math.min(due, undecided ? configuredAt + wait : configuredAt);
+            due = Math.min(due, undecided ? configuredAt + forFirstChecks() : configuredAt);
         }
         if (verdictAt != NEVER) {
             due = Math.min(due, Math.max(verdictAt + COLLECTING.toNanos(), lastRun + BETWEEN_REWRITES.toNanos()));

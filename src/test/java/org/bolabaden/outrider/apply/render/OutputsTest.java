@@ -51,6 +51,20 @@ class OutputsTest {
     }
 
     @Test
+    void traefiksFileDoesNotWaitForHaproxysCheck() throws IOException {
+        Path routers = node.directory.resolve("routers.yaml");
+        node.checks.put(Proxy.HAPROXY, _ -> {
+            assertThat(routers).exists();
+            return List.of();
+        });
+        node.restart();
+        node.template("a.cfg", OutputsFixture.SOURCE);
+        node.add(new Template("builtin:traefik-http", routers, List.of(), List.of()));
+
+        assertThat(node.all()).extracting(OutputStatus::state).containsExactly(State.LIVE, State.LIVE);
+    }
+
+    @Test
     void anOutputIsWrittenOnceAndThenLeftAlone() throws IOException {
         Template template = node.template("a.cfg", OutputsFixture.SOURCE);
 

@@ -47,6 +47,18 @@ class RenderScheduleTest {
                 .hasSizeBetween(14, 16);
     }
 
+    @Test
+    void anUrgentChangeWaitsForNoFirstCheckExceptAtTheStart() {
+        assertThat(new RenderSchedule(START, START, START, true, false)
+                        .urgent(START)
+                        .due())
+                .isEqualTo(START);
+        assertThat(new RenderSchedule(START, START, START, true, true)
+                        .urgent(START)
+                        .due())
+                .isEqualTo(START + 30 * SECOND);
+    }
+
     private static long millis(long due) {
         return Duration.ofNanos(due - START).toMillis();
     }

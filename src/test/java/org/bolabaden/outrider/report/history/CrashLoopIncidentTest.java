@@ -43,7 +43,8 @@ class CrashLoopIncidentTest {
     void aNewSiteThatWaitsForItsCertificateIsInNoCrashLoop() {
         Instant start = Instant.parse("2026-11-28T10:00:00Z");
         Cause down = Cause.ofOutage("name", "wiki", "wiki has no certificate yet", "", "", start, List.of("wiki"));
-        Cause awaited = new Cause("name", StepFault.AWAITED, Condition.DOWN, down.title(), "", "", "", start, down.about(), down.down());
+        Cause awaited = new Cause(
+                "name", StepFault.AWAITED, Condition.DOWN, down.title(), "", "", "", start, down.about(), down.down());
         Verdict waiting = new Verdict(Condition.DOWN, "", List.of(awaited), Map.of("wiki", Condition.DOWN), Map.of());
         Verdict well = new Verdict(Condition.WELL, "", List.of(), Map.of("wiki", Condition.WELL), Map.of());
         CrashLoops loops = CrashLoops.NONE;
