@@ -28,8 +28,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /**
- * Measures what Compose's everyday commands cost the visitors of the manual's three nodes, and prints the table. The nodes work side
- * by side, each on its own sites. {@code -Doutrider.everyday.runs=1} and {@code -Doutrider.everyday.commands=restart,run} choose less.
+ * Measures what Compose's everyday commands cost the visitors of the manual's three nodes, and prints the table.
+ * {@code -Doutrider.everyday.runs=1} and {@code -Doutrider.everyday.commands=restart,run} choose less.
  */
 class EverydayCommands {
 
@@ -72,7 +72,10 @@ class EverydayCommands {
         int before = messages().size();
         assertThat(before).as("the test messages").isGreaterThanOrEqualTo(nodes.size());
 
-        sideBySide(twins, this::measure);
+        // These losses depend on milliseconds, and all hosts share this machine's processors.
+        for (ComposeSite site : twins) {
+            measure(site);
+        }
         Thread.sleep(FOR_A_LATE_MESSAGE);
         int between = messages().size();
         sideBySide(singles, this::measure);
