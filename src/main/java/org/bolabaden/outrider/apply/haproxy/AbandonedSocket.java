@@ -3,6 +3,7 @@ package org.bolabaden.outrider.apply.haproxy;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Tells a runtime socket whose line has left haproxy.cfg from that of a dead HAProxy. Both files stay and refuse connections, but only in the
@@ -43,6 +44,11 @@ record AbandonedSocket(String address, RuntimeSocket.SocketExchange runtime, Mas
                             SocketKind.RUNTIME.instruction(address, "mode 660", false)),
                     failed);
         }
+    }
+
+    @Override
+    public Optional<SocketPath> file() {
+        return runtime.file();
     }
 
     private boolean hasWorker() {

@@ -186,7 +186,7 @@ public final class RuntimeSocket {
 
     /** Returns the socket's file; empty for a TCP socket. */
     Optional<SocketPath> file() {
-        return exchange instanceof SocketExchange.Connections connections ? connections.file() : Optional.empty();
+        return exchange.file();
     }
 
     @Override
@@ -203,6 +203,11 @@ public final class RuntimeSocket {
          * @throws IOException if HAProxy does not answer in time; it may still have carried out the commands
          */
         String say(String line) throws IOException;
+
+        /** Returns the socket's file, if it has one. */
+        default Optional<SocketPath> file() {
+            return Optional.empty();
+        }
 
         /** Sends the line, and returns the answer as {@link ReceivedLines#lines} does. */
         default List<String> lines(String line) throws IOException {
@@ -282,7 +287,8 @@ public final class RuntimeSocket {
                 }
             }
 
-            private Optional<SocketPath> file() {
+            @Override
+            public Optional<SocketPath> file() {
                 return target instanceof UnixDomainSocketAddress unix
                         ? Optional.of(new SocketPath(kind, unix.getPath()))
                         : Optional.empty();
