@@ -7,7 +7,7 @@ enum Somebody {
     WEB_PAGE("a page of another site, in a browser on the node"),
     LOCAL_USER("another user of the machine"),
     NODE("another node"),
-    AUTHOR("who may push to the registry"),
+    AUTHOR("who may push to services.yaml"),
     BACKEND("a backend"),
     SENTINEL("one Sentinel of three");
 
