@@ -17,6 +17,8 @@ import org.bolabaden.outrider.health.probe.ProbeResult;
 /** Counts this node's checks: those that failed, and those that an owner's Traefik takes for visitors. Never blocks. */
 public final class OwnChecks {
     private static final int FIRST_ERROR = 500;
+    // A broken hop answers so. The owner has not counted that request, so a notice would cancel one of its visitors.
+    private static final Set<Integer> OF_A_GATEWAY = Set.of(502, 503, 504);
 
     private final Supplier<Registry> registry;
     private final CheckNotices notices;
@@ -62,7 +64,7 @@ public final class OwnChecks {
             (byHaproxy ? atHaproxy : atTraefik).add(backend.id().service(), check.failed());
         } else if (backend.local()) {
             notices.madeHere(check, took.toNanos() / 1e9);
-        } else {
+        } else if (!OF_A_GATEWAY.contains(status)) {
             notices.madeAt(backend.node(), check, took.toNanos() / 1e9);
         }
     }
