@@ -112,11 +112,13 @@ class PassThroughIT {
     @Test
     void aPassedNameIsWellOnceItsRouterIsReadBack() {
         for (FleetNode node : fleet.nodes()) {
-            Reports.eventually(
-                    () -> assertThat(node.outrider().json("/api/v1/page").path("services"))
-                            .filteredOn(row -> row.path("name").asText().matches("raw[123][.]example[.]org"))
-                            .extracting(row -> row.path("condition").asText())
-                            .containsExactly("well", "well", "well"));
+            for (String site : List.of("raw1", "raw2", "raw3")) {
+                Reports.eventually(() -> assertThat(node.outrider()
+                                .json("/api/v1/names/" + site + ".example.org")
+                                .toString())
+                        .contains("Traefik on " + node.name() + " takes the request")
+                        .doesNotContain("not verified", "\"failed\""));
+            }
         }
     }
 
