@@ -16,6 +16,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Copies;
 import org.bolabaden.outrider.config.registry.Section;
+import org.bolabaden.outrider.config.registry.yaml.NearestName;
 import org.bolabaden.outrider.fleet.docker.Container.Port;
 import org.bolabaden.outrider.fleet.traefik.model.LabelAdapter;
 import org.bolabaden.outrider.fleet.traefik.model.Router;
@@ -42,6 +43,7 @@ final class OutriderLabels {
     private static final String ENABLE = "outrider.enable";
     private static final String PROJECT = "com.docker.compose.project";
     private static final Pattern PORTS = Pattern.compile("(?:([0-9]{1,5}):)?([0-9]{1,5})");
+    private static final Pattern ASKING = Pattern.compile("(?!outrider\\.)([^.]+)\\.(tcp|http)");
     private static final Pattern HOST = Pattern.compile("([A-Za-z0-9.-]+)(?::([0-9]{1,5}))?");
 
     private final List<PublishedService> offers = new ArrayList<>();
@@ -62,6 +64,7 @@ final class OutriderLabels {
             if (!said.staysAtHome() && !container.isOneOff()) {
                 container.label(TCP).ifPresent(value -> labels.tcp(container, value));
                 container.label(HTTP).ifPresent(value -> labels.http(container, value));
+                container.labels().forEach((label, value) -> labels.nameIfMisspelt(container, label, value));
             }
         }
         return new NodeContainers(labels.offers, labels.home, labels.routers, containers);
@@ -87,6 +90,15 @@ final class OutriderLabels {
                                 "Outrider does not understand this label, so no other node serves the container; expected outrider.tcp,"
                                         + " outrider.http, outrider.enable with true or false, or outrider.copies with pool, one-at-a-time, single or this-node-only")));
         return unknown.isEmpty();
+    }
+
+    /** A misspelt prefix would end a service without a word. The label may be another program's, so the container stays shared. */
+    private void nameIfMisspelt(Container container, String label, String value) {
+        Matcher parts = ASKING.matcher(label.toLowerCase(Locale.ROOT));
+        if (parts.matches()
+                && NearestName.of(parts.group(1), List.of("outrider")).isPresent()) {
+            refuse(container, label, value, "this label has no effect; expected outrider." + parts.group(2));
+        }
     }
 
     private static boolean isUnderstood(String label, String value) {

@@ -53,7 +53,16 @@ class UnknownLabelsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"outrider.enable, True", "com.example.outrider.note, x"})
+    @CsvSource({"outrrider.tcp, outrider.tcp", "Outirder.http, outrider.http"})
+    void aMisspeltPrefixIsNamedAndTheOtherLabelsStillCount(String label, String meant) {
+        NodeContainers read = shop(label, "80");
+
+        assertThat(read.offers()).isNotEmpty();
+        assertThat(read.home()).singleElement().asString().contains(label, "expected " + meant);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"outrider.enable, True", "monitor.tcp, 80", "com.example.outrider.note, x"})
     void otherLabelsChangeNothing(String label, String value) {
         assertThat(shop(label, value).offers()).hasSize(2);
     }
