@@ -178,9 +178,9 @@ final class EdgeRouters {
                 route.http2(),
                 plan.service().balance().key(),
                 route.sticky() && listener.isEmpty(),
-                listener.filter(_ -> !isPassedOver(plan))
-                        .map(own -> StickyRouter.of(own, plan.service(), route, variant))
-                        .orElse(StickyRouter.NONE),
+                listener.isEmpty() || isPassedOver(plan)
+                        ? StickyRouter.NONE
+                        : StickyRouter.of(listener.get(), plan.service(), route, variant),
                 dead,
                 places);
     }
