@@ -83,8 +83,12 @@ is_current() { # FILE SOURCE...
 # The second try repeats whole classes, when the others have ended and left them the machine.
 test_native() {
     # These tests wait more than the others, so it takes five processes to keep two cores busy.
-    attempt native black_box -Doutrider.artefact=native -Doutrider.test.processes=5 ||
-        second_try native black_box -Doutrider.artefact=native -Dit.test="$(failed_classes)"
+    attempt native black_box -Doutrider.artefact=native -Doutrider.test.processes=5 && return
+    local classes alone=()
+    classes=$(failed_classes)
+    # Up to five classes run one after the other, so that a heavy one cannot starve another again.
+    if [[ $classes =~ ^[A-Za-z0-9]+(,[A-Za-z0-9]+){0,4}$ ]]; then alone=(-Doutrider.test.processes=1); fi
+    second_try native black_box -Doutrider.artefact=native -Dit.test="$classes" "${alone[@]}"
 }
 
 # Prints the test classes that failed in the last native run. Prints *IT if that run crashed or named none.
