@@ -78,6 +78,7 @@ public final class HaproxyRequests {
     }
 
     private synchronized void see(WorkerInfo now, Collection<ProxyStats> backends, long readAt) {
+        applier.reading().takeFirst().ifPresent(this::see);
         if (readAt - lastReadAt <= 0) {
             return;
         }

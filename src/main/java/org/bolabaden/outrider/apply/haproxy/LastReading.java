@@ -16,6 +16,7 @@ final class LastReading {
             Optional.empty(),
             (before, next) -> !before.map(HaproxyStats::activity).equals(next.map(HaproxyStats::activity)));
 
+    private final AtomicReference<@Nullable HaproxyStats> first = new AtomicReference<>();
     private final AtomicReference<@Nullable HaproxyStats> replaced = new AtomicReference<>();
 
     private volatile Map<String, BackendId> bound = Map.of();
@@ -23,8 +24,9 @@ final class LastReading {
     private volatile @Nullable ServerMapping lost;
     // False until the first plan has mapped HAProxy's servers to the registry's backends.
     private volatile boolean compared;
-    // Only the applier's thread uses this field.
+    // Only the applier's thread uses the next two fields.
     private ServerMapping mapping = ServerMapping.NONE;
+    private boolean everRead;
 
     /**
      * Returns the registry's backend for each mapped server, by {@code backend/server}; empty while HAProxy is silent.
@@ -36,6 +38,11 @@ final class LastReading {
     /** Returns HAProxy's last counters, which are at most seconds old; empty if it does not answer. */
     Optional<HaproxyStats> statistics() {
         return read.get();
+    }
+
+    /** Returns, once, the first counters that were read. No request of Outrider's own is among them. */
+    Optional<HaproxyStats> takeFirst() {
+        return Optional.ofNullable(first.getAndSet(null));
     }
 
     /** Returns, once, the last counters of a worker that was replaced or has ended. */
@@ -70,6 +77,10 @@ final class LastReading {
     }
 
     void update(HaproxyStats now) {
+        if (!everRead) {
+            first.set(now);
+            everRead = true;
+        }
         read.set(Optional.of(now));
     }
 

@@ -63,7 +63,6 @@ class TrafficMetricsTest {
         want(wanted);
         applier.start();
         Awaitility.await().atMost(PATIENCE).until(() -> applier.proven().isPresent());
-        requests.take();
     }
 
     private void want(Plan wanted) {
@@ -140,6 +139,20 @@ class TrafficMetricsTest {
         assertThat(scraped())
                 .contains("outrider_upstream_response_seconds" + labels, "outrider_upstream_connect_seconds" + labels)
                 .doesNotContain("nobodys");
+    }
+
+    @Test
+    void requestsCountFromTheFirstReadingHoweverLateTheyAreAskedFor() throws IOException {
+        int echo = opened(new EchoServer("echo")).port();
+        drive(
+                HaproxyProcess.of(HaproxyVersion.V2_6).frontend("in", "db").backend("db", server(echo)),
+                Plans.service("db").ready("127.0.0.1", echo).plan());
+        get();
+        get();
+
+        requests.read();
+
+        awaitSeries("outrider_service_requests_total{service=\"db\"} 2.0");
     }
 
     @Test
