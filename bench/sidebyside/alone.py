@@ -13,8 +13,8 @@ from .redisproxies import Driven
 REDIS_HOSTS = ["redis1", "redis2", "redis3"]
 SERVICES, BACKENDS = 4, 5
 HOW = (
-    f"One Outrider and its HAProxy, with {SERVICES * BACKENDS} backends that get an HTTP check every 2 s, and one service of three Redis servers "
-    "and three Sentinels on other hosts. No client comes, and nothing scrapes. An earlier build runs on a second host at the same time."
+    f"One Outrider and its HAProxy have {SERVICES * BACKENDS} backends that get an HTTP check every 2 s, and one service of three Redis servers "
+    "and three Sentinels on other hosts. No client comes, and nothing scrapes."
 )
 
 
@@ -30,8 +30,8 @@ def measure(scratch: str, builds: list[outrider.Build], warm_up: int, window: in
         time.sleep(warm_up)
         pids: dict[str, int] = {}
         for build, node in zip(builds, nodes, strict=True):
-            pids |= {f"Outrider, {build.name} build": node.process.pid, f"HAProxy of {build.name} build": node.worker()}
-        return _tables(pids, window)
+            pids |= {build.label("Outrider"): node.process.pid, build.label("HAProxy"): node.worker()}
+        return _table(pids, window, say)
 
 
 def _start(stack: contextlib.ExitStack, lan: network.Lan, directory: str, build: outrider.Build, redis: fleet.Fleet) -> Driven:
@@ -45,7 +45,7 @@ def _start(stack: contextlib.ExitStack, lan: network.Lan, directory: str, build:
     return Driven(stack, directory, lan, build.name, build.artefact, redis, build.command, services)
 
 
-def _tables(pids: dict[str, int], window: int) -> str:
+def _table(pids: dict[str, int], window: int, say: Callable[[str], None]) -> str:
     before = {pid: (cpu_seconds(pid), threads.Threads.of(pid)) for pid in pids.values()}
     time.sleep(window)
     rows, rates = [], {}
@@ -54,5 +54,5 @@ def _tables(pids: dict[str, int], window: int) -> str:
         rates[name] = threads.Threads.of(pid).since(by_thread, window)
         counts = [sum(rates[name].wake_ups.values()), rss_mib(pid), rss_mib(pid, "RssAnon")]
         rows.append([name, f"{100 * (cpu_seconds(pid) - cpu) / window:.2f} %", *(f"{count:.0f}" for count in counts)])
-    whole = figures.table([f"idle for {window} s", "of a core", "wake-ups a second", "RSS, MiB", "anonymous"], rows)
-    return whole + "\n" + threads.table({name: one for name, one in rates.items() if name.startswith("Outrider")})
+    say("threads:\n" + threads.table({name: one for name, one in rates.items() if name.startswith("Outrider")}))
+    return figures.table([f"idle for {window} s", "of a core", "wake-ups a second", "RSS, MiB", "anonymous"], rows)

@@ -12,7 +12,7 @@ from .redisproxies import Driven
 from .redistrial import await_slowly
 
 SET_UP = (
-    "Three hosts (network namespaces), each with a Redis and a Sentinel that have the settings of helm-free-deploy. Beside each "
+    "Three hosts in network namespaces each run a Redis and a Sentinel with the installer's settings. Beside each "
     "Outrider one client writes 50 times a second through HAProxy, and a plain Sentinel client does the same. "
 )
 HOW = {
@@ -22,6 +22,7 @@ HOW = {
     "An outage is a trial in which Outrider withheld the primary.",
     "kill": SET_UP + "Each build of Outrider has a further host of its own.",
 }
+TITLES = {"cut": "A Redis primary is cut off", "sentinels": "All Sentinels are lost", "kill": "A Redis primary is killed"}
 HOSTS = ("node1", "node2", "node3")
 CUT_FOR, SENTINELS_AWAY_FOR = 6.0, 4.0
 # The bench has its own addresses, directories and no password.

@@ -14,10 +14,12 @@ from .h2load import Requests
 
 ROUND_TRIP = 30
 HOW = (
-    f'The nodes of "The hop as visitors meet it", {ROUND_TRIP} ms apart. The rows of the first table follow each other on one HAProxy. '
-    "A page is one request and then thirty at once, and a gRPC client makes ninety calls, thirty at a time. A visit fails if an answer is "
-    "missing after a minute. An event's time runs from the application's write to the visitor's read, and both ways cross the link once. "
-    "For the downloads the link has no delay, and HAProxy runs its file with and without `option http-no-delay` in turns."
+    f"Two nodes run on the installer's files, {ROUND_TRIP} ms of round trip apart, and visitors ask the one that lacks the container. "
+    "The *PROXY hop* is Outrider's way to the other node. The *hand-written* way is a router from Traefik to Traefik, whose one connection all "
+    "visitors share. The steps follow each other on one HAProxy, and leave out the visitor's own handshake. *Handshakes* are those between the "
+    "nodes for each visitor, and *kept* are the connections in HAProxy's pool. A page is one request and then thirty at once, and a gRPC client "
+    "makes ninety calls, thirty at a time. A streamed event crosses the link once on either way. The downloads run without the link's delay, "
+    "with and without HAProxy's `option http-no-delay`."
 )
 BOTH = [PROXY_HOP, HAND_WRITTEN]
 REQUEST = Load("one request", WEB, (Requests(KB),), together=1)

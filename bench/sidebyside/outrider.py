@@ -33,6 +33,10 @@ class Build:
     command: list[str]
     artefact: str
 
+    def label(self, subject: str) -> str:
+        """The subject's name in a table, which names only the earlier build."""
+        return subject if self.name == "this" else f"{subject}, {self.name} build"
+
 
 def builds(artefact: str, earlier: list[str] | None) -> list[Build]:
     """This build, after the earlier one if its command is given."""

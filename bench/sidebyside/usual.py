@@ -22,14 +22,10 @@ SCRAPE_INTERVAL = 15
 HEALTH_CHECK, HEALTH_INTERVAL = ("status", "--live"), 10
 COMMANDS, COMMAND_TRIALS = [("run", "--help"), HEALTH_CHECK], 21
 HOW = (
-    "Three nodes in network namespaces, each with a Traefik, a HAProxy, a Redis, a Sentinel and an Outrider. All run on the files that `bootstrap.sh` "
-    "writes, with the host's paths for those of the containers. Traefik has a wildcard certificate, and Outrider orders none. A stand-in for Docker's "
-    "API lists the containers with their labels, a third of them on each node. Ten are twins, and one in five is behind a login server. An nginx with "
-    f"an address for each container is the applications. Outrider is scraped every {SCRAPE_INTERVAL} s, and Docker's health check runs every "
-    f"{HEALTH_INTERVAL} s; its figure is that of the command, without Docker's work to start it. No visitor comes. The measurement begins after a "
-    "warm-up that follows the moment when all backends are up. RSS is the mean and the most of one sample a second. Most of it is pages of the "
-    "executable, which Linux maps in large blocks and can drop; the anonymous part is what it cannot. The executable is read from disk, as after a boot. "
-    "An earlier build runs in a second fleet at the same time. The Redis primary is on alder."
+    "Three idle nodes run Traefik, HAProxy, Redis, Sentinel and Outrider on the installer's files, in network namespaces. A stand-in for Docker lists "
+    "the containers, a third on each node. Ten are copies, and one in five is behind a login server. The Redis primary is on alder. Outrider is "
+    f"scraped every {SCRAPE_INTERVAL} s, and its health check runs every {HEALTH_INTERVAL} s, without Docker's work to start it. RSS is given as the "
+    "mean and the peak after a warm-up. Its *anonymous* part leaves out the pages of the executable, which Linux can drop."
 )
 
 
@@ -84,15 +80,16 @@ def measure(scratch: str, builds: list[outrider.Build], sizes: list[int], warm_u
     for build in builds:
         _drop_from_page_cache(shutil.which(build.command[0]))
     fleets = [_measure_fleets(scratch, builds, size, warm_up, window, say) for size in sizes]
-    head = [f"idle for {window} s", "build", "containers", "sidecar, of a core", "health check", "both", "sidecar, times its Traefik"]
+    head = [f"idle for {window} s", "containers", "sidecar, of a core", "health check", "both", "sidecar, times its Traefik"]
     head += ["wake-ups a second", "RSS, MiB", "anonymous"]
     head += ["lines in Traefik's log", "requests at applications and login", "backends up"]
     tables = [
         (head, [row for one in fleets for row in one.rows]),
-        ([f"beside it on {NODES[0]}", "build", "containers", "of a core", "RSS, MiB", "anonymous"], [row for one in fleets for row in one.neighbours]),
-        ([f"command, median of {COMMAND_TRIALS}", "CPU, ms", "times the first"], fleets[0].commands),
+        ([f"beside it on {NODES[0]}", "containers", "of a core", "RSS, MiB", "anonymous"], [row for one in fleets for row in one.neighbours]),
     ]
-    return "\n".join([*(figures.table(*table) for table in tables), threads.table({name: rates for one in fleets for name, rates in one.by_thread.items()})])
+    say("commands:\n" + figures.table([f"command, median of {COMMAND_TRIALS}", "CPU, ms", "times the first"], fleets[0].commands))
+    say("threads:\n" + threads.table({name: rates for one in fleets for name, rates in one.by_thread.items()}))
+    return "\n".join(figures.table(*table) for table in tables)
 
 
 def _measure_fleets(scratch: str, builds: list[outrider.Build], containers: int, warm_up: int, window: int, say: Callable[[str], None]) -> _Measured:
@@ -113,13 +110,13 @@ def _measure_fleets(scratch: str, builds: list[outrider.Build], containers: int,
         seconds, after = time.monotonic() - began, [_Reading.of(node) for node in nodes]
         rows, by_thread, neighbours = [], {}, []
         for node, start, end, sampled in zip(nodes, before, after, samples):
-            which = [node.build.name, f"{containers:,}"]
-            rows.append([node.name, *which, *_row(node, start, end, sampled, seconds)])
+            label, size = node.build.label, f"{containers:,}"
+            rows.append([label(node.name), size, *_row(node, start, end, sampled, seconds)])
             if node.name in NODES[:2]:
-                by_thread[", ".join([node.name, *which])] = end.by_thread.since(start.by_thread, seconds)
+                by_thread[f"{label(node.name)}, {size}"] = end.by_thread.since(start.by_thread, seconds)
             if node.name == NODES[0]:
                 neighbours += [
-                    [name, *which, _share(end.neighbours[name] - start.neighbours[name], seconds), f"{rss_mib(pid):.0f}", f"{rss_mib(pid, 'RssAnon'):.0f}"]
+                    [label(name), size, _share(end.neighbours[name] - start.neighbours[name], seconds), f"{rss_mib(pid):.0f}", f"{rss_mib(pid, 'RssAnon'):.0f}"]
                     for name, pid in node.neighbours().items()
                 ]
         return _Measured(rows, dict(sorted(by_thread.items())), neighbours, _commands(nodes[-1]))

@@ -9,6 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import org.bolabaden.outrider.deployment.Deployment;
 import org.bolabaden.outrider.support.files.TableInPage;
 
 /**
@@ -17,8 +18,8 @@ import org.bolabaden.outrider.support.files.TableInPage;
  */
 public final class Report {
     private static final String HEAD = """
-        | | requests | failed: in flight | failed: else | went to another node | recovery | convergence | failed writes | longest without a write | acknowledged writes lost |
-        |---|--:|--:|--:|--:|--:|--:|--:|--:|--:|
+        | | requests | failed: in flight | failed: else | went to another node | recovery | convergence | failed writes | longest without a write | acknowledged writes lost | version |
+        |---|--:|--:|--:|--:|--:|--:|--:|--:|--:|--:|
         """;
 
     private final String kind;
@@ -39,7 +40,7 @@ public final class Report {
         System.out.print(row(outcome));
     }
 
-    /** Returns the table with new rows for the scenarios that ran. The other rows stay. */
+    /** Returns the table with new rows for the scenarios that ran. The other rows stay, with their version. */
     private String table(String earlier) {
         Map<String, String> rows = new LinkedHashMap<>();
         earlier.lines()
@@ -54,7 +55,7 @@ public final class Report {
     }
 
     private static String row(Outcome outcome) {
-        return "| %s | %,d | %d | %d | %d | %s | %s | %d | %s | %d |%n"
+        return "| %s | %,d | %d | %d | %d | %s | %s | %d | %s | %d | %s |%n"
                 .formatted(
                         outcome.title(),
                         outcome.requests(),
@@ -65,7 +66,18 @@ public final class Report {
                         seconds(outcome.convergence()),
                         outcome.failedWrites(),
                         seconds(outcome.withoutWrites()),
-                        outcome.lostWrites());
+                        outcome.lostWrites(),
+                        version());
+    }
+
+    private static String version() {
+        return Deployment.text(Path.of("pom.xml"))
+                .lines()
+                .filter(line -> line.startsWith("  <version>"))
+                .findFirst()
+                .orElseThrow()
+                .replaceAll("</?version>", "")
+                .strip();
     }
 
     private static String seconds(Duration time) {

@@ -57,6 +57,6 @@ final class Report {
 
     void write() throws IOException {
         Files.writeString(Path.of("target", "hostile.md"), table());
-        PAGE.update(earlier -> table());
+        PAGE.updateOrAdd("Malicious input", table());
     }
 }

@@ -123,6 +123,6 @@ final class LongRun {
     /** Writes the table into the page, if that is wanted. */
     void write() throws IOException {
         System.out.print(table());
-        PAGE.update(earlier -> table());
+        PAGE.updateOrAdd("Simulation", table());
     }
 }

@@ -6,13 +6,9 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.function.ToIntFunction;
-import org.bolabaden.outrider.support.files.TableInPage;
 
-/** The table: in the build directory after each run, and with {@code outrider.update-docs} in bench/RESULTS.md. */
+/** Writes the table of a run into the build directory. */
 final class Report {
-    private static final String BEGIN = "<!-- table of %s: by its test -->\n";
-    private static final String END = "<!-- end of table -->\n";
-
     private static final String HEAD = """
             | set-up | requests | answered differently | failed |
             |---|--:|--:|--:|
@@ -34,7 +30,6 @@ final class Report {
                             sum(all, Visits::failed)));
         }
         Files.writeString(Path.of("target", "beside-" + proxy + ".md"), table);
-        new TableInPage(TableInPage.RESULTS, BEGIN.formatted(proxy), END).update(earlier -> table.toString());
     }
 
     private static int sum(List<Visits> visits, ToIntFunction<Visits> count) {

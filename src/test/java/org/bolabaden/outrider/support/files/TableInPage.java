@@ -3,6 +3,7 @@ package org.bolabaden.outrider.support.files;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.function.UnaryOperator;
 
 /**
@@ -31,6 +32,15 @@ public record TableInPage(Path page, String begin, String end) {
             Files.writeString(
                     page, text.substring(0, from) + table.apply(read()) + text.substring(text.indexOf(end, from)));
         }
+    }
+
+    /** Like {@link #update}, but a page that lacks the table gets it at its end, under that heading. */
+    public void updateOrAdd(String heading, String table) throws IOException {
+        if (Boolean.getBoolean("outrider.update-docs")
+                && !Files.readString(page).contains(begin)) {
+            Files.writeString(page, "\n## " + heading + "\n\n" + begin + end, StandardOpenOption.APPEND);
+        }
+        update(_ -> table);
     }
 
     private int from(String text) {
