@@ -112,7 +112,7 @@ groups:
           summary: '{{ $labels.backend }} of {{ $labels.service }} is flapping.'
           description: >-
             {{ $labels.backend }} (node {{ $labels.node }}) of {{ $labels.service }} changes between up and down; while it is
-            held it serves only when nobody else can.
+            flapping it serves only when no other backend can.
           runbook: docs/reference/metrics.md#outriderbackendflapping
 
       - alert: OutriderBackendEjected
@@ -124,7 +124,7 @@ groups:
         annotations:
           summary: '{{ $labels.backend }} of {{ $labels.service }} fails the requests of visitors.'
           description: >-
-            {{ $labels.backend }} of {{ $labels.service }} passes its check, but fails requests that a twin serves.
+            {{ $labels.backend }} of {{ $labels.service }} passes its check, but fails requests that another copy serves.
             {{ $value }} node(s) have taken it out.
           runbook: docs/reference/metrics.md#outriderbackendejected
 
@@ -214,7 +214,7 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: '{{ $labels.instance }} seems to be cut off from all others.'
-          description: Nobody on another host answers {{ $labels.instance }}; its verdicts on backends elsewhere stay as they were.
+          description: No other host answers {{ $labels.instance }}; its verdicts on backends elsewhere stay as they were.
           runbook: docs/reference/metrics.md#outridernodeisolated
 
       # Silent while no peers are watched.
@@ -302,7 +302,7 @@ groups:
         for: 15m
         labels: {severity: critical}
         annotations:
-          summary: '{{ $labels.instance }} serves a registry that is {{ $value | humanizeDuration }} old.'
+          summary: '{{ $labels.instance }} serves a services.yaml that is {{ $value | humanizeDuration }} old.'
           description: No change of the files has reached what {{ $labels.instance }} serves for more than a day.
           runbook: docs/reference/metrics.md#outriderregistryold
 
@@ -314,7 +314,7 @@ groups:
         annotations:
           summary: '{{ $labels.instance }} does not write the file of {{ $labels.template }}.'
           description: >-
-            A mistake in {{ $labels.template }}, a check that refuses the result, a file that somebody else edited, or a disk that
+            A mistake in {{ $labels.template }}, a check that refuses the result, a file that was edited by hand, or a disk that
             cannot be written prevents it; the old file stays.
           runbook: docs/reference/metrics.md#outrideroutputnotrendered
 
@@ -362,7 +362,7 @@ groups:
         for: 1m
         labels: {severity: warning}
         annotations:
-          summary: 'Somebody else changes servers of HAProxy on {{ $labels.instance }}.'
+          summary: 'A user or another program changes servers of HAProxy on {{ $labels.instance }}.'
           description: '{{ $value | humanize }} manual changes were reverted in a quarter of an hour.'
           runbook: docs/reference/metrics.md#outriderhaproxydrift
 

@@ -249,7 +249,7 @@ class RenderedHaproxyIT {
         awaitOutput("held");
         Artefact.Ended asked = Artefact.run("render", "--config", directory.toString());
         assertThat(asked.exit()).as(asked.toString()).isEqualTo(1);
-        assertThat(asked.out()).contains("held", "listen stats", "--overwrite");
+        assertThat(asked.out()).contains("skipped", "listen stats", "--overwrite");
         assertThat(text()).isEqualTo(before);
 
         Artefact.Ended forced = Artefact.run("render", "--force", "--config", directory.toString());

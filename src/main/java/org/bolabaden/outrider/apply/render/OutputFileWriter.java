@@ -38,7 +38,7 @@ record OutputFileWriter(OutputStore store, OutputEvents reports, InstantSource c
         // The checks take a while, and an edit that an operator saved meanwhile must not be overwritten.
         if (!FileContent.areSame(FileContent.read(output), due.disk())) {
             throw new FileSystemException(
-                    output.toString(), null, "it was changed by somebody else while the new text was checked");
+                    output.toString(), null, "it was changed by another program while the new text was checked");
         }
         OutputRecord record = kept(due);
         OutputRecord before = due.disk().map(record::seen).orElse(record);

@@ -109,7 +109,7 @@ record ReloadPrinter(Terminal terminal, boolean json, boolean registry) {
             if (isChecking(output) && !unfinished) {
                 terminal.remark(terminal.faint(output.reason().orElse("")));
             } else if (printed.add(output.output())) {
-                String state = "%-9s".formatted(output.state());
+                String state = "%-9s".formatted(output.state().equals("held") ? "skipped" : output.state());
                 terminal.say((isLive(output) ? terminal.good(state) : terminal.bad(state)) + output.output() + "  ("
                         + output.template() + ")");
                 output.reason().ifPresent(why -> terminal.say(why.indent(10).stripTrailing()));

@@ -32,7 +32,7 @@ public final class RenderCommand extends JsonCommand {
 
     @Option(
             names = "--overwrite",
-            description = "Also replace files that somebody else wrote or edited; a copy is kept")
+            description = "Also replace files that were edited by hand or not written by Outrider; a copy is kept")
     private boolean overwrite;
 
     @Option(names = "--allow-shrink", description = "Confirm a change, such as one that removes most services or nodes")

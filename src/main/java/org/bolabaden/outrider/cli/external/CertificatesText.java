@@ -38,8 +38,8 @@ record CertificatesText(Terminal terminal, Instant now) {
         terminal.say(terminal.strong(String.join(", ", set.names())));
         set.certificate()
                 .ifPresentOrElse(
-                        one -> terminal.say(
-                                "  " + validity(one.valid(), one.notAfter()) + ", " + one.origin() + " by " + one.by()),
+                        one -> terminal.say("  " + validity(one.valid(), one.notAfter()) + ", "
+                                + (one.origin().equals("ordered") ? "requested" : one.origin()) + " by " + one.by()),
                         () -> terminal.say(
                                 "  " + (set.skipped() ? "no certificate" : terminal.bad("no certificate yet"))));
         if (!set.heldBy().isEmpty()) {

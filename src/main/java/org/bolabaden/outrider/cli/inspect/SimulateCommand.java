@@ -137,7 +137,7 @@ public final class SimulateCommand extends JsonCommand {
     }
 
     private static String names(List<String> backends) {
-        return backends.isEmpty() ? "nobody" : String.join(", ", backends);
+        return backends.isEmpty() ? "no backend" : String.join(", ", backends);
     }
 
     private static ArrayNode json(Plan now, Plan then) {

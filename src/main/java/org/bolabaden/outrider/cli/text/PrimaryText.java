@@ -77,8 +77,8 @@ public final class PrimaryText {
 
     /** Prints the steps of a failover, each with the time since the first step. */
     public static void timeline(Terminal terminal, PrimaryJson.Failover failover) {
-        terminal.say("failover " + failover.from().orElse("nobody") + " → "
-                + failover.to().orElse("nobody yet") + epoch(failover.epoch()));
+        terminal.say("failover " + failover.from().orElse("no primary") + " → "
+                + failover.to().orElse("no primary yet") + epoch(failover.epoch()));
         failover.steps()
                 .forEach(step -> terminal.out()
                         .printf(

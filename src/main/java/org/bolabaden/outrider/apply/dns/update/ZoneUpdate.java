@@ -55,7 +55,7 @@ record ZoneUpdate(Zone zone, List<String> names, Supplier<DesiredRecords> wanted
             conflict = apply(changes);
         }
         throw conflict.orElseGet(() -> ZoneException.because(
-                "the zone is changed by somebody else all the time, expected to find it at rest"));
+                "the zone is changed by another program all the time, expected to find it at rest"));
     }
 
     /** Reads the zone and plans its changes, without making them. */

@@ -43,7 +43,7 @@ public final class AccessAdvice {
                 && settings.registryMay().isEmpty()) {
             advice.warn(
                     "registry_may",
-                    "is not set, so that whoever may change services.yaml where it comes from (distribution.yaml, method: "
+                    "is not set, so that every user who may change services.yaml where it comes from (distribution.yaml, method: "
                             + distribution.method().key()
                             + ") may run commands and read files on this node; expected 'registry_may: nothing' in watcher.yaml,"
                             + " or what services.yaml needs");

@@ -64,7 +64,7 @@ public final class ConfigurationWarnings {
                     .forEach(
                             host -> advice.warn(
                                     "http." + host,
-                                    "has no backends, and this node serves nobody there; expected 'discovery: {}' in watcher.yaml"));
+                                    "has no backends, and this node serves no visitor there; expected 'discovery: {}' in watcher.yaml"));
         }
         boolean anyPrimary = registry.services().values().stream()
                 .anyMatch(service -> service.primary().isPresent());
@@ -187,7 +187,8 @@ public final class ConfigurationWarnings {
                 .filter(backend -> backend.weight().value() == 0)
                 .forEach(backend -> warn(
                         path + ".backends",
-                        backend.id().endpoint() + " has weight 0, so that nobody is served while it is the primary"));
+                        backend.id().endpoint()
+                                + " has weight 0, so that no client is served while it is the primary"));
     }
 
     private void checkSentinelCount(String path, int sentinels) {

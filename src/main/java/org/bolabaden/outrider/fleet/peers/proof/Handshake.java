@@ -26,11 +26,11 @@ public record Handshake(Optional<String> nonce, boolean earlier) {
             "HTTP 401: it wants the token of its peers.token_file, which must be the same on all nodes";
     static final String WITHHELD =
             "HTTP 401: it wants the token itself, as an earlier release of Outrider does, and this node"
-                    + " was not asked with that token from its address, so that it may be somebody else: upgrade Outrider there, or"
+                    + " was not asked with that token from its address, so that it may be another machine: upgrade Outrider there, or"
                     + " reach it by https";
     static final String UNPROVEN =
             "its answer does not prove that it knows the token of peers.token_file, so that it may be"
-                    + " somebody else's: set the same one there";
+                    + " another machine's: set the same one there";
 
     /** The credentials that a request to a peer carries. */
     public sealed interface Ask {
