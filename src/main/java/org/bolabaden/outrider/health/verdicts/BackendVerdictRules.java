@@ -7,7 +7,6 @@ import java.util.Optional;
 import org.bolabaden.outrider.config.registry.HealthRules.FlapDamping;
 import org.bolabaden.outrider.health.probe.FailureReason;
 import org.bolabaden.outrider.health.probe.ProbeResult;
-import org.bolabaden.outrider.health.verdicts.BackendHealth.FlapPenalty;
 import org.bolabaden.outrider.health.verdicts.BackendHealth.State;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict.Status;
 

@@ -10,7 +10,7 @@ public enum DecidingRule implements Worded {
     FALL,
     /** Enough checks in a row passed to bring the backend back. */
     RISE,
-    /** The backend flaps: see {@link BackendHealth.FlapPenalty}. */
+    /** The backend flaps: see {@link FlapPenalty}. */
     FLAP,
     /** No other host answers either, so the previous verdict stays: see {@link TimeoutStreak}. */
     ISOLATION,
