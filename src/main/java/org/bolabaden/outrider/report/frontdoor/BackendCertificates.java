@@ -21,7 +21,6 @@ import org.bolabaden.outrider.health.probe.FailureReason;
 import org.bolabaden.outrider.health.probe.ProbeResult;
 import org.bolabaden.outrider.report.frontdoor.Handshakes.Target;
 import org.bolabaden.outrider.support.names.Endpoint;
-import org.bolabaden.outrider.support.observe.LastResult;
 import org.bolabaden.outrider.support.time.Deadline;
 
 /**
@@ -40,7 +39,6 @@ public final class BackendCertificates {
     private static final Duration APART = Duration.ofMillis(20);
 
     private final Inputs inputs;
-    private final LastResult<Map<Endpoint, List<Backend>>> grouped = new LastResult<>();
     private final Map<Endpoint, Turn> turns = new HashMap<>();
 
     /**
@@ -124,10 +122,9 @@ public final class BackendCertificates {
     }
 
     private Map<Endpoint, List<Backend>> byEdge() {
-        List<WatchedBackend> watched = inputs.watched().get();
-        return grouped.of(
-                List.of(watched),
-                () -> watched.stream().map(WatchedBackend::backend).collect(Collectors.groupingBy(Backend::address)));
+        return inputs.watched().get().stream()
+                .map(WatchedBackend::backend)
+                .collect(Collectors.groupingBy(Backend::address));
     }
 
     /**

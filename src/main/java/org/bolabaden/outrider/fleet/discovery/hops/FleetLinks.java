@@ -88,7 +88,7 @@ public final class FleetLinks implements AutoCloseable {
         dead.follow(contact, targets);
         watch.follow(peers.of(List.of(fleet), () -> {
             hops.worker().wake();
-            return fleet.linked();
+            return new HopQuestions(fleet).linked();
         }));
         reportSlowEdges();
     }

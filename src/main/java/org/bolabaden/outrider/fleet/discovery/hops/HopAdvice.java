@@ -121,7 +121,8 @@ public record HopAdvice(HopChoices fleet) {
         return Stream.of(
                         takesProxy(scheme)
                                 ? ""
-                                : "give this node's Traefik " + fleet.proxyLine(fleet.ownEntryPoint(scheme)),
+                                : "give this node's Traefik "
+                                        + new HopObstacles(fleet).proxyLine(fleet.ownEntryPoint(scheme)),
                         withoutHaproxy().isEmpty()
                                 ? ""
                                 : "run a HAProxy with builtin:haproxy-tcp and haproxy.socket on "
@@ -165,7 +166,7 @@ public record HopAdvice(HopChoices fleet) {
     private Stream<String> ownHop(NodeEntryPoint entryPoint) {
         NodeHop hop = fleet.to(entryPoint);
         if (fleet.masquerades(entryPoint)) {
-            return Stream.of(fleet.masquerading(entryPoint));
+            return Stream.of(new HopObstacles(fleet).masquerading(entryPoint));
         }
         if (hop.kind() != NodeHop.Kind.PROXY && fleet.wantsProxy(entryPoint)) {
             return Stream.of(

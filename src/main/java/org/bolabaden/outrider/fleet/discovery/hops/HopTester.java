@@ -56,12 +56,12 @@ final class HopTester implements AutoCloseable {
     private final NodeNames names;
     private final EdgeBudgets budgets;
     private final EntryPointTests owners;
+    // These two take a time that grows with the square of the number of nodes.
     private final LastResult<Set<String>> hosts = new LastResult<>();
     private final LastResult<Requests> questions = new LastResult<>();
-    private final LastResult<ListenerTests.Request> ofListener = new LastResult<>();
     private ListenerTests listener;
 
-    private record Requests(HopChoices choices, Map<NodeEntryPoint, EntryPointTests.Request> ofOwners) {}
+    private record Requests(HopQuestions all, Map<NodeEntryPoint, EntryPointTests.Request> ofOwners) {}
 
     /**
      * Restores the saved results of the connection tests to other nodes. Runs no test until it is started.
@@ -124,16 +124,15 @@ final class HopTester implements AutoCloseable {
                 List.of(now, offersByNode), () -> PeerEdges.names(now.settings(), now.registry(), offersByNode)));
         publish(new KnownHops(key, resolved, known.results(), known.listener(), known.through(), known.faults()));
         Requests asked = questions.of(List.of(now, offersByNode, known), () -> {
-            HopChoices choices = HopChoices.of(now.settings(), now.registry(), offersByNode, known);
-            return new Requests(choices, choices.ownerQuestions());
+            HopQuestions all = new HopQuestions(HopChoices.of(now.settings(), now.registry(), offersByNode, known));
+            return new Requests(all, all.ownerQuestions());
         });
         Map<NodeEntryPoint, HopTestResult> results = owners.run(asked.ofOwners());
         Endpoint bind = wanted.get().hopBind();
         if (!bind.toString().equals(known.listener())) {
             listener = new ListenerTests(Set.of(), budgets);
         }
-        listener.run(
-                ofListener.of(List.of(asked, results), () -> asked.choices().listenerQuestion(bind, results)));
+        listener.run(asked.all().listenerQuestion(bind, results));
         publish(new KnownHops(key, resolved, results, bind.toString(), listener.through(), listener.faults()));
         // An event tells of a HAProxy that has ended, if its socket is known.
         if (owners.allPass()

@@ -14,6 +14,7 @@ import org.bolabaden.outrider.config.registry.Forwarding;
 import org.bolabaden.outrider.config.registry.NodeName;
 import org.bolabaden.outrider.config.registry.RouteVariant;
 import org.bolabaden.outrider.fleet.discovery.hops.HopChoices;
+import org.bolabaden.outrider.fleet.discovery.hops.HopObstacles;
 import org.bolabaden.outrider.fleet.discovery.links.NodeEntryPoint;
 import org.bolabaden.outrider.fleet.discovery.offers.EdgeFacts;
 import org.bolabaden.outrider.fleet.discovery.offers.HopNeeds;
@@ -101,8 +102,9 @@ record RouteVariants(HopChoices hops, SharedRoute shared, EdgeScheme scheme, Hos
 
     private Optional<String> whyNotByHeaders(NodeName node) {
         return barred(node)
-                .or(() -> hops.whyNotByHeaders(
-                        entryPoint(node), offered(node).orElseThrow().needs()));
+                .or(() -> new HopObstacles(hops)
+                        .whyNotByHeaders(
+                                entryPoint(node), offered(node).orElseThrow().needs()));
     }
 
     /** Why neither hop may be used for that owner, with the remedy. */

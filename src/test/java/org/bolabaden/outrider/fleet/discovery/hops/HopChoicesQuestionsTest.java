@@ -52,11 +52,11 @@ class HopChoicesQuestionsTest {
     }
 
     private Map<NodeEntryPoint, EntryPointTests.Request> questions() {
-        return fleet.choices().ownerQuestions();
+        return new HopQuestions(fleet.choices()).ownerQuestions();
     }
 
     private ListenerTests.Request listenerQuestion() {
-        return fleet.choices().listenerQuestion(BIND, fleet.proofs);
+        return new HopQuestions(fleet.choices()).listenerQuestion(BIND, fleet.proofs);
     }
 
     @Test
@@ -90,11 +90,11 @@ class HopChoicesQuestionsTest {
     void anEdgeThatIsGivenByNameIsProvenAndWatchedOnceTheNameIsResolved() {
         fleet.offers.put(node(2), at("node2"));
         assertThat(questions()).isEmpty();
-        assertThat(fleet.choices().linked()).isEmpty();
+        assertThat(new HopQuestions(fleet.choices()).linked()).isEmpty();
 
         fleet.resolved.put("node2", List.of(InetAddress.ofLiteral("10.8.0.2")));
         assertThat(questions().get(https(2)).address()).isEqualTo(new Endpoint("10.8.0.2", 443));
-        assertThat(fleet.choices().linked()).containsOnlyKeys(node(2));
+        assertThat(new HopQuestions(fleet.choices()).linked()).containsOnlyKeys(node(2));
     }
 
     @Test
@@ -191,7 +191,7 @@ class HopChoicesQuestionsTest {
         fleet.reachesByProxy(2);
         fleet.offers.put(node(3), at("10.8.0.3"));
 
-        assertThat(fleet.choices().linked())
+        assertThat(new HopQuestions(fleet.choices()).linked())
                 .isEqualTo(Map.of(
                         node(2), new LinkWatch.Other(new Endpoint("10.8.0.2", 443), Optional.of(partial), true),
                         node(3), new LinkWatch.Other(new Endpoint("10.8.0.3", 443), Optional.empty(), false)));

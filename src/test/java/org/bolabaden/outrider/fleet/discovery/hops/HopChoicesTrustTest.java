@@ -27,7 +27,7 @@ class HopChoicesTrustTest {
     }
 
     private Optional<String> refusal() {
-        return fleet.choices().whyNotByHeaders(https(3), LOGIN);
+        return new HopObstacles(fleet.choices()).whyNotByHeaders(https(3), LOGIN);
     }
 
     @ParameterizedTest

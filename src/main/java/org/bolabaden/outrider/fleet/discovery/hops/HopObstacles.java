@@ -1,0 +1,131 @@
+package org.bolabaden.outrider.fleet.discovery.hops;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.AddressRange;
+import org.bolabaden.outrider.fleet.discovery.links.HopTestResult;
+import org.bolabaden.outrider.fleet.discovery.links.NodeEntryPoint;
+import org.bolabaden.outrider.fleet.discovery.offers.EdgeFacts;
+import org.bolabaden.outrider.fleet.discovery.offers.HopNeeds;
+import org.bolabaden.outrider.fleet.discovery.own.HeaderHopJudge;
+
+/** Says why a route cannot take the hop by headers or the PROXY hop, and what would mend that. Pure. */
+public record HopObstacles(HopChoices choices) {
+    private static final String END_MASQUERADING =
+            "let connections from the other nodes reach Traefik's port directly, with no MASQUERADE rule and no docker-proxy between"
+                    + " (docs/own-proxies.md#masquerading); never trust the gateway's address, since strangers can arrive with it too";
+
+    /**
+     * Returns why the hop by headers to another node's entry point does not meet a route's conditions, with the
+     * remedies; empty if it does.
+     */
+    public Optional<String> whyNotByHeaders(NodeEntryPoint entryPoint, HopNeeds needs) {
+        if (needs.exactEntryPoint()
+                && choices.proof(entryPoint).filter(HopTestResult::atEntryPoint).isEmpty()) {
+            return Optional.of(atOtherEntryPoint(choices.entered(entryPoint)));
+        }
+        return unmet(entryPoint, needs)
+                .map(why -> why + ". It needs the PROXY hop, and " + whyNoProxy(choices.entered(entryPoint))
+                        + HeaderHopJudge.orHarmless(needs));
+    }
+
+    private Optional<String> unmet(NodeEntryPoint entryPoint, HopNeeds needs) {
+        EdgeFacts.OfEntryPoint here = choices.ownSettings(entryPoint.scheme());
+        if (needs.excused()) {
+            return Optional.empty();
+        }
+        if (needs.level() == HopNeeds.Level.ADDRESS) {
+            return Optional.of(needs.cause());
+        }
+        if (!here.guards().containsAll(needs.repeated())) {
+            return Optional.of("the entry point of " + entryPoint.node()
+                    + " has a middleware that may judge by address, and this node's"
+                    + " entry point does not have the same");
+        }
+        return needs.level() == HopNeeds.Level.FORWARDED
+                ? untrusted(entryPoint, here).map(why -> needs.cause() + ", but " + why)
+                : Optional.empty();
+    }
+
+    /** Why the owner would not get the visitor's address from X-Forwarded-For, or could get a forged one. */
+    private Optional<String> untrusted(NodeEntryPoint entryPoint, EdgeFacts.OfEntryPoint here) {
+        if (choices.proof(entryPoint).filter(HopTestResult::asNode).isEmpty()) {
+            return Optional.of("it is not proven that " + entryPoint.node() + " sees this node under its own address");
+        }
+        NodeEntryPoint first = choices.entered(entryPoint);
+        if (!first.equals(entryPoint)
+                && !choices.nodes()
+                        .areAllIn(choices.settingsOf(first)
+                                .orElse(EdgeFacts.OfEntryPoint.UNKNOWN)
+                                .trusted())) {
+            return Optional.of("its requests go by way of " + first.node()
+                    + ", which does not believe that header from the nodes");
+        }
+        List<String> believed = Stream.concat(
+                        choices.offersOf(entryPoint).factsAt(entryPoint.scheme()).stream()
+                                .flatMap(there -> there.trusted().stream()),
+                        choices.nodes().ofAll().stream())
+                .toList();
+        return here.trusted().stream()
+                .filter(range -> AddressRange.parse(range)
+                        .filter(parsed -> parsed.isWithin(believed))
+                        .isEmpty())
+                .findFirst()
+                .map(range ->
+                        "this node believes that header from " + range + ", and " + entryPoint.node() + " does not");
+    }
+
+    private String atOtherEntryPoint(NodeEntryPoint entryPoint) {
+        return choices.proof(entryPoint).isEmpty()
+                ? "the way to " + entryPoint.node() + " is not proven yet"
+                : choices.edge(entryPoint).orElseThrow() + " does not lead to the entry point " + entryPoint(entryPoint)
+                        + " of "
+                        + entryPoint.node()
+                        + ", where its visitors arrive; publish that entry point at the node's address, or correct discovery.edge there";
+    }
+
+    String whyNoProxy(NodeEntryPoint entryPoint) {
+        if (choices.offersOf(entryPoint).facts().filter(EdgeFacts::provable).isEmpty()) {
+            return entryPoint.node() + " runs an earlier release, or lacks builtin:traefik-http among its templates";
+        }
+        if (choices.masquerades(entryPoint)) {
+            return masquerading(entryPoint);
+        }
+        if (!choices.carries()) {
+            return "this node needs a HAProxy with builtin:haproxy-tcp and haproxy.socket in watcher.yaml, and entry points without"
+                    + " proxyProtocol.insecure and notAppendXForwardedFor";
+        }
+        if (choices.takesProxy(entryPoint)) {
+            return choices.known().faults().getOrDefault(entryPoint, "the way through HAProxy is not proven yet");
+        }
+        return choices.wantsProxy(entryPoint)
+                        && choices.proof(entryPoint)
+                                .filter(HopTestResult::atEntryPoint)
+                                .isEmpty()
+                ? atOtherEntryPoint(entryPoint)
+                : entryPoint.node() + " does not take the PROXY protocol from this node; give its Traefik "
+                        + proxyLine(entryPoint(entryPoint));
+    }
+
+    /** Returns Traefik's command-line option that lets an entry point take the PROXY hop. */
+    String proxyLine(String entryPoint) {
+        return "--entryPoints." + entryPoint + ".proxyProtocol.trustedIPs="
+                + String.join(",", choices.nodes().ofAll());
+    }
+
+    String masquerading(NodeEntryPoint entryPoint) {
+        return entryPoint.node()
+                + " sees this node under another address than the one in services.yaml, as happens when Docker's gateway"
+                + " masquerades, so its applications see that address for every visitor of this node; on "
+                + entryPoint.node()
+                + ", " + END_MASQUERADING;
+    }
+
+    private String entryPoint(NodeEntryPoint entryPoint) {
+        return choices.offersOf(entryPoint)
+                .entryPoints()
+                .of(entryPoint.scheme())
+                .orElse("");
+    }
+}
