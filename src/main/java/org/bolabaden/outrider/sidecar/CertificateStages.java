@@ -14,17 +14,15 @@ import org.bolabaden.outrider.report.frontdoor.EdgeCertificates;
 record CertificateStages(CertificateStage shared, OrderStage orders, EdgeCertificates served) {
 
     static CertificateStages of(
-            StageContext context,
-            ConfigurationStages configuration,
-            FleetStages fleet,
-            Optional<HaproxyStage> haproxy) {
-        PeerStage peers = fleet.peers();
+            StageContext context, ConfigurationStages configuration, Optional<HaproxyStage> haproxy) {
+        PeerStage peers = configuration.peers();
         AuthorityClock authorityClock = new AuthorityClock(context.clock());
         CertificateStage shared = new CertificateStage(
                 new SealedFetch(context.vertx(), peers, configuration::settings),
                 configuration.files(),
                 () -> haproxy.flatMap(HaproxyStage::actual)
                         .map(actual -> actual.worker().pid()),
+                peers::publishSoon,
                 context.events(),
                 authorityClock);
         OrderStage orders = new OrderStage(
@@ -39,10 +37,7 @@ record CertificateStages(CertificateStage shared, OrderStage orders, EdgeCertifi
                 context.events(),
                 authorityClock);
         shared.orderBy(orders);
-        shared.onNews(peers::publishSoon);
-        peers.watchCertificates(shared::heard);
         EdgeCertificates served = new EdgeCertificates(shared, context.events(), context.clock());
-        fleet.records().watchCertificates(served::unservedRecords);
         return new CertificateStages(shared, orders, served);
     }
 }

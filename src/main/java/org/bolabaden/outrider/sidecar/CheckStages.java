@@ -72,7 +72,12 @@ record CheckStages(
                 () -> configuration.registry().running().registry(),
                 backend -> started.thenCompose(prober -> prober.probeOnce(backend)));
         ContainerWatch watch = new ContainerWatch(
-                configuration.discovery(), health, new Results(health, recent, counts, replicas), probes);
+                configuration.discovery(),
+                health,
+                new Results(health, recent, counts, replicas),
+                probes,
+                () -> configuration.peers().fleet().healthyRoutes(),
+                configuration.peers()::publishSoon);
         ProbeEngine engine = ProbeEngine.start(
                 ProbeDefaults.settings(
                         settings.node(),
@@ -85,6 +90,7 @@ record CheckStages(
         witnesses.connect(health, engine);
         CheckSharingStage sharing = new CheckSharingStage(context.vertx(), health, engine, configuration::running);
         health.setCheckPacing(sharing.orWhileUp(configuration.discovery().view()::pace));
+        watch.connect(engine);
         return new CheckStages(addresses, engine, watch, health, recent, witnesses, sharing, counts, replicas);
     }
 

@@ -3,12 +3,10 @@ package org.bolabaden.outrider.sidecar;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.Optional;
-import java.util.function.Function;
 import org.bolabaden.outrider.apply.proxyfiles.ProxyFiles;
 import org.bolabaden.outrider.config.distribution.DistributionStage;
 import org.bolabaden.outrider.config.distribution.editions.FleetGuard;
 import org.bolabaden.outrider.config.distribution.editions.Replica;
-import org.bolabaden.outrider.config.registry.BackendId;
 import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.NodeSettings;
 import org.bolabaden.outrider.config.registry.Registry;
@@ -23,7 +21,6 @@ import org.bolabaden.outrider.fleet.routing.RoutingStage;
 import org.bolabaden.outrider.fleet.traefik.TraefikPoller;
 import org.bolabaden.outrider.health.drain.ClockSteps;
 import org.bolabaden.outrider.health.drain.DrainStage;
-import org.bolabaden.outrider.health.verdicts.BackendVerdict;
 import org.bolabaden.outrider.plan.CheckedCopies;
 import org.bolabaden.outrider.support.observe.EventLog;
 
@@ -46,19 +43,15 @@ record ConfigurationStages(
      *
      * @param read the registry, if the command line has read it already
      */
-    static ConfigurationStages of(
-            StageContext context,
-            Launch launch,
-            Optional<LoadedRegistry> read,
-            Function<BackendId, Optional<BackendVerdict>> verdicts,
-            RoutingStage.Followers followers)
+    static ConfigurationStages of(StageContext context, Launch launch, Optional<LoadedRegistry> read, LaterStages later)
             throws ConfigurationException {
         Path state = context.stateDirectory();
         EventLog events = context.events();
         Clock clock = context.clock();
-        DistributionStage distribution = new DistributionStage(launch.files, state, events, clock);
+        DistributionStage distribution = new DistributionStage(launch.files, state, later::onCommit, events, clock);
         RegistryHistory history = new RegistryHistory(launch.files, state, events);
-        PeerStage peers = new PeerStage(context.vertx(), context.settings(), events, clock);
+        PeerStage peers = new PeerStage(
+                context.vertx(), context.settings(), later.peerInputs(), later.peerFollowers(), events, clock);
         Replica replica = new Replica(launch.files, state);
         ChangeGuard guard = new FleetGuard(replica, distribution::isByPeers, peers.membership()::known);
         RegistryStage registry = distribution.explaining(() -> new RegistryStage(
@@ -76,7 +69,7 @@ record ConfigurationStages(
                 peers::facts,
                 () -> PeerContact.of(peers.fleet()),
                 drains::inForce,
-                decided -> CheckedCopies.of(decided, verdicts, drains.inForce(), clock.instant()),
+                decided -> CheckedCopies.of(decided, later::verdict, drains.inForce(), clock.instant()),
                 files::authoritiesFault,
                 files,
                 state,
@@ -88,7 +81,7 @@ record ConfigurationStages(
                 peers,
                 drains,
                 files,
-                new RoutingStage(inputs, followers, events, clock));
+                new RoutingStage(inputs, later.routingFollowers(peers), events, clock));
     }
 
     TraefikPoller poller() {

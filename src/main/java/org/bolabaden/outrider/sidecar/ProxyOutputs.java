@@ -47,6 +47,7 @@ public final class ProxyOutputs {
     public static Outputs outputs(
             NodeSettings settings,
             Optional<HaproxyStage> stage,
+            Runnable lateVerdict,
             EventSink events,
             RenderMetrics metrics,
             HaproxyMetrics haproxy,
@@ -89,6 +90,7 @@ public final class ProxyOutputs {
                                 ? new CountedReload(reload, stage.get().requests())
                                 : reload),
                 commands,
+                lateVerdict,
                 events,
                 metrics);
     }
@@ -99,6 +101,7 @@ public final class ProxyOutputs {
         return endingWithUs(outputs(
                 settings,
                 Optional.empty(),
+                () -> {},
                 events,
                 new RenderMetrics(unread),
                 new HaproxyMetrics(unread, plan -> {}),
@@ -134,6 +137,7 @@ public final class ProxyOutputs {
                 checks,
                 Map.of(),
                 commands,
+                () -> {},
                 quiet,
                 new RenderMetrics(new SimpleMeterRegistry())));
     }

@@ -48,11 +48,9 @@ record ProxyStages(
                 new HaproxyStage.Listeners(
                         haproxyMetrics, primaries::noted, feedback::onFirstSeen, feedback::onTrafficErrors));
         haproxy.ifPresent(stage -> haproxyMetrics.driven(context.meters()));
-        RunningTraefik traefik = RunningTraefik.following(
-                configuration.poller(),
-                configuration::settings,
-                () -> stages.get().outputs().look(),
-                events);
+        Runnable render = () -> stages.get().outputs().look();
+        RunningTraefik traefik =
+                RunningTraefik.following(configuration.poller(), configuration::settings, render, events);
         TraefikMetrics traefikMetrics = new TraefikMetrics(
                 () -> configuration.settings().traefik().metrics(),
                 () -> configuration.services().services().keySet(),
@@ -61,6 +59,7 @@ record ProxyStages(
                 ProxyOutputs.outputs(
                         context.settings(),
                         haproxy,
+                        render,
                         events,
                         new RenderMetrics(context.meters()),
                         haproxyMetrics,

@@ -21,7 +21,6 @@ import org.bolabaden.outrider.apply.haproxy.EarlierRelease;
 import org.bolabaden.outrider.apply.haproxy.HaproxyFrontends;
 import org.bolabaden.outrider.apply.haproxy.HaproxyStage;
 import org.bolabaden.outrider.config.distribution.editions.EditionStage;
-import org.bolabaden.outrider.config.registry.BackendId;
 import org.bolabaden.outrider.config.registry.NodeSettings;
 import org.bolabaden.outrider.config.registry.Stage;
 import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
@@ -30,7 +29,6 @@ import org.bolabaden.outrider.config.registry.load.RegistryWatcher;
 import org.bolabaden.outrider.config.registry.running.SecretFileWarnings;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
 import org.bolabaden.outrider.fleet.docker.LoginNotes;
-import org.bolabaden.outrider.fleet.peers.PeerStage;
 import org.bolabaden.outrider.fleet.peers.SealedFetch;
 import org.bolabaden.outrider.fleet.routing.DiscoveredRouting;
 import org.bolabaden.outrider.fleet.routing.RestoredNames;
@@ -38,10 +36,9 @@ import org.bolabaden.outrider.fleet.routing.RoutingStage;
 import org.bolabaden.outrider.fleet.traefik.RouterCounts;
 import org.bolabaden.outrider.fleet.traefik.TraefikPoller;
 import org.bolabaden.outrider.health.outliers.OutlierStage;
+import org.bolabaden.outrider.health.sentinel.PrimaryStage;
 import org.bolabaden.outrider.health.sentinel.SentinelConnector;
 import org.bolabaden.outrider.health.verdicts.BackendHealth;
-import org.bolabaden.outrider.health.verdicts.BackendVerdict;
-import org.bolabaden.outrider.health.verdicts.BackendVerdictChange;
 import org.bolabaden.outrider.plan.HealthEventReporter;
 import org.bolabaden.outrider.plan.LatestPlan;
 import org.bolabaden.outrider.plan.PlannerThread;
@@ -74,7 +71,7 @@ import org.bolabaden.outrider.support.observe.SharedCollectors;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
 import org.eclipse.microprofile.reactive.messaging.spi.Connector;
 
-/** Makes the stages, group by group, connects the groups, and puts them in order for {@link RunningStages}. It decides nothing. */
+/** Makes the stages, group by group, and puts them in order for {@link RunningStages}. It decides nothing. */
 @ApplicationScoped
 class SidecarWiring {
     private final Stages stages;
@@ -113,28 +110,24 @@ class SidecarWiring {
 
         RestoredNames.keepWanted(settings.stateDir(), events, clock.instant());
         StageContext context = new StageContext(settings, clock, events, meters, vertx, readers);
-        ConfigurationStages configuration = ConfigurationStages.of(
-                context,
-                launch,
-                read,
-                this::verdict,
-                new RoutingStage.Followers(running::follow, this::publishSoon, this::checkSoon));
+        LaterStages later = new LaterStages(this::stages, this::checks, running);
+        ConfigurationStages configuration = ConfigurationStages.of(context, launch, read, later);
         PlannerThread planner = new PlannerThread(events);
 
-        checks = CheckStages.of(context, configuration, this::onVerdict);
-        FleetStages fleet = FleetStages.of(context, configuration, checks, sentinels, planner::replan);
-        ProxyStages proxies =
-                ProxyStages.of(context, configuration, checks.engine(), fleet.primaries(), otlp, this::stages);
+        checks = CheckStages.of(context, configuration, later::onVerdict);
+        PrimaryStage primaries =
+                new PrimaryStage(sentinels, settings.stateDir(), checks.addresses(), planner::replan, events, clock);
+        ProxyStages proxies = ProxyStages.of(context, configuration, checks.engine(), primaries, otlp, this::stages);
         if (upgraded) {
             proxies.haproxy().ifPresent(stage -> stage.applier().upgraded());
         }
-        CertificateStages certificates = CertificateStages.of(context, configuration, fleet, proxies.haproxy());
+        CertificateStages certificates = CertificateStages.of(context, configuration, proxies.haproxy());
         stages = new Stages(
                 version,
                 clock.instant(),
                 events,
                 configuration.distribution(),
-                editions(context, launch.files, configuration, fleet.peers()),
+                editions(context, launch.files, configuration),
                 configuration.registry(),
                 configuration.discovery(),
                 checks.recent(),
@@ -144,16 +137,16 @@ class SidecarWiring {
                 new HealthEventReporter(
                         events,
                         configuration::services,
-                        fleet.drains()::inForce,
+                        configuration.drains()::inForce,
                         () -> configuration.discovery().routing().planned().gone(),
                         checks.health(),
                         clock),
-                fleet.primaries(),
-                fleet.peers(),
+                primaries,
+                configuration.peers(),
                 certificates.shared(),
                 certificates.served(),
-                fleet.drains(),
-                fleet.records(),
+                configuration.drains(),
+                DnsWiring.records(context, configuration, certificates, () -> stages().deadEdge()),
                 planner,
                 planned,
                 configuration.files(),
@@ -178,7 +171,6 @@ class SidecarWiring {
                 running::causes,
                 this::series,
                 running::heartbeats);
-        connect();
 
         prometheus.sample(
                 StageMetrics.sampled(stages, proxies.traefikMetrics(), certificates.orders(), published, meters));
@@ -190,13 +182,13 @@ class SidecarWiring {
     }
 
     private EditionStage editions(
-            StageContext context, ConfigurationDirectory files, ConfigurationStages configuration, PeerStage peers) {
+            StageContext context, ConfigurationDirectory files, ConfigurationStages configuration) {
         return new EditionStage(
                 files,
                 configuration.replica(),
                 configuration.registry(),
                 configuration.distribution()::isByPeers,
-                new SealedFetch(context.vertx(), peers, configuration::settings),
+                new SealedFetch(context.vertx(), configuration.peers(), configuration::settings),
                 running::reloadAfter,
                 context.events());
     }
@@ -239,26 +231,6 @@ class SidecarWiring {
                         checks::probeOnce),
                 replan,
                 events);
-    }
-
-    /** Connects the stages that need a stage which is made after them. */
-    private void connect() {
-        PeerStage peers = stages.peers();
-        RoutingStage discovery = stages.discovery();
-        stages.distribution().connect(() -> running.reload(false));
-        peers.connect(
-                stages.planner()::replan,
-                () -> {
-                    discovery.heard();
-                    checks.watch().heard();
-                },
-                stages::report,
-                discovery::running,
-                checks.sharing(),
-                service -> stages.primaries().offeredAt(service, stages.services()));
-        peers.watchDrains(stages.drains()::inForce);
-        stages.records().watchEdge(stages::deadEdge);
-        peers.connectRegistry(stages.editions()::edition, running::followMembership);
     }
 
     /** Returns all stages in the order in which they start. They stop in reverse, so each comes after those that it needs until it stops. */
@@ -317,22 +289,20 @@ class SidecarWiring {
                         proxies.traefikMetrics(),
                         checks.counts(),
                         verdict::judgeSoon,
-                        this::publishSoon),
+                        configuration.peers()::publishSoon),
                 context.events());
     }
 
     private RegistryWatcher registryWatcher() {
-        RegistryWatcher watcher = new RegistryWatcher(
+        return new RegistryWatcher(
                 () -> Stream.concat(
                                 stages.registry().watched().stream(),
                                 stages.outputs().templates(stages.settings()))
                         .collect(Collectors.toSet()),
+                Launch.current().signals::takeHangup,
                 running::onFilesChanged,
                 stages.distribution()::settleTime,
                 stages.events());
-        // A signal before this line is not lost, because the watcher's first poll reads the files anyway.
-        Launch.current().signals.onHangup(watcher::requestReload);
-        return watcher;
     }
 
     private static Optional<EventFile> file(NodeSettings.Events wanted) {
@@ -343,26 +313,8 @@ class SidecarWiring {
         return running;
     }
 
-    private void publishSoon() {
-        stages.peers().publishSoon();
-    }
-
-    private Optional<BackendVerdict> verdict(BackendId backend) {
-        return checks.health().of(backend).map(BackendHealth::verdict);
-    }
-
-    private void checkSoon(BackendId backend) {
-        checks.engine().probeSoon(backend);
-    }
-
-    private void onVerdict(BackendVerdictChange change) {
-        stages.otlp()
-                .ifPresent(export -> export.judged(
-                        change, stages.health().of(change.backend().id()).flatMap(BackendHealth::last)));
-        stages.healthEvents().changed(change);
-        stages.discovery().heard();
-        stages.peers().publishSoon();
-        stages.planner().replan();
+    private CheckStages checks() {
+        return checks;
     }
 
     @Produces

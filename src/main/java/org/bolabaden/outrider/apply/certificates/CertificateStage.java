@@ -31,11 +31,11 @@ import org.bolabaden.outrider.support.observe.Heartbeat;
  */
 public final class CertificateStage implements Stage, FleetCertificates, CauseSource {
     private final CertificateKeeper.Surroundings context;
+    private final Runnable reportListener;
     private volatile Optional<Running> running = Optional.empty();
     private volatile Optional<Registry> registry = Optional.empty();
     private volatile CertificateOrderer orderer = CertificateOrderer.NONE;
     private volatile String orders = CertificateReport.NO_ORDERS;
-    private volatile Runnable reportListener = () -> {};
     private Optional<NodeSettings> settings = Optional.empty();
 
     private record Running(HeldCertificates held, CertificateKeeper keeper) {}
@@ -44,13 +44,16 @@ public final class CertificateStage implements Stage, FleetCertificates, CauseSo
      * Creates the stage, which does nothing until it is configured.
      *
      * @param haproxyWorker the process id of HAProxy's worker; empty while it does not answer
+     * @param reportListener is run when {@link #report} has changed
      */
     public CertificateStage(
             CertificatePeers peers,
             ProxyFiles files,
             Supplier<Optional<Long>> haproxyWorker,
+            Runnable reportListener,
             EventSink events,
             InstantSource clock) {
+        this.reportListener = reportListener;
         this.context = new CertificateKeeper.Surroundings(
                 peers,
                 files,
@@ -69,11 +72,6 @@ public final class CertificateStage implements Stage, FleetCertificates, CauseSo
 
     public CertificateOrderer orderer() {
         return orderer;
-    }
-
-    /** Sets the listener that is called when {@link #report} has changed. Call it before the start. */
-    public void onNews(Runnable listener) {
-        reportListener = listener;
     }
 
     @Override

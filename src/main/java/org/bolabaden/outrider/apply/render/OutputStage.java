@@ -139,7 +139,6 @@ public final class OutputStage implements Stage, CauseSource {
         this.events = events;
         this.delivered = delivered;
         this.worker = new Worker("outputs", LONGEST_ROUND, Duration.ZERO, FOR_THE_ROUND, this::turn, this::onFault);
-        outputs.onValidated(this::look);
     }
 
     @Override

@@ -63,7 +63,6 @@ public final class Outputs implements AutoCloseable {
     private final LastRenderings renderings;
     private final ExposedOutputs exposed;
     private final SteeringByReload steering;
-    private volatile Runnable lateVerdict = () -> {};
 
     /** How an update treats rendered files that a user has edited. */
     public enum Mode {
@@ -84,6 +83,7 @@ public final class Outputs implements AutoCloseable {
      * @param checks the check for each proxy; an output without one is checked by the user's command alone
      * @param reloads the reload for each proxy; a proxy without one is reloaded by the user's command
      * @param commands runs the user's commands, and is closed with the outputs
+     * @param lateVerdict asks for another round; it is run, on any thread, at the end of a validate command that outlasted its round
      */
     public Outputs(
             Renderer renderer,
@@ -91,9 +91,20 @@ public final class Outputs implements AutoCloseable {
             Map<Proxy, OutputCheck> checks,
             Map<Proxy, Reload> reloads,
             Commands commands,
+            Runnable lateVerdict,
             EventSink events,
             RenderMetrics metrics) {
-        this(renderer, store, checks, reloads, commands, events, metrics, InstantSource.system(), COMMAND_LIMIT);
+        this(
+                renderer,
+                store,
+                checks,
+                reloads,
+                commands,
+                lateVerdict,
+                events,
+                metrics,
+                InstantSource.system(),
+                COMMAND_LIMIT);
     }
 
     /**
@@ -107,6 +118,7 @@ public final class Outputs implements AutoCloseable {
             Map<Proxy, OutputCheck> checks,
             Map<Proxy, Reload> reloads,
             Commands commands,
+            Runnable lateVerdict,
             EventSink events,
             RenderMetrics metrics,
             InstantSource clock,
@@ -126,7 +138,7 @@ public final class Outputs implements AutoCloseable {
         ValidateCommand validation = new ValidateCommand(commands, limit);
         this.completing = new ModelCompletion(store, checking);
         this.previewing = new DryRun(renderer, store, completing, checking, validation);
-        this.validations = new ValidateCommands(validation, () -> lateVerdict.run());
+        this.validations = new ValidateCommands(validation, lateVerdict);
         this.writing = new OutputFileWriter(store, reports, clock);
         this.committing =
                 new OutputCommit(checking, validations, writing, store, reports, retries, clock, commands::stopped);
@@ -314,14 +326,6 @@ public final class Outputs implements AutoCloseable {
         } catch (IOException fault) {
             reports.once(output, Event.error("output_not_written").reason(ErrorText.notWritten(output, fault)));
         }
-    }
-
-    /**
-     * Sets the callback that requests another update of the rendered files. It runs, on any thread, at the end of a
-     * validate command that was too slow for its own update to wait for.
-     */
-    public void onValidated(Runnable round) {
-        lateVerdict = round;
     }
 
     /**

@@ -39,6 +39,7 @@ public final class DistributionStage implements Stage {
 
     private final ConfigurationDirectory files;
     private final Pull pull;
+    private final Runnable changed;
     private final EventSink events;
     private final InstantSource clock;
     private final WorkRounds rounds = new WorkRounds();
@@ -50,7 +51,6 @@ public final class DistributionStage implements Stage {
     private volatile Optional<FetchException> error = Optional.empty();
     private volatile Optional<Instant> lastSuccess;
     private volatile Set<Path> conflicts = Set.of();
-    private volatile Runnable changed = () -> {};
     // When the last fetch began. Only the stage's thread uses this field.
     private Optional<Deadline> lastFetch = Optional.empty();
 
@@ -63,9 +63,13 @@ public final class DistributionStage implements Stage {
     /**
      * Creates the stage. If a repository is configured and nothing has been fetched yet, it tries one fetch before it
      * returns.
+     *
+     * @param changed is run on the stage's thread when a new commit has arrived, so not for that first fetch
      */
-    public DistributionStage(ConfigurationDirectory files, Path stateDir, EventSink events, InstantSource clock) {
+    public DistributionStage(
+            ConfigurationDirectory files, Path stateDir, Runnable changed, EventSink events, InstantSource clock) {
         this.files = files;
+        this.changed = changed;
         this.pull = new Pull(DistributionSettings.home(stateDir), System.getenv());
         this.events = events;
         this.clock = clock;
@@ -79,7 +83,7 @@ public final class DistributionStage implements Stage {
         this.lastSuccess = pull.here().map(Pull.Here::at);
         read();
         if (settings.git().isPresent() && pull.here().isEmpty()) {
-            rounds.run(this::fetch);
+            rounds.run(() -> fetch(() -> {}));
         }
     }
 
@@ -100,15 +104,6 @@ public final class DistributionStage implements Stage {
                     files.distributionFile(), 1, 1, error.get().reason()));
             throw new ConfigurationException(all);
         }
-    }
-
-    /**
-     * Sets the listener for new commits. Call it before the start.
-     *
-     * @param takeIn called on the fetching thread when a new commit has arrived
-     */
-    public void connect(Runnable takeIn) {
-        changed = takeIn;
     }
 
     /** Starts the thread, which fetches at once. */
@@ -199,7 +194,7 @@ public final class DistributionStage implements Stage {
         lookForConflicts();
         if (rounds.isAsked() || !untilDue().isPositive()) {
             lastFetch = Optional.of(Deadline.now());
-            rounds.run(this::fetch);
+            rounds.run(() -> fetch(changed));
         }
         Duration left = untilDue();
         return left.compareTo(SLICE) < 0 ? left : SLICE;
@@ -213,10 +208,10 @@ public final class DistributionStage implements Stage {
                 .orElse(SLICE);
     }
 
-    private void fetch() {
+    private void fetch(Runnable onCommit) {
         settings.git().ifPresent(wanted -> {
             try {
-                succeeded(pull.look(wanted), wanted);
+                succeeded(pull.look(wanted), wanted, onCommit);
             } catch (FetchException fault) {
                 failed(fault);
             } catch (RuntimeException | Error broken) {
@@ -225,7 +220,7 @@ public final class DistributionStage implements Stage {
         });
     }
 
-    private void succeeded(Pull.Look look, DistributionSettings.Git wanted) {
+    private void succeeded(Pull.Look look, DistributionSettings.Git wanted, Runnable onCommit) {
         lastSuccess = Optional.of(clock.instant());
         Optional<FetchException> was = error;
         error = Optional.empty();
@@ -241,7 +236,7 @@ public final class DistributionStage implements Stage {
             case Pull.Look.Fetched fetched -> {
                 updated.incrementAndGet();
                 report(fetched, wanted);
-                changed.run();
+                onCommit.run();
             }
         }
     }

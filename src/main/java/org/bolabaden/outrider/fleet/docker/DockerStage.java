@@ -36,13 +36,13 @@ public final class DockerStage implements Stage {
     private static final int REPORTED_AT = 3;
 
     private final Runnable changed;
+    private final Runnable eventListener;
     private final Supplier<List<PublishedService>> earlier;
     private final EventSink events;
     private final InstantSource clock;
     private final Worker worker;
     private volatile Optional<Path> socket = Optional.empty();
     private volatile Optional<NodeContainers> seen = Optional.empty();
-    private volatile Runnable eventListener = () -> {};
     private volatile boolean heard;
     private boolean working;
     // The fields below are used only by the worker's thread.
@@ -57,12 +57,18 @@ public final class DockerStage implements Stage {
      * Creates the stage, which does not ask Docker yet.
      *
      * @param changed is run when a container starts, ends, or is about to end
+     * @param eventListener is run after each event that may change Traefik's routers, and must not block
      * @param earlier supplies the services that this node offers, at first those of an earlier process
      */
     public DockerStage(
-            Runnable changed, Supplier<List<PublishedService>> earlier, EventSink events, InstantSource clock) {
+            Runnable changed,
+            Runnable eventListener,
+            Supplier<List<PublishedService>> earlier,
+            EventSink events,
+            InstantSource clock) {
         this.earlier = earlier;
         this.changed = changed;
+        this.eventListener = eventListener;
         this.events = events;
         this.clock = clock;
         this.worker = new Worker(
@@ -84,11 +90,6 @@ public final class DockerStage implements Stage {
     /** Returns true while Docker's events arrive. */
     public boolean isHeard() {
         return heard;
-    }
-
-    /** Sets the listener that is run after each event that may change Traefik's routers. It must not block. */
-    public void onEvent(Runnable listener) {
-        eventListener = listener;
     }
 
     @Override

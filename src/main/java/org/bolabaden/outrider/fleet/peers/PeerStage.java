@@ -51,6 +51,8 @@ public final class PeerStage implements Stage, CauseSource {
     private static final int LOOKS_AN_ADDRESS_HOLDS = 15;
 
     private final Vertx vertx;
+    private final Inputs inputs;
+    private final Followers followers;
     private final EventSink events;
     private final InstantSource clock;
     private final PeerToken token = new PeerToken();
@@ -60,35 +62,64 @@ public final class PeerStage implements Stage, CauseSource {
     private final PeerFile file;
     private final Map<NodeName, NodeReport> remembered;
     private final Object changing = new Object();
-    private volatile Supplier<Drains> drains = () -> Drains.NONE;
     private volatile Peers fleet = Peers.NONE;
     private final Published<PeerFacts> facts = new Published<>(Peers.NONE.facts());
     private volatile ViewDifferences differences = ViewDifferences.NONE;
-    private volatile Runnable onDrainsChanged = () -> {};
-    private volatile Runnable onOffersChanged = () -> {};
-    private volatile Runnable onCertificatesChanged = () -> {};
-    private volatile Supplier<ViewDifferences> comparison = () -> ViewDifferences.NONE;
     private final BackgroundWriter disk = new BackgroundWriter("peers-file");
     private final BackgroundWriter rosterDisk = new BackgroundWriter("members-file");
     private final Membership membership;
     private final AtomicLong looks = new AtomicLong();
-    private volatile Supplier<Optional<Edition>> edition = Optional::empty;
-    private volatile Runnable onLook = () -> {};
     private volatile Optional<NodeSettings> settings = Optional.empty();
     // The looks in a row at which this node was removed and had no router to another node. Traefik needs a moment to
     // load its files.
     private final AtomicLong looksWithdrawn = new AtomicLong();
     private final StateWriter stateWriter;
     private Optional<Long> timer = Optional.empty();
+    private volatile boolean started;
+
+    /**
+     * What the stage reads of the other stages. None is called while the stages are being made.
+     *
+     * @param own supplies this node's present report
+     * @param drains supplies all drains in force, from this node or another; it must be quick
+     * @param edition supplies the edition that this node offers
+     * @param sharing assigns the checks to nodes, if the fleet has a store
+     * @param primaries gives the address of a service's offered primary; for an empty name, that of the only service with a primary
+     */
+    public record Inputs(
+            Supplier<NodeReport> own,
+            Supplier<Configuration> running,
+            Supplier<Drains> drains,
+            Supplier<Optional<Edition>> edition,
+            Supplier<CheckSharingStage> sharing,
+            Function<Optional<ServiceName>, Optional<Endpoint>> primaries) {}
+
+    /**
+     * Who is told of the peers' news. None is called before the stage has started, and only the last may block.
+     *
+     * @param planner is run when the peers' drains change
+     * @param routing is run when the members, or the routes that they offer, change
+     * @param certificates is run when a peer's certificates change, or a peer begins or stops answering
+     * @param registry is run every few seconds, since what the peers have told may end a hold
+     */
+    public record Followers(Runnable planner, Runnable routing, Runnable certificates, Runnable registry) {}
 
     /** Creates the stage with the peers' saved reports. It asks no peer yet. */
-    public PeerStage(Vertx vertx, NodeSettings first, EventSink events, InstantSource clock) {
+    public PeerStage(
+            Vertx vertx,
+            NodeSettings first,
+            Inputs inputs,
+            Followers followers,
+            EventSink events,
+            InstantSource clock) {
         Path stateDirectory = first.stateDir();
         this.vertx = vertx;
+        this.inputs = inputs;
+        this.followers = followers;
         this.events = events;
         this.clock = clock;
         this.exchange = new PeerExchange(vertx, token, this);
-        this.store = new PeerStoreSync(vertx, events, clock, this::change);
+        this.store = new PeerStoreSync(vertx, inputs, events, clock, this::change);
         this.file = PeerFile.in(stateDirectory);
         this.stateWriter =
                 new StateWriter(events, "after a restart, drains of peers that are out of reach would not be known");
@@ -100,7 +131,7 @@ public final class PeerStage implements Stage, CauseSource {
                         this::fleet,
                         () -> MachineAddresses.read().reachable(),
                         rosterDisk::submit,
-                        () -> onOffersChanged.run()),
+                        this::onMembersChanged),
                 events,
                 clock);
     }
@@ -116,33 +147,16 @@ public final class PeerStage implements Stage, CauseSource {
         }
     }
 
-    /**
-     * Connects the stage to the others; call this before the start.
-     *
-     * @param planner is called when the peers' drains change
-     * @param discovery is called when the routes that the peers offer change
-     * @param own supplies this node's present report
-     * @param observers assigns the checks to nodes, if the fleet has a store
-     * @param primaries gives the address of a service's offered primary; for an empty name, that of the only service
-     *     with a primary
-     */
-    public void connect(
-            Runnable planner,
-            Runnable discovery,
-            Supplier<NodeReport> own,
-            Supplier<Configuration> running,
-            CheckSharingStage observers,
-            Function<Optional<ServiceName>, Optional<Endpoint>> primaries) {
-        onDrainsChanged = planner;
-        onOffersChanged = discovery;
-        store.start(own, observers, primaries);
-        comparison = () -> fleet.members().isEmpty() && differences.equals(ViewDifferences.NONE)
-                ? differences
-                : compare(own.get(), running.get(), observers.duties());
+    private void onMembersChanged() {
+        // The first list of members is an input of the routing, which does not exist yet.
+        if (started) {
+            followers.routing().run();
+        }
     }
 
     @Override
     public void start() {
+        started = true;
         timer = Optional.of(vertx.setPeriodic(
                 Cadence.millisToNext(Duration.ofMillis(LOOK_MILLIS)),
                 LOOK_MILLIS,
@@ -156,8 +170,13 @@ public final class PeerStage implements Stage, CauseSource {
         }
         membership.tidy();
         looksWithdrawn.set(membership.isRemoved() && !passesOn() ? looksWithdrawn.get() + 1 : 0);
-        onLook.run();
-        return comparison.get();
+        followers.registry().run();
+        return fleet.members().isEmpty() && differences.equals(ViewDifferences.NONE)
+                ? differences
+                : compare(
+                        inputs.own().get(),
+                        inputs.running().get(),
+                        inputs.sharing().get().duties());
     }
 
     private boolean passesOn() {
@@ -168,17 +187,6 @@ public final class PeerStage implements Stage, CauseSource {
         }
     }
 
-    /**
-     * Connects the stage to the registry; call this before the start.
-     *
-     * @param offered supplies the edition that this node offers
-     * @param reconsider is run every few seconds on a thread that may block, since what the peers have told may end a hold
-     */
-    public void connectRegistry(Supplier<Optional<Edition>> offered, Runnable reconsider) {
-        edition = offered;
-        onLook = reconsider;
-    }
-
     /** Returns who is in the fleet. */
     public Membership membership() {
         return membership;
@@ -186,7 +194,7 @@ public final class PeerStage implements Stage, CauseSource {
 
     /** Returns what this node says of itself in each request to a peer. */
     String introduction() {
-        return membership.header(edition.get(), looksWithdrawn.get() > 1);
+        return membership.header(inputs.edition().get(), looksWithdrawn.get() > 1);
     }
 
     /** Returns true until each peer has answered or failed once. This node does not know so long whether it was removed while it was away. */
@@ -207,7 +215,7 @@ public final class PeerStage implements Stage, CauseSource {
     public List<Cause> causes(Instant now) {
         return Stream.concat(
                         membership.causes(now).stream(),
-                        differences.causes(edition.get().isPresent(), now).stream())
+                        differences.causes(inputs.edition().get().isPresent(), now).stream())
                 .toList();
     }
 
@@ -282,19 +290,6 @@ public final class PeerStage implements Stage, CauseSource {
         CertificateEvents.of("peers", look).ifPresent(events::emit);
     }
 
-    /**
-     * Sets the listener that is called when a peer's certificates change, or a peer begins or stops answering. It must
-     * be quick.
-     */
-    public void watchCertificates(Runnable listener) {
-        onCertificatesChanged = listener;
-    }
-
-    /** Sets the supplier of all drains in force, from this node or another. It must be quick. */
-    public void watchDrains(Supplier<Drains> inForce) {
-        drains = inForce;
-    }
-
     private void change(UnaryOperator<Peers> step) {
         synchronized (changing) {
             Peers before = fleet;
@@ -307,20 +302,21 @@ public final class PeerStage implements Stage, CauseSource {
                             && !before.of(peer.node()).map(Peer::heard).equals(Optional.of(peer.heard())))
                     .forEach(peer -> peer.view().ifPresent(report -> membership.answered(peer.node(), report)));
             exchange.askOthers(after.relays());
-            PeerEvents.between(before, after, drains.get(), clock.instant()).forEach(events::emit);
+            PeerEvents.between(before, after, inputs.drains().get(), clock.instant())
+                    .forEach(events::emit);
             store.changed(before, after);
             if (!before.made().equals(after.made()) || !before.revoked().equals(after.revoked())) {
                 keep();
-                onDrainsChanged.run();
-                onOffersChanged.run();
+                followers.planner().run();
+                followers.routing().run();
             }
             if (!before.offers().equals(after.offers())
                     || !PeerContact.of(before).equals(PeerContact.of(after))
                     || !before.healthyRoutes().equals(after.healthyRoutes())) {
-                onOffersChanged.run();
+                followers.routing().run();
             }
             if (!SealedFetch.of(before).equals(SealedFetch.of(after))) {
-                onCertificatesChanged.run();
+                followers.certificates().run();
             }
         }
     }

@@ -9,14 +9,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
-import java.util.function.Function;
-import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.NodeName;
 import org.bolabaden.outrider.config.registry.NodeSettings;
 import org.bolabaden.outrider.config.registry.PeerStore;
-import org.bolabaden.outrider.config.registry.ServiceName;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
@@ -33,14 +30,12 @@ final class PeerStoreSync implements PeerStoreClient.Listener, AutoCloseable {
     private static final long SOON_MILLIS = 50;
 
     private final Vertx vertx;
+    private final PeerStage.Inputs inputs;
     private final EventSink events;
     private final InstantSource clock;
     private final Consumer<UnaryOperator<Peers>> change;
     private final AtomicBoolean publishScheduled = new AtomicBoolean();
-    private @Nullable Supplier<NodeReport> own;
-    private @Nullable Function<Optional<ServiceName>, Optional<Endpoint>> primaries;
     private volatile @Nullable Line line;
-    private volatile @Nullable CheckSharingStage observers;
     private volatile Peers fleet = Peers.NONE;
     private volatile boolean trusted;
     private int failures;
@@ -54,27 +49,18 @@ final class PeerStoreSync implements PeerStoreClient.Listener, AutoCloseable {
      *
      * @param change applies a change to the peers; it is not called while this object is locked
      */
-    PeerStoreSync(Vertx vertx, EventSink events, InstantSource clock, Consumer<UnaryOperator<Peers>> change) {
+    PeerStoreSync(
+            Vertx vertx,
+            PeerStage.Inputs inputs,
+            EventSink events,
+            InstantSource clock,
+            Consumer<UnaryOperator<Peers>> change) {
         this.vertx = vertx;
+        this.inputs = inputs;
         this.events = events;
         this.clock = clock;
         this.change = change;
         this.since = clock.instant();
-    }
-
-    /**
-     * Sets the source of this node's report, and the stage that is told of the peers' reports.
-     *
-     * @param report supplies this node's report
-     * @param offered gives the address of a service's offered primary, or of the only service that has a primary
-     */
-    synchronized void start(
-            Supplier<NodeReport> report,
-            CheckSharingStage sharing,
-            Function<Optional<ServiceName>, Optional<Endpoint>> offered) {
-        own = report;
-        observers = sharing;
-        primaries = offered;
     }
 
     /** Follows these peers from now on, through the store that the settings name. */
@@ -87,7 +73,7 @@ final class PeerStoreSync implements PeerStoreClient.Listener, AutoCloseable {
             line = null;
             trusted = false;
         }
-        if (line == null && wanted.store().isPresent() && own != null) {
+        if (line == null && wanted.store().isPresent()) {
             PeerStoreClient carrier =
                     openClient(wanted, wanted.store().get(), running.settings().node());
             long timer = vertx.setPeriodic(wanted.interval().toMillis(), tick -> publishSoon());
@@ -111,8 +97,7 @@ final class PeerStoreSync implements PeerStoreClient.Listener, AutoCloseable {
     }
 
     private Optional<Endpoint> address(PeerStore.Redis redis) {
-        Function<Optional<ServiceName>, Optional<Endpoint>> offered = primaries;
-        return redis.address().or(() -> offered == null ? Optional.empty() : offered.apply(redis.service()));
+        return redis.address().or(() -> inputs.primaries().apply(redis.service()));
     }
 
     /** Publishes this node's present report soon. Calls in quick succession are merged. */
@@ -127,14 +112,12 @@ final class PeerStoreSync implements PeerStoreClient.Listener, AutoCloseable {
 
     private @Nullable Void publish() {
         Line open;
-        Supplier<NodeReport> report;
         synchronized (this) {
             open = line;
-            report = own;
         }
-        CheckSharingStage sharing = observers;
-        if (open != null && report != null && sharing != null && sharing.isChecking()) {
-            open.carrier().publish(sharing.telling(report.get()));
+        CheckSharingStage sharing = inputs.sharing().get();
+        if (open != null && sharing.isChecking()) {
+            open.carrier().publish(sharing.telling(inputs.own().get()));
         }
         return null;
     }
@@ -142,20 +125,14 @@ final class PeerStoreSync implements PeerStoreClient.Listener, AutoCloseable {
     /** Passes a change of the peers on to the stage that shares out the checks. */
     void changed(Peers before, Peers after) {
         fleet = after;
-        CheckSharingStage sharing = observers;
-        if (sharing != null) {
-            if (!before.alive().equals(after.alive())) {
-                share();
-            }
-            sharing.heard(before, after);
+        if (!before.alive().equals(after.alive())) {
+            share();
         }
+        inputs.sharing().get().heard(before, after);
     }
 
     private void share() {
-        CheckSharingStage sharing = observers;
-        if (sharing != null) {
-            sharing.share(fleet, trusted);
-        }
+        inputs.sharing().get().share(fleet, trusted);
     }
 
     @Override

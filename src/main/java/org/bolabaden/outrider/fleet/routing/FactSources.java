@@ -87,7 +87,6 @@ final class FactSources implements AutoCloseable {
                 clock);
         this.passing = new PassThrough(
                 stateDirectory, inputs.files().get().settings().templates(), links.edges(), changed, events);
-        this.docker = new DockerStage(changed, () -> routing.get().report().containers(), events, clock);
         this.drained = new DrainedContainers(() -> routing.get().running().registry(), inputs.drains());
         this.poller = new TraefikPoller(
                 inputs.files(),
@@ -95,7 +94,8 @@ final class FactSources implements AutoCloseable {
                 new Readings(changed),
                 links.edges().budgets().own(),
                 events);
-        docker.onEvent(poller::expectChange);
+        this.docker = new DockerStage(
+                changed, poller::expectChange, () -> routing.get().report().containers(), events, clock);
     }
 
     /** Takes what the poller reads, on the poller's thread. */

@@ -16,7 +16,6 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.BackendId;
 import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.NodeMark;
-import org.bolabaden.outrider.config.registry.NodeName;
 import org.bolabaden.outrider.config.registry.Stage;
 import org.bolabaden.outrider.fleet.discovery.DiscoveredState;
 import org.bolabaden.outrider.fleet.discovery.HealthyRoutes;
@@ -38,7 +37,6 @@ import org.bolabaden.outrider.support.observe.Cadence;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
 import org.bolabaden.outrider.support.observe.Heartbeat;
-import org.bolabaden.outrider.support.observe.LastResult;
 import org.bolabaden.outrider.support.observe.Published;
 import org.bolabaden.outrider.support.observe.Worker;
 
@@ -61,12 +59,10 @@ public final class RoutingStage implements Stage, CauseSource {
     private final Worker worker;
     private final Object deciding = new Object();
     private final RoutingView view;
-    private final LastResult<Map<NodeName, LivenessTarget>> targets = new LastResult<>();
-    private final HealthyRoutes healthyRoutes = new HealthyRoutes(this::tellNews);
+    private final NewsWaiters waiters = new NewsWaiters();
+    private final HealthyRoutes healthyRoutes = new HealthyRoutes(waiters::releaseAll);
 
     private final Published<Routing> routing;
-    private volatile Runnable newsListener = () -> {};
-    private volatile Runnable watchedListener = () -> {};
     private boolean started;
 
     // Only the stage's thread uses this field.
@@ -98,9 +94,10 @@ public final class RoutingStage implements Stage, CauseSource {
      *
      * @param planner is run when the running configuration or the {@link PlannedRouting} has changed, and may block
      * @param peers is run when this node's report has changed
+     * @param watch is run whenever {@link RoutingStage#watched} may have changed
      * @param checker has a backend checked soon
      */
-    public record Followers(Runnable planner, Runnable peers, Consumer<BackendId> checker) {}
+    public record Followers(Runnable planner, Runnable peers, Runnable watch, Consumer<BackendId> checker) {}
 
     /** Makes the first decision from what an earlier process knew. Asks neither Traefik, Docker nor a peer yet. */
     public RoutingStage(Inputs inputs, Followers followers, EventSink events, InstantSource clock) {
@@ -242,19 +239,16 @@ public final class RoutingStage implements Stage, CauseSource {
         sources.links.follow(
                 state.choices(),
                 inputs.contact().get(),
-                targets.of(
-                        List.of(state),
-                        () -> LivenessTarget.ofPeers(
-                                state.files(), state.choices().offers())));
+                LivenessTarget.ofPeers(state.files(), state.choices().offers()));
     }
 
     private void handOn(Routing before, Routing now) {
         // This comes first, so that the peers hear of a new copy and of its condition together.
         if (!now.state().equals(before.state()) || !now.containerChanges().equals(before.containerChanges())) {
-            watchedListener.run();
+            followers.watch().run();
         }
         if (!Objects.equals(now.report(), before.report())) {
-            tellNews();
+            waiters.releaseAll();
             followers.peers().run();
         }
         if (!now.state().equals(before.state())) {
@@ -267,18 +261,8 @@ public final class RoutingStage implements Stage, CauseSource {
         }
     }
 
-    private void tellNews() {
-        newsListener.run();
-    }
-
-    /** Sets the listener that is run when this node has news for its peers. The listener must not block. */
-    public void onNews(Runnable listener) {
-        newsListener = listener;
-    }
-
-    /** Sets the listener that is run whenever {@link #watched} may have changed. Call it before the start. */
-    public void onWatched(Runnable listener) {
-        watchedListener = listener;
+    public NewsWaiters waiters() {
+        return waiters;
     }
 
     /** Returns the reader of this node's Traefik, which is a stage of its own. */

@@ -53,6 +53,8 @@ public final class ContainerWatch implements ProbeListener, Stage {
     private final HealthTracker health;
     private final ProbeListener judge;
     private final ProbeMetrics counts;
+    private final Supplier<Map<NodeName, Set<String>>> peers;
+    private final Runnable publisher;
     private final EdgeWatcher edges;
     private final EdgeFollower follower = this::onGreeting;
     private final BackendsByEdge byEdge = new BackendsByEdge();
@@ -65,8 +67,6 @@ public final class ContainerWatch implements ProbeListener, Stage {
     private List<WatchedBackend> copies = List.of();
     private @Nullable ProbeEngine engine;
     private @Nullable Looks looks;
-    private Supplier<Map<NodeName, Set<String>>> peers = Map::of;
-    private Runnable publisher = () -> {};
     private List<WatchedBackend> followed = List.of();
     private Map<BackendId, WatchedBackend> names = Map.of();
     private Map<NodeName, Set<String>> healthyByNode = Map.of();
@@ -76,13 +76,23 @@ public final class ContainerWatch implements ProbeListener, Stage {
      *
      * @param judge receives the backends' check results, both real and inferred
      * @param counts counts the checks that were really made
+     * @param peers for each other node, the routes whose containers it reports as healthy
+     * @param publisher is run when the routes that this node reports as healthy have changed
      */
-    public ContainerWatch(RoutingStage discovery, HealthTracker health, ProbeListener judge, ProbeMetrics counts) {
+    public ContainerWatch(
+            RoutingStage discovery,
+            HealthTracker health,
+            ProbeListener judge,
+            ProbeMetrics counts,
+            Supplier<Map<NodeName, Set<String>>> peers,
+            Runnable publisher) {
         this.discovery = discovery;
         this.edges = discovery.links().edges();
         this.health = health;
         this.judge = judge;
         this.counts = counts;
+        this.peers = peers;
+        this.publisher = publisher;
         this.gate = new CopyGate(
                 id -> health.of(id)
                         .filter(known -> known.state().status() == BackendVerdict.Status.UP)
@@ -90,19 +100,10 @@ public final class ContainerWatch implements ProbeListener, Stage {
                 own::streaks);
     }
 
-    /**
-     * Connects this watcher to the probe engine, to discovery and to the peers' reports; call it before the start.
-     *
-     * @param healthyByPeers for each other node, the routes whose containers it reports as healthy
-     * @param onHealthyChange is run when the routes that this node reports as healthy have changed
-     */
-    public synchronized void connect(
-            ProbeEngine checks, Supplier<Map<NodeName, Set<String>>> healthyByPeers, Runnable onHealthyChange) {
+    /** Takes the probe engine, which is made with this watcher as its listener; call it before the start. */
+    public synchronized void connect(ProbeEngine checks) {
         engine = checks;
         edges.start(checks);
-        peers = healthyByPeers;
-        publisher = onHealthyChange;
-        discovery.onWatched(this::follow);
     }
 
     /**
@@ -132,7 +133,8 @@ public final class ContainerWatch implements ProbeListener, Stage {
                         (one, _) -> one));
     }
 
-    private synchronized void follow() {
+    /** Follows the copies of the last routing decision. */
+    public synchronized void follow() {
         if (looks == null) {
             return;
         }

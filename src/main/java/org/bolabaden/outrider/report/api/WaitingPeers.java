@@ -7,11 +7,11 @@ import jakarta.enterprise.context.ApplicationScoped;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers;
 import org.bolabaden.outrider.fleet.peers.NodeReport;
 import org.bolabaden.outrider.fleet.peers.PeerExchange;
+import org.bolabaden.outrider.fleet.routing.NewsWaiters;
 import org.bolabaden.outrider.fleet.routing.RoutingStage;
 import org.bolabaden.outrider.report.stages.Stages;
 import org.bolabaden.outrider.support.observe.LastResult;
@@ -32,17 +32,15 @@ class WaitingPeers {
 
     private final Vertx vertx;
     private final RoutingStage discovery;
-    private final Set<Waiting> waiting = ConcurrentHashMap.newKeySet();
+    private final NewsWaiters waiting;
 
     // Hashing a thousand routes for each poll would cost more than answering it.
     private final LastResult<String> ownEnd = new LastResult<>();
 
-    private record Waiting(Context loop, Runnable next) {}
-
     WaitingPeers(Vertx vertx, Stages stages) {
         this.vertx = vertx;
         this.discovery = stages.discovery();
-        discovery.onNews(() -> waiting.forEach(this::goOn));
+        this.waiting = discovery.waiters();
     }
 
     /**
@@ -55,22 +53,17 @@ class WaitingPeers {
             next.run();
             return;
         }
-        Waiting one = new Waiting(vertx.getOrCreateContext(), next);
+        Context loop = vertx.getOrCreateContext();
+        Runnable one = () -> loop.runOnContext(_ -> next.run());
         waiting.add(one);
         // Compare only after the request is registered, so that a change at this very moment is not missed.
         if (knows(
                 request.getHeader("If-None-Match"),
                 discovery.own(),
                 discovery.healthyRoutes().routes())) {
-            vertx.setTimer(millis, over -> goOn(one));
+            vertx.setTimer(millis, over -> waiting.release(one));
         } else {
-            goOn(one);
-        }
-    }
-
-    private void goOn(Waiting one) {
-        if (waiting.remove(one)) {
-            one.loop().runOnContext(now -> one.next().run());
+            waiting.release(one);
         }
     }
 

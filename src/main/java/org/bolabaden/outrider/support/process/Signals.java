@@ -2,22 +2,23 @@ package org.bolabaden.outrider.support.process;
 
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * Keeps the signals that reload other daemons from ending this process. HUP calls a listener, and USR1 and USR2 do nothing.
+ * Keeps the signals that reload other daemons from ending this process. HUP is noted, and USR1 and USR2 do nothing.
  *
  * <p>Java's only way to a signal is {@code sun.misc.Signal}, which the native executable has too. It is called by reflection, because the
  * compiler's warning about it cannot be suppressed. The files in {@code META-INF/native-image} register these calls.
  */
 public final class Signals {
-    private volatile Runnable hangup = () -> {};
+    private final AtomicBoolean hangup = new AtomicBoolean();
 
     private Signals() {}
 
     /** Takes the signals over for the rest of the process's life. A HUP that is ignored already, as under nohup, stays ignored. */
     public static Signals takeOver() {
         Signals signals = new Signals();
-        handle("HUP", () -> signals.hangup.run());
+        handle("HUP", () -> signals.hangup.set(true));
         // These get a handler and are not set to "ignore", which every command that Outrider starts would inherit.
         handle("USR1", () -> {});
         if (Build.IS_NATIVE) {
@@ -27,9 +28,9 @@ public final class Signals {
         return signals;
     }
 
-    /** Sets the listener for HUP. It runs on a new thread for each signal, so it must not block. */
-    public void onHangup(Runnable listener) {
-        hangup = listener;
+    /** Returns true if a HUP has come since the last call. */
+    public boolean takeHangup() {
+        return hangup.getAndSet(false);
     }
 
     private static void handle(String name, Runnable action) {

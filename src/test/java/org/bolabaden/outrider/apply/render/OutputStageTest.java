@@ -66,6 +66,7 @@ class OutputStageTest {
                 ProxyOutputs.outputs(
                         settings,
                         Optional.empty(),
+                        () -> stage.look(),
                         event -> {},
                         new RenderMetrics(meters),
                         new HaproxyMetrics(meters, plan -> {}),

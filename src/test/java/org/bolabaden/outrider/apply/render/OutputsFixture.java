@@ -64,6 +64,7 @@ final class OutputsFixture {
     TemplateModel model = TestModels.model(100, "redis");
     private Commands commands = new Commands();
     private Outputs outputs;
+    private volatile Runnable judged = () -> {};
 
     OutputsFixture(Path directory) throws IOException {
         this.directory = directory;
@@ -89,6 +90,7 @@ final class OutputsFixture {
                 checks,
                 Map.of(Proxy.HAPROXY, haproxy, Proxy.TRAEFIK, this::reload, Proxy.OTHER, this::reload),
                 commands,
+                () -> judged.run(),
                 events::add,
                 new RenderMetrics(meters),
                 () -> now,
@@ -150,7 +152,7 @@ final class OutputsFixture {
     }
 
     void whenJudged(Runnable round) {
-        outputs.onValidated(round);
+        judged = round;
     }
 
     /** As when the process is about to end. */

@@ -38,6 +38,7 @@ public final class SimulatedOutputs {
                 checks,
                 reloads,
                 commands,
+                () -> {},
                 events,
                 new RenderMetrics(new SimpleMeterRegistry()),
                 clock,

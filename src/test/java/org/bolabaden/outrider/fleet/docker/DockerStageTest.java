@@ -34,13 +34,15 @@ class DockerStageTest {
     Path directory;
 
     private final List<String> events = new CopyOnWriteArrayList<>();
+    private final List<List<String>> heard = new CopyOnWriteArrayList<>();
     private StandInDocker docker;
     private DockerStage stage;
 
     @BeforeEach
     void follow() throws Exception {
         docker = new StandInDocker(directory).version("1.51");
-        stage = new DockerStage(() -> {}, List::of, event -> events.add(name(event)), Clock.systemUTC());
+        stage = new DockerStage(
+                () -> {}, () -> heard.add(present()), List::of, event -> events.add(name(event)), Clock.systemUTC());
         Files.writeString(directory.resolve("services.yaml"), "version: 1\n");
         Files.writeString(
                 directory.resolve("watcher.yaml"), "discovery: {docker: \"unix://" + docker.socket() + "\"}\n");
@@ -85,8 +87,6 @@ class DockerStageTest {
 
     @Test
     void theListenerHearsOfAnEventOnceItsContainerIsListed() throws IOException {
-        List<List<String>> heard = new CopyOnWriteArrayList<>();
-        stage.onEvent(() -> heard.add(present()));
         await().until(() -> stage.seen().isPresent());
         assertThat(heard).isEmpty();
 
@@ -104,7 +104,7 @@ class DockerStageTest {
         ConfigurationDirectory files = new ConfigurationDirectory(directory, Map.of());
 
         try (DockerStage restarted =
-                new DockerStage(() -> {}, () -> List.of(earlier), event -> {}, Clock.systemUTC())) {
+                new DockerStage(() -> {}, () -> {}, () -> List.of(earlier), event -> {}, Clock.systemUTC())) {
             restarted.configure(new Configuration(files.settings(), files.registry(files.settings()), longAgo));
 
             assertThat(await().until(restarted::seen, Optional::isPresent)

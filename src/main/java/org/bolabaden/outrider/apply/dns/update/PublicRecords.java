@@ -33,6 +33,7 @@ public final class PublicRecords implements Stage {
     private static final int LONGEST_ANSWER = 1_000_000;
 
     private final Seams seams;
+    private final Fitness fitness;
     private final Vertx vertx;
     private final Map<String, String> environment;
     private final EventSink events;
@@ -42,9 +43,6 @@ public final class PublicRecords implements Stage {
     // with an earlier address is not taken for another machine's.
     private final Namesakes namesakes = new Namesakes();
     private volatile @Nullable RecordUpdater updater;
-    private volatile Supplier<Belonging> belonging = () -> Belonging.MEMBER;
-    private volatile UnservedRecords unserved = names -> Optional.of(Map.of());
-    private volatile Supplier<Optional<String>> deadEdge = Optional::empty;
 
     /**
      * The facts that this stage gets from other stages.
@@ -57,15 +55,27 @@ public final class PublicRecords implements Stage {
     public record Seams(
             String node, BooleanSupplier drained, Supplier<Map<NodeName, Instant>> deadSince, IntSupplier nodes) {}
 
+    /**
+     * What says whether this node is fit for visitors.
+     *
+     * @param belonging whether the fleet has removed this node
+     * @param unserved the names for which this node lacks a certificate
+     * @param deadEdge why the proxy at which visitors arrive is dead
+     */
+    public record Fitness(
+            Supplier<Belonging> belonging, UnservedRecords unserved, Supplier<Optional<String>> deadEdge) {}
+
     /** Creates the stage. It maintains no records before {@link #follow} is called. */
     public PublicRecords(
             Seams seams,
+            Fitness fitness,
             Vertx vertx,
             Map<String, String> environment,
             EventSink events,
             InstantSource clock,
             MeterRegistry meters) {
         this.seams = seams;
+        this.fitness = fitness;
         this.vertx = vertx;
         this.environment = Map.copyOf(environment);
         this.events = events;
@@ -80,21 +90,6 @@ public final class PublicRecords implements Stage {
         UNKNOWN,
         MEMBER,
         REMOVED
-    }
-
-    /** Sets the source that says whether the fleet has removed this node. Call it before the start. */
-    public void watchMembership(Supplier<Belonging> source) {
-        belonging = source;
-    }
-
-    /** Sets the source that says for which names this node lacks a certificate. Call it before the start. */
-    public void watchCertificates(UnservedRecords source) {
-        unserved = source;
-    }
-
-    /** Sets the source that says why the proxy at which visitors arrive is dead. Call it before the start. */
-    public void watchEdge(Supplier<Optional<String>> source) {
-        deadEdge = source;
     }
 
     static HttpCaller caller(Vertx vertx) {
@@ -132,9 +127,9 @@ public final class PublicRecords implements Stage {
                         settings.get()
                                 .withdrawal()
                                 .edge()
-                                .map(check -> new ProxyHealthCheck(check, deadEdge, vertx, events)),
-                        unserved,
-                        belonging,
+                                .map(check -> new ProxyHealthCheck(check, fitness.deadEdge(), vertx, events)),
+                        fitness.unserved(),
+                        fitness.belonging(),
                         events,
                         clock,
                         counts));

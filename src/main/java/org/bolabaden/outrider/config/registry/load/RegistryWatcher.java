@@ -7,7 +7,7 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -44,7 +44,7 @@ public final class RegistryWatcher implements Stage {
     private final Supplier<Patience> patience;
     private final Worker worker;
     private final EventSink events;
-    private final AtomicBoolean requested = new AtomicBoolean();
+    private final BooleanSupplier requested;
     private volatile Optional<FileEvents> hints = Optional.empty();
 
     // The stamps of the last poll, used only by the watcher's thread. The map starts empty, so that the first poll
@@ -77,14 +77,20 @@ public final class RegistryWatcher implements Stage {
      * Prepares a watcher; {@link #start} it.
      *
      * @param watched supplies the paths to watch before each poll, see {@link ConfigurationDirectory#watched}
+     * @param requested is asked once before each poll; if true, the poll reports a change even if it sees none
      * @param changed called on the watcher's thread after a change, never twice at once; it should load the
      *     configuration again
      * @param patience supplies the waiting times at each change
      * @param events gets one event when the listener throws, after which watching goes on
      */
     public RegistryWatcher(
-            Supplier<Set<Path>> watched, Runnable changed, Supplier<Patience> patience, EventSink events) {
+            Supplier<Set<Path>> watched,
+            BooleanSupplier requested,
+            Runnable changed,
+            Supplier<Patience> patience,
+            EventSink events) {
         this.watched = watched;
+        this.requested = requested;
         this.changed = changed;
         this.patience = patience;
         this.events = events;
@@ -108,11 +114,6 @@ public final class RegistryWatcher implements Stage {
         worker.start();
     }
 
-    /** Has the next poll report a change even if it sees none. Any thread may call this, and many calls make one report. */
-    public void requestReload() {
-        requested.set(true);
-    }
-
     @Override
     public Stream<Heartbeat> heartbeats() {
         return Stream.of(worker.heartbeat());
@@ -132,7 +133,7 @@ public final class RegistryWatcher implements Stage {
             begun = true;
             return FIRST_POLL;
         }
-        boolean asked = requested.getAndSet(false);
+        boolean asked = requested.getAsBoolean();
         if (asked) {
             events.emit(Event.info("reload_requested").reason("SIGHUP: the configuration files are read again"));
         }

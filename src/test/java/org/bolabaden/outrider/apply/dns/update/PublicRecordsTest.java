@@ -23,6 +23,7 @@ import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.bolabaden.outrider.apply.dns.DnsStatus;
 import org.bolabaden.outrider.config.registry.DnsSettings;
@@ -55,8 +56,13 @@ class PublicRecordsTest {
     @BeforeEach
     void start() throws Exception {
         api = new CloudflareStandIn();
-        records = new PublicRecords(
+        records = recordsOf(() -> PublicRecords.Belonging.MEMBER, _ -> Optional.of(Map.of()));
+    }
+
+    private PublicRecords recordsOf(Supplier<PublicRecords.Belonging> belonging, UnservedRecords unserved) {
+        return new PublicRecords(
                 new PublicRecords.Seams("node1", () -> false, deaths::get, () -> 1),
+                new PublicRecords.Fitness(belonging, unserved, Optional::empty),
                 vertx,
                 Map.of("CF_API_TOKEN", CloudflareStandIn.TOKEN),
                 events::add,
@@ -107,7 +113,7 @@ class PublicRecordsTest {
     void aNodeWithoutAUsableCertificateStaysOutUntilItHasOne() {
         AtomicReference<Optional<Map<String, String>>> unserved = new AtomicReference<>(Optional.empty());
         AtomicInteger asked = new AtomicInteger();
-        records.watchCertificates(names -> {
+        records = recordsOf(() -> PublicRecords.Belonging.MEMBER, names -> {
             asked.incrementAndGet();
             return unserved.get();
         });
@@ -128,10 +134,12 @@ class PublicRecordsTest {
     void aRemovedNodePublishesNoRecordAndWithdrawsTheOneThatItHas() {
         AtomicReference<PublicRecords.Belonging> belonging = new AtomicReference<>(PublicRecords.Belonging.UNKNOWN);
         AtomicInteger asked = new AtomicInteger();
-        records.watchMembership(() -> {
-            asked.incrementAndGet();
-            return belonging.get();
-        });
+        records = recordsOf(
+                () -> {
+                    asked.incrementAndGet();
+                    return belonging.get();
+                },
+                _ -> Optional.of(Map.of()));
         api.put(NAME, "A", "203.0.113.2", "outrider node=node2");
         records.follow(Optional.of(settings(written(), Withdrawal.DEFAULT)));
 

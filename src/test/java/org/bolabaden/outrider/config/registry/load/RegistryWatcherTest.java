@@ -39,7 +39,8 @@ class RegistryWatcherTest {
         configuration = root.resolve("configuration");
         write(configuration, "a");
         directory = new ConfigurationDirectory(configuration, java.util.Map.of());
-        watcher = new RegistryWatcher(directory::watched, this::load, () -> RegistryWatcher.Patience.PLAIN, told::set);
+        watcher = new RegistryWatcher(
+                directory::watched, () -> false, this::load, () -> RegistryWatcher.Patience.PLAIN, told::set);
         watcher.start();
         load();
         await().until(() -> loads.get() == 2);
@@ -122,6 +123,7 @@ class RegistryWatcherTest {
         AtomicInteger calls = new AtomicInteger();
         try (RegistryWatcher second = new RegistryWatcher(
                 directory::watched,
+                () -> false,
                 () -> {
                     if (calls.incrementAndGet() == 1) {
                         throw failure;
@@ -147,8 +149,8 @@ class RegistryWatcherTest {
         AtomicInteger seen = new AtomicInteger();
         RegistryWatcher.Patience patience =
                 new RegistryWatcher.Patience(Duration.ofMillis(600), Duration.ofSeconds(30), Duration.ofSeconds(3));
-        try (RegistryWatcher patient =
-                new RegistryWatcher(directory::watched, seen::incrementAndGet, () -> patience, told::set)) {
+        try (RegistryWatcher patient = new RegistryWatcher(
+                directory::watched, () -> false, seen::incrementAndGet, () -> patience, told::set)) {
             patient.start();
             await().until(() -> seen.get() == 1);
             for (int i = 0; i < 8; i++) {
@@ -174,8 +176,8 @@ class RegistryWatcherTest {
         Path file = configuration.resolve("services.yaml");
         RegistryWatcher.Patience patient =
                 new RegistryWatcher.Patience(Duration.ofMillis(100), Duration.ofSeconds(30), Duration.ofSeconds(30));
-        watcher =
-                new RegistryWatcher(directory::watched, () -> there.add(Files.exists(file)), () -> patient, told::set);
+        watcher = new RegistryWatcher(
+                directory::watched, () -> false, () -> there.add(Files.exists(file)), () -> patient, told::set);
 
         watcher.start();
         Files.delete(file);

@@ -1,51 +1,42 @@
 package org.bolabaden.outrider.sidecar;
 
-import java.nio.file.Path;
-import java.time.Clock;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
 import org.bolabaden.outrider.apply.dns.update.PublicRecords;
 import org.bolabaden.outrider.config.registry.NodeName;
 import org.bolabaden.outrider.fleet.peers.PeerStage;
 import org.bolabaden.outrider.health.drain.DrainStage;
-import org.bolabaden.outrider.health.sentinel.PrimaryStage;
-import org.bolabaden.outrider.health.sentinel.SentinelConnector;
-import org.bolabaden.outrider.support.observe.EventLog;
 
-/** The stages that act together with other nodes: Redis primaries, peers, drains and public DNS records. */
-record FleetStages(PrimaryStage primaries, PeerStage peers, DrainStage drains, PublicRecords records) {
+/** Makes the stage for public DNS records, with what it must know of the fleet. */
+final class DnsWiring {
+    private DnsWiring() {}
 
-    static FleetStages of(
+    static PublicRecords records(
             StageContext context,
             ConfigurationStages configuration,
-            CheckStages checks,
-            SentinelConnector sentinels,
-            Runnable replan) {
-        Path state = context.stateDirectory();
-        EventLog events = context.events();
-        Clock clock = context.clock();
+            CertificateStages certificates,
+            Supplier<Optional<String>> deadEdge) {
         NodeName self = context.settings().node();
-        PrimaryStage primaries = new PrimaryStage(sentinels, state, checks.addresses(), replan, events, clock);
         PeerStage peers = configuration.peers();
-        checks.watch().connect(checks.engine(), () -> peers.fleet().healthyRoutes(), peers::publishSoon);
         DrainStage drains = configuration.drains();
-        PublicRecords records = new PublicRecords(
+        return new PublicRecords(
                 new PublicRecords.Seams(
                         self.value(),
                         () -> drains.inForce()
                                 .ofNode(name -> configuration.services().isSelf(name, self)),
                         () -> dead(configuration, self),
                         () -> peers.fleet().members().size() + 1),
+                new PublicRecords.Fitness(() -> belonging(peers), certificates.served()::unservedRecords, deadEdge),
                 context.vertx(),
                 System.getenv(),
-                events,
-                clock,
+                context.events(),
+                context.clock(),
                 context.meters());
-        records.watchMembership(() -> belonging(peers));
-        return new FleetStages(primaries, peers, drains, records);
     }
 
     /**
