@@ -78,13 +78,13 @@ async function nodeSheet(known, { node }) {
 }
 
 async function serviceSheet(known, about) {
-  // A passed name has no row, and neither has a name whose router Traefik refuses.
+  // A name whose router Traefik refuses has no row.
   const alone = !known.page.services.some((one) => one.name === about.service) && await fetchSteps(about.service);
   if (alone && !alone.service) return { parts: steps(alone), drainable: [] };
   const service = await ask(`api/v1/services/${encodeURIComponent(about.service)}`);
   const [page, recent, earlier, visit] = await Promise.all([
     ask(`api/v1/page?latency=true&service=${encodeURIComponent(service.name)}`), ask("api/v1/events?limit=1000"), about.backend ? [] : past(service.name, "services"),
-    alone || (about.backend || service.section !== "http" ? null : fetchSteps(service.name)),
+    alone || (about.backend || (service.section !== "http" && !service.backends.some(isPassed)) ? null : fetchSteps(service.name)),
   ]);
   const [row] = markUnseen(page).services;
   const backend = service.backends.find((one) => one.backend === about.backend);
@@ -101,6 +101,9 @@ function targets(service, backend) {
   ].filter(Boolean);
 }
 
+// A copy behind TLS passthrough has no checks, and no server in HAProxy.
+const isPassed = (backend) => backend.rule === "owner";
+
 const cellOf = (row, backend) => row.backends.find((one) => one.backend === backend.backend) ?? backend;
 
 function ofBackend(row, backend) {
@@ -108,7 +111,7 @@ function ofBackend(row, backend) {
   const cell = cellOf(row, backend);
   const now = condition(cell);
   return [
-    el("p", { class: "state", "data-kind": now.kind }, `${now.sign} ${now.word}`, backend.state === "ready" ? `, weight ${backend.weight} of ${backend.full_weight}` : `, ${backend.state} in HAProxy`),
+    el("p", { class: "state", "data-kind": now.kind }, `${now.sign} ${now.word}`, isPassed(backend) ? "" : backend.state === "ready" ? `, weight ${backend.weight} of ${backend.full_weight}` : `, ${backend.state} in HAProxy`),
     facts(
       backend.out && ["The proxy", backend.out.reason],
       ["Why", local(backend.plan_reason)],
@@ -117,10 +120,7 @@ function ofBackend(row, backend) {
       ["Node", backend.local ? `${backend.node} (this node)` : backend.node],
       ["Reached at", backend.url ?? backend.address],
       backend.muted && ["Events muted", local(backend.muted)]),
-    el("h3", {}, "Checks"),
-    course(cell),
-    checks(backend),
-    evidence(backend.evidence, backend.flap_penalty),
+    ...(isPassed(backend) ? [] : [el("h3", {}, "Checks"), course(cell), checks(backend), evidence(backend.evidence, backend.flap_penalty)]),
   ];
 }
 

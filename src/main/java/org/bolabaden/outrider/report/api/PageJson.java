@@ -6,6 +6,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.BackendId;
 import org.bolabaden.outrider.config.registry.CertificatePlaces;
 import org.bolabaden.outrider.config.registry.DiscoveredRoute;
@@ -13,11 +15,13 @@ import org.bolabaden.outrider.config.registry.HostClaim;
 import org.bolabaden.outrider.config.registry.NodeSettings;
 import org.bolabaden.outrider.config.registry.Section;
 import org.bolabaden.outrider.config.registry.Service;
+import org.bolabaden.outrider.fleet.routing.PassedService;
 import org.bolabaden.outrider.health.probe.ProbeResult;
 import org.bolabaden.outrider.health.verdicts.BackendHealth;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict;
 import org.bolabaden.outrider.health.verdicts.Isolation;
 import org.bolabaden.outrider.plan.EventSilences;
+import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.plan.Proxies;
 import org.bolabaden.outrider.plan.ServerPlan;
 import org.bolabaden.outrider.plan.ServicePlan;
@@ -37,7 +41,7 @@ final class PageJson {
      *
      * @param now the sidecar's clock, which may differ from the reader's
      * @param nodes this one first, then in the registry's order
-     * @param services in the registry's order; only those that were asked for
+     * @param services in the registry's order, then the names that TLS passthrough serves; only those that were asked for
      */
     record Page(
             String node,
@@ -132,11 +136,10 @@ final class PageJson {
                 StatusJson.outputs(stages.outputs().statuses()),
                 stages.health().isolation(),
                 List.copyOf(overview.nodes().keySet()),
-                stages.plan().services().values().stream()
-                        .filter(plan -> names.isEmpty()
-                                || names.contains(plan.service().name().value()))
-                        .map(rows::row)
-                        .toList(),
+                rows.of(
+                        stages.plan(),
+                        service ->
+                                names.isEmpty() || names.contains(service.name().value())),
                 OverviewJson.of(overview),
                 overview.nodes());
     }
@@ -149,7 +152,36 @@ final class PageJson {
             Proxies proxies,
             EventSilences planned,
             boolean latency) {
-        Row row(ServicePlan plan) {
+        List<Row> of(Plan plan, Predicate<Service> asked) {
+            return Stream.concat(
+                            plan.services().values().stream()
+                                    .filter(one -> asked.test(one.service()))
+                                    .map(this::row),
+                            plan.routing().passed().stream()
+                                    .filter(one -> asked.test(one.service()))
+                                    .map(this::passedRow))
+                    .toList();
+        }
+
+        private Row passedRow(PassedService passed) {
+            String name = passed.service().name().value();
+            Uptime uptime = stages.history().ofService(name);
+            return new Row(
+                    name,
+                    passed.service().section().key(),
+                    Optional.of(passed.copies().name().port()),
+                    Optional.empty(),
+                    Optional.empty(),
+                    Optional.empty(),
+                    PassedServiceJson.cells(passed),
+                    overview.services().getOrDefault(name, Condition.UNKNOWN),
+                    Optional.empty(),
+                    uptime.hours(),
+                    uptime.day(),
+                    Optional.empty());
+        }
+
+        private Row row(ServicePlan plan) {
             Service service = plan.service();
             Proxies.Served served = proxies.served(plan);
             Uptime uptime = stages.history().ofService(service.name().value());

@@ -43,6 +43,30 @@ final class PassedServiceJson {
                 Optional.empty());
     }
 
+    /** Returns the copies as the status page shows them. */
+    static List<PageJson.Cell> cells(PassedService passed) {
+        return passed.byBackend().entrySet().stream()
+                .map(one -> cell(one.getKey(), one.getValue()))
+                .toList();
+    }
+
+    private static PageJson.Cell cell(Backend backend, PassedCopies.Copy copy) {
+        return new PageJson.Cell(
+                backend.id().endpoint().toString(),
+                backend.node().value(),
+                copy.status().word(),
+                admin(copy).word(),
+                copy.serves(),
+                Optional.empty(),
+                !copy.chosen(),
+                copy.chosen() ? backend.weight().value() : 0,
+                Optional.empty(),
+                copy.status() == BackendVerdict.Status.DOWN ? Optional.of(copy.why()) : Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                copy.drained() ? Optional.of(true) : Optional.empty());
+    }
+
     private static ServiceJson.Backend backend(Backend backend, PassedCopies.Copy copy) {
         boolean up = copy.status() == BackendVerdict.Status.UP;
         int weight = backend.weight().value();

@@ -119,6 +119,9 @@ class PassThroughIT {
                         .contains("Traefik on " + node.name() + " takes the request")
                         .doesNotContain("not verified", "\"failed\""));
             }
+            assertThat(node.outrider().json("/api/v1/page").path("services"))
+                    .extracting(row -> row.path("name").asText())
+                    .contains("raw1.example.org", "raw2.example.org", "raw3.example.org");
         }
     }
 
