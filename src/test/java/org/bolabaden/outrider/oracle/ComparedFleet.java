@@ -145,7 +145,7 @@ final class ComparedFleet implements AutoCloseable {
                     () -> installation.hasProxyHop(node, owner, true)
                             ? markers.isServedByProxyHop(fleet.node(node), owner, cdn)
                             : markers.isServedBy(fleet.node(node), owner, cdn)
-                                    || markers.isRefusedBy(fleet.node(node), owner)));
+                                    || markers.isRefusedBy(fleet.node(node), owner, cdn)));
             return missing;
         }
     }

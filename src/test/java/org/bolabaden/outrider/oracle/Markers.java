@@ -1,6 +1,8 @@
 package org.bolabaden.outrider.oracle;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
 import org.bolabaden.outrider.endtoend.rig.Answer;
@@ -45,8 +47,16 @@ record Markers(SetUp setUp) {
                 && !answer.seen("x-forwarded-for").endsWith(node.privateAddress());
     }
 
-    boolean isRefusedBy(FleetNode node, int owner) {
-        return Discovered.at(node).refuses(visit(owner).host());
+    /** A node reports a refusal before it has written the router for it, and before its Traefik has loaded that. */
+    boolean isRefusedBy(FleetNode node, int owner, Visitor cdn) {
+        String host = visit(owner).host();
+        try {
+            return Discovered.at(node).refuses(host)
+                    && Files.readString(node.outrider().rendered()).contains(":closed:" + host)
+                    && cdn.ask(node, visit(owner)).status() == 418;
+        } catch (IOException notWrittenYet) {
+            return false;
+        }
     }
 
     private Visit visit(int owner) {
