@@ -2,12 +2,14 @@ package org.bolabaden.outrider.oracle;
 
 import static org.awaitility.Awaitility.await;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
@@ -17,6 +19,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.endtoend.rig.Answer;
+import org.bolabaden.outrider.endtoend.rig.NodeOutrider;
 import org.bolabaden.outrider.endtoend.rig.Source;
 import org.bolabaden.outrider.endtoend.rig.Visit;
 import org.bolabaden.outrider.endtoend.rig.Visitor;
@@ -77,18 +80,37 @@ final class Comparison {
         return byKind.get(false);
     }
 
-    /** Since 3.7.3 Traefik answers 421 where a host's routers differ in their TLS options. Nodes that say so may differ, but not be easier. */
+    /** A node may differ by a 421 where its status names a conflict of the host's TLS options. It may never be easier. */
     private boolean isNamedConflict(Finding finding) {
-        String host = finding.probe().visit().host();
         return finding.kind() != Finding.Kind.EASIER
                 && (finding.seen().status() == 421 || finding.expected().status() == 421)
-                && finding.setUp().differsInTlsOptions(host)
-                && compared.fleet()
-                        .node(finding.exchange().node())
-                        .outrider()
-                        .get("/api/v1/overview")
-                        .body()
-                        .contains("the routers for " + host + " have different TLS options");
+                && conflict(finding)
+                        .filter(words -> hasCause(finding.exchange().node(), words))
+                        .isPresent();
+    }
+
+    /** The overview lists the worst causes alone. The others are among the incidents that have not ended. */
+    private boolean hasCause(int node, String words) {
+        NodeOutrider outrider = compared.fleet().node(node).outrider();
+        JsonNode overview = outrider.json("/api/v1/overview");
+        return overview.toString().contains(words)
+                || (overview.path("more").asInt() > 0
+                        && outrider.json("/api/v1/incidents?limit=1000")
+                                .valueStream()
+                                .anyMatch(one -> !one.hasNonNull("ended")
+                                        && one.toString().contains(words)));
+    }
+
+    /** The words for the conflict that the set-up really has: between a host's routers, or between these and a wildcard. */
+    private Optional<String> conflict(Finding finding) {
+        Visit visit = finding.probe().visit();
+        String asked = visit.headers().getOrDefault("Host", visit.host());
+        if (compared.installation().has(Trait.WILDCARD_HOST) && finding.setUp().asksForCertificate(asked)) {
+            return Optional.of("cannot ask for the client certificates of " + asked);
+        }
+        return Optional.of(visit.host())
+                .filter(finding.setUp()::differsInTlsOptions)
+                .map(host -> "the routers for " + host + " have different TLS options");
     }
 
     /** The set-ups of those findings, with just their probes. */

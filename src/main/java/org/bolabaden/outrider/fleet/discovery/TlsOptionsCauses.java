@@ -12,6 +12,9 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.EdgeScheme;
 import org.bolabaden.outrider.config.registry.NodeName;
 import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers;
+import org.bolabaden.outrider.fleet.discovery.offers.WideRouter;
+import org.bolabaden.outrider.fleet.discovery.passthrough.NameClaim;
+import org.bolabaden.outrider.fleet.discovery.passthrough.SniName;
 import org.bolabaden.outrider.fleet.traefik.model.TlsOptions;
 import org.bolabaden.outrider.support.cause.Cause;
 
@@ -31,10 +34,46 @@ record TlsOptionsCauses(NodeName self, Map<NodeName, NodeOffers> offers, Instant
                 .map(Use::host)
                 .collect(Collectors.toSet());
         offers.values().forEach(node -> withOptions.addAll(node.closed()));
-        return Stream.concat(
-                grouped(uses.stream().filter(use -> withOptions.contains(use.host)), Use::host)
-                        .flatMap(host -> differing(host).stream()),
-                grouped(uses.stream().filter(this::isMissingHere), Use::options).map(this::missing));
+        return Stream.of(
+                        grouped(uses.stream().filter(use -> withOptions.contains(use.host)), Use::host)
+                                .flatMap(host -> differing(host).stream()),
+                        grouped(uses.stream().filter(this::isMissingHere), Use::options)
+                                .map(this::missing),
+                        underWildcards())
+                .flatMap(Function.identity());
+    }
+
+    /** Traefik gives a connection to a wildcard router before any TCP router, so this node cannot pass such a host through. */
+    private Stream<Cause> underWildcards() {
+        NodeOffers own = offers.get(self);
+        if (own == null) {
+            return Stream.empty();
+        }
+        return offers.values().stream()
+                .flatMap(node -> node.passed().claims().stream())
+                .filter(claim -> claim.kind() == NameClaim.Kind.CLIENT_CERTIFICATE
+                        && claim.standing() != NameClaim.Standing.OWN
+                        && claim.name().port() == SniName.VISITORS)
+                .map(claim -> claim.name().host())
+                .filter(host -> !own.closed().contains(host))
+                .distinct()
+                .sorted()
+                .flatMap(host -> own.facts().stream()
+                        .flatMap(facts -> facts.wide().stream())
+                        .filter(router -> router.endsTlsByWildcard(host))
+                        .limit(1)
+                        .map(router -> underWildcard(host, router)));
+    }
+
+    private Cause underWildcard(String host, WideRouter wildcard) {
+        return Cause.ofConfiguration(
+                KIND,
+                host + " " + self,
+                self + " cannot ask for the client certificates of " + host,
+                "the wildcard of the router " + wildcard.router()
+                        + " takes its connections, so this node refuses its requests",
+                "Write that wildcard with HostRegexp, or give " + host + " a name outside it.",
+                now);
     }
 
     /** A node of the first release does not report its routes' options. */

@@ -13,6 +13,15 @@ import org.bolabaden.outrider.fleet.traefik.model.Rule;
  */
 public record WideRouter(String router, Optional<Rule> rule, int priority, EdgeScheme scheme) {
 
+    /** Returns true if a wildcard in its {@code Host} gets the host's TLS connections. */
+    public boolean endsTlsByWildcard(String host) {
+        return scheme == EdgeScheme.HTTPS
+                && rule.stream()
+                        .flatMap(Rule::matchers)
+                        .anyMatch(matcher ->
+                                matcher.name().equals("host") && matcher.takesUnnamedHosts() && matcher.mayTake(host));
+    }
+
     /** Returns this router restricted to that host; empty if it takes none of the host's requests. */
     public Optional<NodeOffers.HomeRouter> at(String host) {
         if (rule.filter(known -> !known.mayTake(host)).isPresent()) {
