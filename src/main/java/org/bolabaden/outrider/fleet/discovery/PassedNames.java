@@ -56,7 +56,7 @@ public final class PassedNames {
                         traefik.edge(), settings.traefik(), traefik.config().entryPoints())
                 .names()
                 .secure();
-        return new OwnNames(traefik.config(), visitors, policy);
+        return new OwnNames(traefik.config(), traefik.version(), visitors, policy);
     }
 
     /** Describes the other nodes, as far as passing connections through needs it. */

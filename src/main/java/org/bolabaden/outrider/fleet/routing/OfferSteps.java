@@ -41,7 +41,7 @@ record OfferSteps(FleetFacts facts, RoutingMemory memory, Configuration files, M
                 .traefik()
                 .map(reading -> steps.of(
                         OwnNames.class,
-                        List.of(reading.config(), reading.edge(), files, resolved()),
+                        List.of(reading.config(), reading.version(), reading.edge(), files, resolved()),
                         () -> PassedNames.own(reading, files, resolved())));
     }
 

@@ -44,8 +44,12 @@ public record PassedRouters(
      */
     public record Tcp(String name, String rule, int priority, String entryPoint, Optional<Endpoint> owner) {}
 
-    /** An HTTP router that answers 421, upon which a browser opens a connection of its own for that host. */
-    public record Misdirected(String name, String host, int priority, String entryPoint) {}
+    /**
+     * An HTTP router that answers 421, upon which a browser opens a connection of its own for that host.
+     *
+     * @param condition what its rule asks besides the host; empty if it asks nothing else
+     */
+    public record Misdirected(String name, String host, String condition, int priority, String entryPoint) {}
 
     /** Returns the server name whose connections Traefik closes at the entry point with that port, and at no other. */
     public static String entryPointTest(int port) {
@@ -137,7 +141,9 @@ public record PassedRouters(
      * visitor. It has a dummy {@code Host}, since a rule without one takes the connections of {@code HostSNI(`*`)}.
      */
     private void add(Misdirected router, RouterFileText file) {
-        String rule = "Host(`misdirected.outrider.invalid`) || " + OwnRouter.hostByPattern(router.host());
+        String host = OwnRouter.hostByPattern(router.host());
+        String rule = "Host(`misdirected.outrider.invalid`) || "
+                + (router.condition().isEmpty() ? host : "(" + host + " && (" + router.condition() + "))");
         file.add(OwnRouter.http(PREFIX + router.name(), rule, router.priority(), "noop@internal")
                         .at(List.of(router.entryPoint()))
                         .withTls()

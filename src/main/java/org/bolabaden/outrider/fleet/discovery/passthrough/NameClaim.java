@@ -14,6 +14,7 @@ import org.bolabaden.outrider.fleet.traefik.model.Rule;
  * @param internal whether that entry point is bound to a private address, and is not the one for visitors
  * @param guards the address lists and other guards of these routers as a sorted list of texts; equal for twins
  * @param copies what its labels say about copies on other nodes
+ * @param paths the requests that get 421 over the connection of another name
  */
 public record NameClaim(
         SniName name,
@@ -26,9 +27,39 @@ public record NameClaim(
         boolean internal,
         Instant since,
         List<String> guards,
-        Copies copies) {
+        Copies copies,
+        List<GuardedPaths> paths) {
     public NameClaim {
         guards = List.copyOf(guards);
+        paths = List.copyOf(paths);
+    }
+
+    /** Creates a claim that guards its whole host. */
+    public NameClaim(
+            SniName name,
+            Kind kind,
+            Standing standing,
+            String router,
+            String condition,
+            int priority,
+            String entryPoint,
+            boolean internal,
+            Instant since,
+            List<String> guards,
+            Copies copies) {
+        this(
+                name,
+                kind,
+                standing,
+                router,
+                condition,
+                priority,
+                entryPoint,
+                internal,
+                since,
+                guards,
+                copies,
+                GuardedPaths.WHOLE_HOST);
     }
 
     /** The kinds of router that can have a server name. If a name has both, Traefik takes the first kind. */
@@ -90,6 +121,6 @@ public record NameClaim(
 
     public NameClaim with(Standing other, Instant first) {
         return new NameClaim(
-                name, kind, other, router, condition, priority, entryPoint, internal, first, guards, copies);
+                name, kind, other, router, condition, priority, entryPoint, internal, first, guards, copies, paths);
     }
 }

@@ -1,5 +1,6 @@
 package org.bolabaden.outrider.fleet.discovery.passthrough;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -87,18 +88,42 @@ record NameRouting(NameChoice choice, Leases leases, Set<NodeName> granted, Pass
     }
 
     /**
-     * Returns the router that answers 421 for the host, since a browser may ask for it over a connection to another
+     * Returns the routers that answer 421 for the host, since a browser may ask for it over a connection to another
      * host with the same certificate.
      */
-    Optional<PassedRouters.Misdirected> misdirected() {
-        String host = choice.name().host();
+    List<PassedRouters.Misdirected> misdirected() {
         return foreign()
                 .map(Claimant::claim)
                 .or(() -> choice.own().filter(NameRouting::isSharedBesideSites))
                 .filter(claim -> claim.condition().isEmpty())
                 .flatMap(claim -> claim.kind() == NameClaim.Kind.TCP ? choice.entryPoint() : forCertificate())
-                .map(at ->
-                        new PassedRouters.Misdirected(choice.name().toString(), host, at.aboveHttps(host), at.name()));
+                .map(this::misdirectedAt)
+                .orElse(List.of());
+    }
+
+    private List<PassedRouters.Misdirected> misdirectedAt(PassEntryPoint at) {
+        String host = choice.name().host();
+        List<PassedRouters.Misdirected> routers = new ArrayList<>();
+        for (GuardedPaths paths : guardedAt(at)) {
+            String name = choice.name() + (routers.isEmpty() ? "" : ":" + routers.size());
+            routers.add(new PassedRouters.Misdirected(
+                    name, host, paths.condition(), at.aboveHttps(host, paths.priority()), at.name()));
+        }
+        return routers;
+    }
+
+    /**
+     * Returns the requests that any owner refuses. Where this node ends the TLS of the host's own connections, it refuses all: no rule
+     * can tell these connections, for which the owner demands a certificate, from those of another name.
+     */
+    private List<GuardedPaths> guardedAt(PassEntryPoint at) {
+        if (choice.own().isPresent() || choice.entryPoint().isEmpty() || at.hasHttp3()) {
+            return GuardedPaths.WHOLE_HOST;
+        }
+        return GuardedPaths.orWholeHost(choice.others().stream()
+                .flatMap(owner -> owner.claim().paths().stream())
+                .distinct()
+                .toList());
     }
 
     /** Returns true for a TCP router of this node at the entry point where browsers have connections to its other hosts. */

@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.TraefikVersion;
 import org.bolabaden.outrider.fleet.traefik.model.ChainResolver;
 import org.bolabaden.outrider.fleet.traefik.model.EntryPoint;
 import org.bolabaden.outrider.fleet.traefik.model.Protocol;
@@ -29,6 +30,7 @@ public final class OwnNames {
     private final SharingPolicy policy;
     private final RouterFaults faults;
     private final boolean oldRules;
+    private final boolean guardsByRouter;
     private final Map<SniName, NameClaim> claims = new TreeMap<>();
     private final Map<SniName, List<Endpoint>> containers = new HashMap<>();
     private final Set<KeptRouter> kept = new LinkedHashSet<>();
@@ -40,11 +42,14 @@ public final class OwnNames {
      *
      * @param visitors the entry point for HTTPS visitors
      */
-    public OwnNames(TraefikConfig config, Optional<String> visitors, SharingPolicy policy) {
+    public OwnNames(
+            TraefikConfig config, Optional<TraefikVersion> version, Optional<String> visitors, SharingPolicy policy) {
         this.entryPoints = PassEntryPoint.all(config, visitors);
         this.policy = policy;
         this.faults = new RouterFaults(config, new ChainResolver(config), visitors);
         this.oldRules = config.oldRules().orElse(false);
+        this.guardsByRouter =
+                version.filter(TraefikVersion::checksTlsOptionsByRouter).isPresent();
         config.tcp()
                 .routers()
                 .values()
@@ -128,7 +133,10 @@ public final class OwnNames {
                                 .distinct()
                                 .sorted()
                                 .toList(),
-                        policy.copies(host)));
+                        policy.copies(host),
+                        guardsByRouter && kind == NameClaim.Kind.CLIENT_CERTIFICATE
+                                ? GuardedPaths.of(routers, host)
+                                : GuardedPaths.WHOLE_HOST));
         containers.put(
                 name, routers.stream().flatMap(faults::containers).distinct().toList());
         routers.stream()

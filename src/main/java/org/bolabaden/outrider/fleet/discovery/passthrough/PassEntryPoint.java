@@ -74,6 +74,11 @@ record PassEntryPoint(int port, EntryPoint settings, List<Router> tcp, List<Rout
         return settings.name();
     }
 
+    /** Returns true if it takes QUIC, whose connections no TCP router gets. */
+    boolean hasHttp3() {
+        return settings.definition().at("http3").exists();
+    }
+
     boolean isInternal() {
         return port != SniName.VISITORS && isBoundTo(settings, AddressRange.PRIVATE);
     }
@@ -154,9 +159,10 @@ record PassEntryPoint(int port, EntryPoint settings, List<Router> tcp, List<Rout
                 .reduce(2, Math::max);
     }
 
-    /** The lowest priority of an HTTP router that gets the host's requests before every other one, Outrider's own included. */
-    int aboveHttps(String host) {
+    /** The lowest priority of an HTTP router that gets the host's requests before Outrider's own, and before all up to that priority. */
+    int aboveHttps(String host, int priority) {
         return https.stream()
+                .filter(router -> router.priority() <= priority)
                 .filter(router ->
                         router.rule().filter(rule -> rule.mayTake(host)).isPresent())
                 .mapToInt(router -> router.priority() + 1)

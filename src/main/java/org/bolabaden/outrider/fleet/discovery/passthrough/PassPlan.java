@@ -123,7 +123,7 @@ final class PassPlan {
             NameRouting routing =
                     new NameRouting(choice, leases, usable.getOrDefault(choice.name(), Set.of()), portTests);
             routing.router().ifPresent(router -> tcp.put(choice.name(), router));
-            routing.misdirected().ifPresent(misdirected::add);
+            misdirected.addAll(routing.misdirected());
             routing.shown().ifPresent(names::add);
             routing.copies().ifPresent(copies::add);
         }

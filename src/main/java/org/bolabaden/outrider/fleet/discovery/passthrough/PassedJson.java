@@ -63,6 +63,12 @@ public final class PassedJson {
         if (claim.copies().isSaid()) {
             into.withObjectProperty("notes").put("copies", claim.copies().word());
         }
+        if (!claim.paths().equals(GuardedPaths.WHOLE_HOST)) {
+            ArrayNode paths = into.withObjectProperty("notes").putArray("paths");
+            claim.paths()
+                    .forEach(one ->
+                            paths.addObject().put("condition", one.condition()).put("priority", one.priority()));
+        }
     }
 
     static void write(Leases leases, ObjectNode into) {
@@ -141,7 +147,16 @@ public final class PassedJson {
                         .valueStream()
                         .map(PassedJson::printable)
                         .toList(),
-                Copies.reported(from.at("/notes/copies").asText()));
+                Copies.reported(from.at("/notes/copies").asText()),
+                GuardedPaths.orWholeHost(from.at("/notes/paths")
+                        .valueStream()
+                        .map(PassedJson::paths)
+                        .toList()));
+    }
+
+    private static GuardedPaths paths(JsonNode from) {
+        return new GuardedPaths(
+                from.path("condition").asText(), from.path("priority").asInt(Integer.MAX_VALUE));
     }
 
     private static Stream<JsonNode> named(JsonNode list) {

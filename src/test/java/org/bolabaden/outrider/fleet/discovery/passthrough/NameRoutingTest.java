@@ -10,6 +10,8 @@ import static org.bolabaden.outrider.fleet.discovery.passthrough.VisitedNode.THI
 import static org.bolabaden.outrider.fleet.discovery.passthrough.VisitedNode.certificateClaim;
 import static org.bolabaden.outrider.fleet.discovery.passthrough.VisitedNode.tcpClaim;
 
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -19,6 +21,7 @@ import org.bolabaden.outrider.fleet.discovery.passthrough.NameClaim.Standing;
 import org.bolabaden.outrider.fleet.traefik.PassedRouters;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** The routers that a node writes for a name, and the remedy that it shows while it closes the connections. */
@@ -112,10 +115,52 @@ class NameRoutingTest {
 
     @Test
     void aRequestForAPassedHostOverAReusedConnectionGets421() {
-        PassedRouters.Misdirected router = new PassedRouters.Misdirected("store.example.org:443", HOST, 2, "websecure");
+        PassedRouters.Misdirected router =
+                new PassedRouters.Misdirected("store.example.org:443", HOST, "", 2, "websecure");
 
         assertThat(misdirected(traefik(), tcpClaim(Standing.SERVING))).containsExactly(router);
         assertThat(misdirected(traefik(), certificateClaim(Standing.SERVING))).containsExactly(router);
+    }
+
+    /** Returns the claim of a router with client certificates and the priority 40, as a peer reads it. */
+    private static NameClaim reported(String release, String condition) {
+        String keys = "%s, priority: 40, rule: 'Host(`%s`) && %s'".formatted(NodeTraefik.CERTIFICATE, HOST, condition);
+        OwnNames names = traefik().release(release).https("store", keys).names();
+        ObjectNode report = JsonNodeFactory.instance.objectNode();
+        PassedJson.write(PassedOffers.NONE.with(List.copyOf(names.claims()), List.of()), report);
+        return PassedJson.read(report).claims().getFirst();
+    }
+
+    private static NodeTraefik withCatchAlls() {
+        return traefik()
+                .https("rest", "rule: 'PathPrefix(`/`)', priority: 5")
+                .https("known", "rule: 'PathPrefix(`/.well-known`)', priority: 900");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            3.7.13 | Path(`/api`)     | Path(`/api`) | 6
+            3.6.21 | Path(`/api`)     | Path(`/api`) | 6
+            3.7.1  | Path(`/api`)     | ''           | 901
+            3.6.12 | Path(`/api`)     | ''           | 901
+            dev    | Path(`/api`)     | ''           | 901
+            3.7.13 | Method(`POST`)   | ''           | 901
+            3.7.13 | Path(`/{{api}}`) | ''           | 901
+            """)
+    void aCatchAllKeepsOnlyTheRequestsThatTheOwnersTraefikCertainlyLeavesIt(
+            String release, String rule, String condition, int priority) {
+        assertThat(misdirected(withCatchAlls(), reported(release, rule)))
+                .containsExactly(
+                        new PassedRouters.Misdirected(STORE.toString(), HOST, condition, priority, "websecure"));
+    }
+
+    @Test
+    void aNodeThatEndsTheHostsOwnConnectionsRefusesAllItsRequests() {
+        NodeTraefik withQuic = withCatchAlls().entryPoints("{name: websecure, address: ':443', http3: {}}");
+
+        assertThat(List.of(withQuic, withCatchAlls().https("sites", WILDCARD)))
+                .allSatisfy(local -> assertThat(misdirected(local, reported("3.7.13", "Path(`/api`)")))
+                        .containsExactly(new PassedRouters.Misdirected(STORE.toString(), HOST, "", 901, "websecure")));
     }
 
     @Test

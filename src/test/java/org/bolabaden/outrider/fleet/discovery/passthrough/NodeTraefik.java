@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.bolabaden.outrider.config.registry.Copies;
+import org.bolabaden.outrider.config.registry.TraefikVersion;
 import org.bolabaden.outrider.fleet.traefik.model.ApiAdapter;
 import org.bolabaden.outrider.fleet.traefik.model.EntryPoint;
 import org.bolabaden.outrider.fleet.traefik.model.Router;
@@ -38,6 +39,7 @@ final class NodeTraefik {
     private final List<JsonNode> http = new ArrayList<>();
     private String entryPoints = WEBSECURE;
     private Optional<Boolean> oldRules = Optional.empty();
+    private Optional<TraefikVersion> version = Optional.empty();
     private boolean writesRouters = true;
 
     /** Hosts below {@code local.example.org} are each node's own, and an entry point must trust 10.8.0.0/24. */
@@ -83,6 +85,11 @@ final class NodeTraefik {
         return this;
     }
 
+    NodeTraefik release(String text) {
+        version = TraefikVersion.parse(text);
+        return this;
+    }
+
     NodeTraefik readingOldRules() {
         oldRules = Optional.of(true);
         return this;
@@ -102,7 +109,7 @@ final class NodeTraefik {
     }
 
     OwnNames names() {
-        return new OwnNames(config(), Optional.of("websecure"), new Policy(writesRouters));
+        return new OwnNames(config(), version, Optional.of("websecure"), new Policy(writesRouters));
     }
 
     private static JsonNode router(String name, String defaults, String keys) {

@@ -76,7 +76,7 @@ class PassPlanTest {
                         list("[{name: app@docker, loadBalancer: {servers: [{address: '172.18.0.2:5432'}]}}]"),
                         List.of()),
                 Optional.empty());
-        return new OwnNames(config, Optional.empty(), POLICY);
+        return new OwnNames(config, Optional.empty(), Optional.empty(), POLICY);
     }
 
     private static List<JsonNode> list(String yaml) {
