@@ -83,6 +83,12 @@ public record Forwarding(
      * A route of another node whose requests this node refuses.
      *
      * @param rule the route's rule for this host only, in the syntax of Traefik 3
+     * @param tlsOptions the owner's TLS options, if they are not the default ones and no router of this node names the host
      */
-    public record Closed(String host, String rule, EdgeScheme scheme, int priority) {}
+    public record Closed(String host, String rule, EdgeScheme scheme, int priority, Optional<String> tlsOptions) {
+        /** Refuses requests, and leaves the host's TLS options alone. */
+        public Closed(String host, String rule, EdgeScheme scheme, int priority) {
+            this(host, rule, scheme, priority, Optional.empty());
+        }
+    }
 }

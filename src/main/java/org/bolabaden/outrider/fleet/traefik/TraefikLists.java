@@ -38,7 +38,7 @@ public final class TraefikLists {
     private static final String ROUTERS = "http/routers";
     private static final String SERVICES = "http/services";
     private static final String MIDDLEWARES = "http/middlewares";
-    private static final Pattern NEW_MATCHER = Pattern.compile("Header|PathRegexp|HostRegexp\\(`\\^[^(]");
+    private static final Pattern NEW_MATCHER = Pattern.compile("Header|PathRegexp|!HostRegexp|HostRegexp\\(`\\^[^(]");
     // Up to this number of routers, reading them all costs no more than one request for each provider.
     private static final int FEW = 200;
     private static final Duration BETWEEN_WHOLE_READS = Duration.ofMinutes(2);

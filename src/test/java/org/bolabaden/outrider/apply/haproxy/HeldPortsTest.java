@@ -124,7 +124,7 @@ class HeldPortsTest {
                 "node1",
                 haproxy,
                 new TraefikModel(
-                        "", "", "", false, true, "", true, 1, true, false, TraefikRouters.OFFERED_MIDDLEWARES, ""),
+                        "", "", "", false, true, "", true, 1, true, false, TraefikRouters.OFFERED_MIDDLEWARES, "", ""),
                 List.of(),
                 List.of(service("redis", taken), service("mail", free)),
                 List.of(),

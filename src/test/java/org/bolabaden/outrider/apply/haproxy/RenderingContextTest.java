@@ -117,7 +117,7 @@ class RenderingContextTest {
                 "node1",
                 haproxy,
                 new TraefikModel(
-                        "", "", "", false, true, "", true, 1, true, false, TraefikRouters.OFFERED_MIDDLEWARES, ""),
+                        "", "", "", false, true, "", true, 1, true, false, TraefikRouters.OFFERED_MIDDLEWARES, "", ""),
                 List.of(),
                 List.of(),
                 List.of(),

@@ -151,6 +151,7 @@ public record HopModel(
      * @param rule free text, which a template must quote
      * @param entryPoint where its requests arrive
      * @param tls whether it has to ask for TLS
+     * @param options the TLS options that it gives its host; empty for none
      */
-    public record Refusal(String name, String rule, int priority, String entryPoint, boolean tls) {}
+    public record Refusal(String name, String rule, int priority, String entryPoint, boolean tls, String options) {}
 }

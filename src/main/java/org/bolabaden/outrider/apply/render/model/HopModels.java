@@ -29,7 +29,7 @@ final class HopModels {
 
     private HopModels() {}
 
-    static HopModel of(Plan plan, NodeSettings.Traefik settings) {
+    static HopModel of(Plan plan, NodeSettings.Traefik settings, TraefikRouters routers) {
         Forwarding forwarding = plan.forwarding();
         Optional<Forwarding.Listener> listener = forwarding.listener();
         List<Forwarding.Target> targets =
@@ -56,7 +56,7 @@ final class HopModels {
                 pools.isEmpty()
                         ? List.of()
                         : targets.stream().map(target -> server(target, false)).toList(),
-                refusals(forwarding, settings));
+                refusals(forwarding, settings, routers));
     }
 
     private static HopModel.Backend direct(Forwarding.Target target, boolean http2) {
@@ -152,10 +152,12 @@ final class HopModels {
                 .substring(0, 16);
     }
 
-    private static List<HopModel.Refusal> refusals(Forwarding forwarding, NodeSettings.Traefik settings) {
+    private static List<HopModel.Refusal> refusals(
+            Forwarding forwarding, NodeSettings.Traefik settings, TraefikRouters routers) {
+        boolean byRouter = routers.checksTlsOptionsByRouter(settings);
         return forwarding.closed().stream()
                 .flatMap(closed -> EdgeEntryPoint.of(closed.scheme(), forwarding.here(), settings)
-                        .map(entryPoint -> refusal(closed, entryPoint))
+                        .map(entryPoint -> refusal(closed, entryPoint, byRouter))
                         .stream())
                 .toList();
     }
@@ -163,18 +165,25 @@ final class HopModels {
     /**
      * Makes a refusing router. Its rule uses HostRegexp, so that Traefik orders no certificate for it and its TLS
      * options cannot conflict with a label's.
+     *
+     * @param byRouter true for a Traefik that keeps catch-alls away from a host with other TLS options. There the router gives the host
+     *     its owner's options, as a forwarding one does. It inherits none, which that Traefik would take for a conflict
      */
-    private static HopModel.Refusal refusal(Forwarding.Closed closed, EdgeEntryPoint entryPoint) {
+    private static HopModel.Refusal refusal(Forwarding.Closed closed, EdgeEntryPoint entryPoint, boolean byRouter) {
+        String options = byRouter ? closed.tlsOptions().orElse("") : "";
         String mark =
                 FileContent.of(closed.rule() + closed.scheme()).fingerprint().substring(0, 8);
         return new HopModel.Refusal(
                 ":closed:" + closed.host() + ":" + mark,
-                closed.rule()
-                        .replace(
-                                "Host(`" + closed.host() + "`)",
-                                "HostRegexp(`(?i)^" + Quoting.regex(closed.host()) + "[.]?$`)"),
+                !options.isEmpty()
+                        ? closed.rule()
+                        : closed.rule()
+                                .replace(
+                                        "Host(`" + closed.host() + "`)",
+                                        "HostRegexp(`(?i)^" + Quoting.regex(closed.host()) + "[.]?$`)"),
                 closed.priority(),
                 entryPoint.entryPoint(),
-                entryPoint.tls());
+                entryPoint.tls() || (byRouter && closed.scheme() == EdgeScheme.HTTPS),
+                options);
     }
 }

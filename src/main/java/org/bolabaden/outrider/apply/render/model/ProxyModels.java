@@ -62,6 +62,7 @@ final class ProxyModels {
     static TraefikModel traefik(NodeSettings settings, TraefikRouters routers, Plan plan) {
         Optional<TraefikVersion> version = settings.traefik().version().or(routers::version);
         NodeSettings.Traefik traefik = settings.traefik();
+        CatchAllReach catchAll = CatchAllReach.of(traefik, routers, plan);
         return new TraefikModel(
                 traefik.httpEntryPoint().orElse(""),
                 traefik.httpsEntryPoint().orElse(""),
@@ -69,14 +70,15 @@ final class ProxyModels {
                 traefik.passiveChecks() && knows(version, PASSIVE_CHECKS),
                 knows(version, STRATEGIES),
                 version.map(Object::toString).orElse(""),
-                routers.catchAll(),
+                catchAll.any(),
                 CatchAllPriority.of(routers, plan),
                 routers.newRules(),
                 !settings.rights().useLoopback(),
                 TraefikRouters.OFFERED_MIDDLEWARES.stream()
                         .filter(name -> !routers.takenNames().contains(name))
                         .toList(),
-                routers.forms().ofCatchAll(traefik));
+                routers.forms().ofCatchAll(traefik),
+                catchAll.except());
     }
 
     /** Returns true if Traefik has a feature of that release. A Traefik of unknown release is taken for 3.6. */

@@ -133,6 +133,11 @@ public final class RuleForms {
         return orders && places.stream().noneMatch(at -> at.hasRival(INHERITED)) ? "" : INHERITED;
     }
 
+    /** Returns what decides the TLS at that entry point; empty if Traefik's API has not shown it. */
+    Optional<EntryPointTls> tlsAt(String entryPoint) {
+        return Optional.ofNullable(entryPoints.get(entryPoint)).map(Place::tls);
+    }
+
     private List<Place> places(Optional<String> named) {
         return entryPoints.values().stream()
                 .filter(at -> named.map(at.tls.name()::equals).orElse(true))

@@ -189,7 +189,7 @@ public final class TemplateModelBuilder {
                 http,
                 tcp,
                 edges,
-                HopModels.of(plan, settings.traefik()));
+                HopModels.of(plan, settings.traefik(), routers));
     }
 
     private static List<String> hosts(Service service) {

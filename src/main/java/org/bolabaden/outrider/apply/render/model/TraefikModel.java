@@ -18,6 +18,7 @@ import java.util.List;
  * @param byAddress whether it is to connect where the checks did, and not to look names up for itself
  * @param offered the names of the middlewares that Outrider defines for the user's routers
  * @param catchAllHost the placeholder that the catch-all without TLS settings names; empty if it must name none
+ * @param catchAllExcept the matcher for the hosts that the catch-all for HTTPS leaves out; empty if there are none
  */
 @RegisterForReflection
 public record TraefikModel(
@@ -32,5 +33,6 @@ public record TraefikModel(
         boolean newRules,
         boolean byAddress,
         List<String> offered,
-        String catchAllHost)
+        String catchAllHost,
+        String catchAllExcept)
         implements ModelPart {}

@@ -161,4 +161,11 @@ public record TraefikRouters(
             return new OfService(open, direct, cached, priority, except, middlewares, options, form);
         }
     }
+
+    boolean checksTlsOptionsByRouter(NodeSettings.Traefik settings) {
+        return settings.version()
+                .or(() -> version)
+                .filter(TraefikVersion::checksTlsOptionsByRouter)
+                .isPresent();
+    }
 }

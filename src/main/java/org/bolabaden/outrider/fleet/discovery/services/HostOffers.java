@@ -7,11 +7,14 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.EdgeScheme;
 import org.bolabaden.outrider.config.registry.NodeName;
 import org.bolabaden.outrider.fleet.discovery.offers.EdgeFacts;
 import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers;
 import org.bolabaden.outrider.fleet.discovery.offers.OfferedRoute;
+import org.bolabaden.outrider.fleet.discovery.offers.OfferedVariant;
 import org.bolabaden.outrider.fleet.discovery.offers.WideRouter;
+import org.bolabaden.outrider.fleet.traefik.model.TlsOptions;
 
 /**
  * The routers that all nodes report for one host.
@@ -81,6 +84,21 @@ record HostOffers(
                         .toList());
         others.values().removeIf(List::isEmpty);
         return new HostOffers(others, home, wide);
+    }
+
+    /** Returns the TLS options that all routes give the host; empty for the default ones, or if that node has a router for it. */
+    Optional<String> tlsOptionsForeignTo(NodeName self) {
+        List<String> options = allRoutes()
+                .filter(route -> route.gone().isEmpty())
+                .flatMap(route -> route.variant(EdgeScheme.HTTPS).stream())
+                .map(OfferedVariant::tlsOptions)
+                .distinct()
+                .toList();
+        boolean namedHere = routesOf(self).stream().anyMatch(TcpNames::servesHttps)
+                || homeOf(self).stream().anyMatch(TcpNames::servesHttps);
+        return namedHere || options.size() != 1 || options.contains(TlsOptions.DEFAULT)
+                ? Optional.empty()
+                : Optional.of(options.getFirst());
     }
 
     List<OfferedRoute> routesOf(NodeName node) {

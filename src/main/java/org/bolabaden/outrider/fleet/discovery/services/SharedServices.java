@@ -22,6 +22,7 @@ import org.bolabaden.outrider.fleet.discovery.hops.HopChoices;
 import org.bolabaden.outrider.fleet.discovery.hops.NodeAuthorities;
 import org.bolabaden.outrider.fleet.discovery.hops.OwnHop;
 import org.bolabaden.outrider.fleet.discovery.links.KnownHops;
+import org.bolabaden.outrider.fleet.discovery.offers.EdgeFacts;
 import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers;
 import org.bolabaden.outrider.fleet.discovery.own.OwnContainer;
 import org.bolabaden.outrider.fleet.ownership.NameOwners;
@@ -99,10 +100,25 @@ public record SharedServices(
         List<Forwarding.Closed> closed = distinct(Stream.concat(
                         unserved.stream().map(Unserved::requests),
                         Stream.concat(shadows, refused.secondCopies(discovered.values())))
-                .filter(one -> !tcp.take(one.host(), one.scheme())));
+                .filter(one -> !tcp.take(one.host(), one.scheme()))
+                .map(one -> withOwnersOptions(one, hosts, hops)));
         unserved.addAll(yielded);
         return new SharedServices(
                 routes, unserved, all.refused(), with(files, discovered, forwarding(settings, hops, closed, known)));
+    }
+
+    /** Adds the TLS options that the host has at its owners, if this node defines them and they ask for no client certificate. */
+    private static Forwarding.Closed withOwnersOptions(
+            Forwarding.Closed closed, Map<String, HostOffers> hosts, HopChoices hops) {
+        if (closed.scheme() != EdgeScheme.HTTPS) {
+            return closed;
+        }
+        List<String> defined =
+                hops.own().flatMap(NodeOffers::facts).map(EdgeFacts::tlsOptions).orElse(List.of());
+        Optional<String> options = Optional.ofNullable(hosts.get(closed.host()))
+                .flatMap(host -> host.tlsOptionsForeignTo(hops.self()))
+                .filter(defined::contains);
+        return new Forwarding.Closed(closed.host(), closed.rule(), closed.scheme(), closed.priority(), options);
     }
 
     /**

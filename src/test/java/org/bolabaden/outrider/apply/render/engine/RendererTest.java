@@ -47,7 +47,8 @@ class RendererTest {
                     List.of(),
                     "",
                     ""),
-            new TraefikModel("", "", "", false, true, "", true, 1, true, false, TraefikRouters.OFFERED_MIDDLEWARES, ""),
+            new TraefikModel(
+                    "", "", "", false, true, "", true, 1, true, false, TraefikRouters.OFFERED_MIDDLEWARES, "", ""),
             List.of(),
             List.of(),
             List.of(),

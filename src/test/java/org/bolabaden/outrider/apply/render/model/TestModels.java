@@ -39,7 +39,7 @@ public final class TestModels {
                         "",
                         ""),
                 new TraefikModel(
-                        "", "", "", false, true, "", true, 1, true, false, TraefikRouters.OFFERED_MIDDLEWARES, ""),
+                        "", "", "", false, true, "", true, 1, true, false, TraefikRouters.OFFERED_MIDDLEWARES, "", ""),
                 List.of(),
                 List.of(services).stream().map(name -> service(name, server)).toList(),
                 List.of(),

@@ -1,0 +1,96 @@
+package org.bolabaden.outrider.apply.render.model;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.bolabaden.outrider.config.registry.EdgeScheme;
+import org.bolabaden.outrider.config.registry.EntryPoints;
+import org.bolabaden.outrider.config.registry.FleetMarks;
+import org.bolabaden.outrider.config.registry.Forwarding;
+import org.bolabaden.outrider.config.registry.NodeSettings;
+import org.bolabaden.outrider.config.registry.TraefikVersion;
+import org.bolabaden.outrider.fleet.routing.PlannedRouting;
+import org.bolabaden.outrider.fleet.traefik.model.EntryPointTls;
+import org.bolabaden.outrider.fleet.traefik.model.Rule;
+import org.bolabaden.outrider.plan.Plan;
+import org.junit.jupiter.api.Test;
+
+/** Outrider's catch-all and its refusing routers, beside hosts that have other TLS options than the default ones. */
+class OtherTlsOptionsTest {
+    private static final String SHOP = "Host(`shop.example.org`)";
+    private static final Plan REFUSING = new Plan(
+            1,
+            Map.of(),
+            new Forwarding(
+                    Optional.empty(),
+                    List.of(new Forwarding.Closed(
+                            "shop.example.org", SHOP, EdgeScheme.HTTPS, 9, Optional.of("modern@file"))),
+                    List.of(),
+                    "",
+                    EntryPoints.UNKNOWN,
+                    FleetMarks.NONE),
+            PlannedRouting.NONE);
+    private static final NodeSettings.Traefik INHERITING = new NodeSettings.Traefik(
+            Optional.of("websecure"),
+            Optional.empty(),
+            Optional.empty(),
+            NodeSettings.Traefik.DEFAULT.metrics(),
+            false,
+            Optional.empty(),
+            NodeSettings.Traefik.DEFAULT.api(),
+            List.of());
+
+    private static TraefikRouters traefik(String release, String inherited) {
+        EntryPointTls secure = new EntryPointTls(
+                "websecure", inherited, "", true, List.of(), Map.of("panel.example.org", "staff@file"), List.of());
+        return new TraefikRouters(
+                TraefikVersion.parse(release),
+                true,
+                true,
+                100,
+                Map.of(),
+                _ -> false,
+                _ -> 0,
+                List.of(),
+                List.of(),
+                Set.of(),
+                Map.of(),
+                new RuleForms(List.of(secure)));
+    }
+
+    private static HopModel.Refusal refusal(String release) {
+        return HopModels.of(REFUSING, INHERITING, traefik(release, "default"))
+                .closed()
+                .getFirst();
+    }
+
+    @Test
+    void theCatchAllLeavesOutTheHostsForWhichTraefikWouldAnswer421() {
+        Rule except = Rule.asWritten(CatchAllReach.of(INHERITING, traefik("3.7.13", "default"), REFUSING)
+                .except());
+
+        assertThat(List.of("panel.example.org", "shop.example.org")).allMatch(except::mayTake);
+        assertThat(except.mayTake("www.shop.example.org")).isFalse();
+    }
+
+    @Test
+    void aCatchAllThatWouldInheritOtherOptionsIsWrittenOnlyForAnOlderTraefik() {
+        assertThat(CatchAllReach.of(INHERITING, traefik("3.7.13", "modern@file"), REFUSING)
+                        .any())
+                .isFalse();
+        assertThat(CatchAllReach.of(INHERITING, traefik("3.7.1", "modern@file"), REFUSING))
+                .isEqualTo(new CatchAllReach(true, ""));
+    }
+
+    @Test
+    void aRefusedHostGetsItsOwnersOptionsOnlyWhereTheseKeepCatchAllsAway() {
+        assertThat(refusal("3.7.13"))
+                .extracting(HopModel.Refusal::rule, HopModel.Refusal::options)
+                .containsExactly(SHOP, "modern@file");
+        assertThat(refusal("3.7.1").rule()).doesNotContain(SHOP);
+        assertThat(refusal("3.7.1").options()).isEmpty();
+    }
+}
