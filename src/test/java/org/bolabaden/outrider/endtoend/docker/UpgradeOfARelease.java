@@ -12,6 +12,8 @@ import org.bolabaden.outrider.acceptance.Scenario;
 import org.bolabaden.outrider.deployment.ManualSection;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Three hosts that the scripts of a release have set up are upgraded by today's, while visitors come. */
 @Order(0)
@@ -23,15 +25,16 @@ class UpgradeOfARelease {
             grep -c '^# Ours' traefik/traefik.yml
             """;
 
-    @Test
-    void oneCommandUpgradesAFleetWhoseSitesHaveOneCopyAndFreesItFromTheCheckout() throws IOException {
+    @ParameterizedTest
+    @ValueSource(strings = {"a2d4c0e", "0946195"})
+    void oneCommandUpgradesAFleetWhoseSitesHaveOneCopyAndFreesItFromTheCheckout(String release) throws IOException {
         try (VisitedFleet fleet = new VisitedFleet()) {
-            fleet.checkout().goBackTo("0946195");
+            fleet.checkout().goBackTo(release);
             fleet.install("--build jvm");
             fleet.checkout().pull();
             String command = ManualSection.UPGRADE.steps().getFirst();
 
-            fleet.losesNoRequest("the upgrade from 0946195", () -> {
+            fleet.losesNoRequest("the upgrade from " + release, () -> {
                 assertThat(fleet.type(fleet.node(1), command + (Nodes.JVM ? "" : " --build native")))
                         .containsOnlyOnce("docker build, of Outrider")
                         .contains("node2.example.org stays in service", "all nodes have");
