@@ -8,8 +8,6 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -25,7 +23,6 @@ import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
 import org.bolabaden.outrider.support.observe.Published;
 import org.bolabaden.outrider.support.redis.ConnectionTarget;
-import org.bolabaden.outrider.support.redis.ConnectionTarget.LoginUse;
 import org.bolabaden.outrider.support.redis.RedisConnector;
 
 /**
@@ -33,9 +30,6 @@ import org.bolabaden.outrider.support.redis.RedisConnector;
  * that use the same login and TLS setting. Confined to its event loop; any thread may read the snapshot.
  */
 final class SentinelSet {
-    /** The most Sentinels that are discovered for one service, beside the configured ones. */
-    static final int MOST_DISCOVERED = 32;
-
     // A discovered Sentinel's session is kept this long, so that it survives a short silence of those that report it.
     private static final Duration KEPT = Duration.ofSeconds(30);
     // A Sentinel that was never reached is not reported as lost for this long, since connecting takes a moment.
@@ -74,6 +68,10 @@ final class SentinelSet {
             this.wantedAt = now;
             this.since = now;
         }
+
+        private WantedSentinels.Witness witness() {
+            return new WantedSentinels.Witness(session.place().address(), session.id(), others);
+        }
     }
 
     SentinelSet(RedisConnector dialer, HostResolver names, UpdateBuffer out, InstantSource clock, EventSink events) {
@@ -107,7 +105,9 @@ final class SentinelSet {
     /** Opens and closes sessions to match the configured and discovered Sentinels. */
     private void arrange() {
         Instant now = clock.instant();
-        Map<ConnectionTarget, Set<ServiceName>> wanted = wanted();
+        Map<ConnectionTarget, Set<ServiceName>> wanted = new WantedSentinels(
+                        members.values().stream().map(Member::witness).toList())
+                .of(settings);
         wanted.forEach((place, services) -> {
             Member member = members.get(place);
             if (member == null) {
@@ -171,53 +171,6 @@ final class SentinelSet {
                         .collect(Collectors.toSet()),
                 services.stream().anyMatch(urgent::contains));
         member.relays.values().forEach(OrderedSignals::settled);
-    }
-
-    private Map<ConnectionTarget, Set<ServiceName>> wanted() {
-        Map<ConnectionTarget, Set<ServiceName>> wanted = new LinkedHashMap<>();
-        settings.forEach((service, how) -> Stream.concat(how.sentinels().stream(), discovered(service, how).stream())
-                // Most Sentinels need no login, so Redis' own password is sent only if one asks for it.
-                .map(address -> new ConnectionTarget(
-                        address,
-                        how.login(),
-                        how.sentinelTls(),
-                        how.login().equals(how.redis()) ? LoginUse.WHEN_ASKED : LoginUse.WHERE_TAKEN))
-                .forEach(place -> wanted.computeIfAbsent(place, fresh -> new LinkedHashSet<>())
-                        .add(service)));
-        return wanted;
-    }
-
-    /**
-     * Returns the Sentinels that more than half of the configured ones know, so that a single rogue Sentinel cannot
-     * make us connect anywhere.
-     */
-    private Set<Endpoint> discovered(ServiceName service, SentinelSettings how) {
-        Map<Map.Entry<SentinelId, Endpoint>, Integer> reports = new HashMap<>();
-        for (Member member : members.values()) {
-            if (how.sentinels().contains(member.session.place().address())) {
-                member.others
-                        .getOrDefault(service, Map.of())
-                        .forEach((id, address) -> reports.merge(Map.entry(id, address), 1, Integer::sum));
-            }
-        }
-        Set<SentinelId> configured = heard(how);
-        Set<Endpoint> found = new LinkedHashSet<>();
-        reports.forEach((other, count) -> {
-            boolean confirmed = count > how.sentinels().size() / 2;
-            boolean ours = how.sentinels().contains(other.getValue()) || configured.contains(other.getKey());
-            if (confirmed && !ours && found.size() < MOST_DISCOVERED) {
-                found.add(other.getValue());
-            }
-        });
-        return found;
-    }
-
-    private Set<SentinelId> heard(SentinelSettings how) {
-        return members.values().stream()
-                .filter(member ->
-                        how.sentinels().contains(member.session.place().address()))
-                .flatMap(member -> member.session.id().stream())
-                .collect(Collectors.toSet());
     }
 
     /** Records that the Sentinel is subscribed to, has given its id, and answers. */
