@@ -35,6 +35,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class PeerClient implements AutoCloseable {
     private static final int LARGEST = 4 * 1024 * 1024;
+    // Only the connection to a former peer is ever idle, and Vert.x would look for one every second.
+    private static final int CLEANING_MILLIS = 30_000;
 
     private final Vertx vertx;
     private final HostResolver names;
@@ -156,6 +158,7 @@ final class PeerClient implements AutoCloseable {
         HttpClientOptions options = new HttpClientOptions()
                 .setKeepAlive(true)
                 .setMaxPoolSize(1)
+                .setPoolCleanerPeriod(CLEANING_MILLIS)
                 .setTrustOptions(HostRoots.options(Optional.empty()))
                 .setConnectTimeout((int) deadline.toMillis())
                 .setKeepAliveTimeout((int) settings.interval().multipliedBy(3).toSeconds() + 1);

@@ -2,6 +2,7 @@ package org.bolabaden.outrider.fleet.peers;
 
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import io.vertx.core.impl.ContextInternal;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.ByteBuffer;
@@ -10,7 +11,6 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.bolabaden.outrider.config.registry.NodeName;
@@ -24,6 +24,7 @@ import org.bolabaden.outrider.fleet.peers.proof.Handshake.Reply;
 import org.bolabaden.outrider.fleet.peers.proof.Handshake.Step;
 import org.bolabaden.outrider.fleet.peers.proof.PeerRequest;
 import org.bolabaden.outrider.fleet.peers.proof.PeerToken;
+import org.bolabaden.outrider.support.observe.Cadence;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -127,17 +128,24 @@ final class PeerPolling implements AutoCloseable {
             }
             long began = System.nanoTime();
             Duration within = PeerExchange.DEADLINE.plus(patience);
-            settings.tokenFile()
-                    .map(file -> justRead.map(Future::succeededFuture)
-                            .orElseGet(() -> vertx.executeBlocking(() -> token.read(file), false))
-                            .compose(known -> new Talk(known, headers, within).begin()))
-                    .orElseGet(() -> send(headers, within).map(answer -> new Heard(answer, false)))
+            // Vert.x times a future that has no context on a thread of Netty's, which then never sleeps for long.
+            ((ContextInternal) vertx.getOrCreateContext())
+                    .succeededFuture()
+                    .compose(_ -> talk(justRead, headers, within))
                     .timeout(within.toMillis(), TimeUnit.MILLISECONDS)
                     .transform(heard -> vertx.executeBlocking(
                             () -> next(pause(pace, handleResult(heard.result(), heard.cause()), began))))
                     .otherwise(bug -> new Next(pause(pace, Outcome.FAILED, began), Optional.empty()))
                     .onSuccess(this::goOn);
         }
+    }
+
+    private Future<Heard> talk(Optional<PeerToken.Loaded> justRead, Map<String, String> headers, Duration within) {
+        return settings.tokenFile()
+                .map(file -> justRead.map(Future::succeededFuture)
+                        .orElseGet(() -> vertx.executeBlocking(() -> token.read(file), false))
+                        .compose(known -> new Talk(known, headers, within).begin()))
+                .orElseGet(() -> send(headers, within).map(answer -> new Heard(answer, false)));
     }
 
     private Duration pause(QuestionPace pace, Outcome outcome, long began) {
@@ -168,10 +176,9 @@ final class PeerPolling implements AutoCloseable {
         }
     }
 
-    /** Returns the polling interval with jitter, so that the peers are not all asked at the same instant. */
+    /** Returns the polling interval in whole milliseconds, shortened so that the answers come while this process is awake anyway. */
     private Duration interval() {
-        long millis = settings.interval().toMillis();
-        return Duration.ofMillis(millis - ThreadLocalRandom.current().nextLong(millis / 10 + 1));
+        return Duration.ofMillis(Math.ceilDiv(Cadence.pause(settings.interval()).toNanos(), 1_000_000));
     }
 
     private Future<PeerClient.Answer> send(Map<String, String> headers, Duration within) {
