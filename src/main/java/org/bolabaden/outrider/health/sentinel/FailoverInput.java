@@ -18,9 +18,15 @@ import org.bolabaden.outrider.support.names.Endpoint;
  * @param roles each backend's last answer to ROLE
  * @param standing the previous decision
  * @param now the time of the decision
+ * @param voices the counted Sentinels that are not in TILT mode
  */
 record FailoverInput(
-        SentinelQuorum roster, Map<SentinelId, Sentinel> heard, Roles roles, CurrentPrimary standing, Instant now) {
+        SentinelQuorum roster,
+        Map<SentinelId, Sentinel> heard,
+        Roles roles,
+        CurrentPrimary standing,
+        Instant now,
+        List<Sentinel> voices) {
     // Sentinels exchange their configuration every 2 s. A configuration that has not spread after five such rounds is
     // ignored.
     static final Duration OUTLIER = Duration.ofSeconds(10);
@@ -31,15 +37,20 @@ record FailoverInput(
     /** A replica chosen by a leader for which {@code by} Sentinels voted in the same epoch. */
     record Voted(SentinelId leader, Epoch epoch, Optional<Endpoint> replica, int by) {}
 
-    /** Returns the counted Sentinels that are not in TILT mode. This runs dozens of times a second, so it uses no stream. */
-    List<Sentinel> voices() {
+    FailoverInput(
+            SentinelQuorum roster, Map<SentinelId, Sentinel> heard, Roles roles, CurrentPrimary standing, Instant now) {
+        this(roster, heard, roles, standing, now, voicesAmong(heard, roster, now));
+    }
+
+    /** This runs dozens of times a second, so it uses no stream. */
+    private static List<Sentinel> voicesAmong(Map<SentinelId, Sentinel> heard, SentinelQuorum roster, Instant now) {
         List<Sentinel> voices = new ArrayList<>(heard.size());
         heard.forEach((id, sentinel) -> {
             if (roster.members().contains(id) && !sentinel.tilted(now)) {
                 voices.add(sentinel);
             }
         });
-        return voices;
+        return List.copyOf(voices);
     }
 
     private static int count(List<Sentinel> voices, Predicate<Sentinel> counted) {
@@ -60,7 +71,7 @@ record FailoverInput(
      * a failover is not counted: while it reconfigures the replicas, it gives the old address with the new epoch.
      */
     Optional<Named> named() {
-        List<Sentinel> witnesses = voices();
+        List<Sentinel> witnesses = new ArrayList<>(voices);
         witnesses.removeIf(sentinel -> sentinel.view().flags().contains(MasterView.Flag.FAILOVER_IN_PROGRESS));
         for (Sentinel witness : witnesses) {
             MasterView view = witness.view();
@@ -99,12 +110,12 @@ record FailoverInput(
 
     /** The failover of the latest epoch that a majority has voted for and that its leader has not given up. */
     Optional<Voted> voted() {
+        if (count(voices, sentinel -> !sentinel.votes().isEmpty()) < roster.majority()) {
+            return Optional.empty();
+        }
         Map<Sentinel.Vote, Integer> counts = new HashMap<>();
         voices().forEach(sentinel -> sentinel.votes().forEach(vote -> counts.merge(vote, 1, Integer::sum)));
         counts.values().removeIf(count -> count < roster.majority());
-        if (counts.isEmpty()) {
-            return Optional.empty();
-        }
         return counts.entrySet().stream()
                 .flatMap(entry -> led(entry.getKey(), entry.getValue()).stream())
                 .max(java.util.Comparator.comparing(Voted::epoch));

@@ -8,7 +8,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
-import java.util.regex.Pattern;
 import org.bolabaden.outrider.health.sentinel.MasterView.Flag;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.redis.Reply;
@@ -18,13 +17,23 @@ final class ReplyParser {
     // Bounds the Sentinels that a faulty or hostile Sentinel can invent; no fleet has this many.
     private static final int MOST_SENTINELS = 64;
     private static final int REPLICA_WORDS = 4;
-    private static final Pattern OFFSET = Pattern.compile("[0-9]{1,18}");
+    private static final int MOST_DIGITS = 18;
 
     private ReplyParser() {}
 
+    /** Returns true if the text is an epoch or an offset. Every answer has some, so it uses no regular expression. */
+    static boolean isNumber(String text) {
+        for (int at = 0; at < text.length(); at++) {
+            if (text.charAt(at) < '0' || text.charAt(at) > '9') {
+                return false;
+            }
+        }
+        return !text.isEmpty() && text.length() <= MOST_DIGITS;
+    }
+
     /** Turns a flat list of names and values into a map. A last name without a value is dropped. */
     static Map<String, String> pairs(List<String> words) {
-        Map<String, String> pairs = new HashMap<>();
+        Map<String, String> pairs = HashMap.newHashMap(words.size() / 2);
         for (int i = 0; i + 1 < words.size(); i += 2) {
             pairs.put(words.get(i), words.get(i + 1));
         }
@@ -114,7 +123,7 @@ final class ReplyParser {
         }
         long acknowledged = -1;
         for (List<String> replica : replicas.lists()) {
-            if (!replica.isEmpty() && OFFSET.matcher(replica.getLast()).matches()) {
+            if (!replica.isEmpty() && isNumber(replica.getLast())) {
                 acknowledged = Math.max(acknowledged, Long.parseLong(replica.getLast()));
             }
         }
@@ -126,7 +135,7 @@ final class ReplyParser {
         return role(words)
                 .filter(role -> !(role instanceof RedisRole.Replica replica) || replica.linked())
                 .map(role -> role instanceof RedisRole.Master ? 1 : REPLICA_WORDS)
-                .filter(at -> at < words.size() && OFFSET.matcher(words.get(at)).matches())
+                .filter(at -> at < words.size() && isNumber(words.get(at)))
                 .map(at -> OptionalLong.of(Long.parseLong(words.get(at))))
                 .orElse(OptionalLong.empty());
     }

@@ -79,7 +79,7 @@ final class SentinelEvents {
     }
 
     static Optional<Epoch> epoch(String text) {
-        return text.matches("[0-9]{1,18}") ? Optional.of(new Epoch(Long.parseLong(text))) : Optional.empty();
+        return ReplyParser.isNumber(text) ? Optional.of(new Epoch(Long.parseLong(text))) : Optional.empty();
     }
 
     static Optional<Endpoint> endpoint(String host, String port) {

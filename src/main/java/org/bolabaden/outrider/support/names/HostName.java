@@ -117,6 +117,10 @@ public final class HostName {
 
     /** Parses an IP address without any DNS lookup. Returns empty if the text is not an address. */
     public static Optional<InetAddress> literal(String text) {
+        // Most names are told here, since the exception for each would cost more than the rest of a lookup in a cache.
+        if (!text.isEmpty() && Character.isLetter(text.charAt(0)) && text.indexOf(':') < 0) {
+            return Optional.empty();
+        }
         try {
             return Optional.of(InetAddress.ofLiteral(text));
         } catch (IllegalArgumentException notAnAddress) {

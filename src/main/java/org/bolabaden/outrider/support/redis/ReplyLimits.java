@@ -83,7 +83,14 @@ final class ReplyLimits {
     }
 
     private long number(ByteBuf bytes, int next, long least) throws RedisProtocolException {
-        String digits = bytes.toString(checked + 1, next - checked - 3, StandardCharsets.ISO_8859_1);
+        // A Sentinel's answer has dozens of short lengths, which are read without a string.
+        int width = next - checked - 3;
+        int first = bytes.getByte(checked + 1) - '0';
+        int last = bytes.getByte(next - 3) - '0';
+        if (last >= 0 && last <= 9 && (width == 1 || (width == 2 && first >= 1 && first <= 9))) {
+            return width == 1 ? last : 10L * first + last;
+        }
+        String digits = bytes.toString(checked + 1, width, StandardCharsets.ISO_8859_1);
         String wrong = "a length or a number in its answer is none";
         try {
             long number = Long.parseLong(digits);
