@@ -21,8 +21,8 @@ import org.bolabaden.outrider.support.observe.Worker;
  * check does. A sign of trouble only has the backend checked at once.
  *
  * <p>A reading costs HAProxy and us time that grows with the number of servers, so the pause is a hundred times as long
- * as the last reading took, and at least 100 ms. Once no counter has moved for ten readings, it is at least half a
- * second.
+ * as the quicker of the last two readings took, and at least 100 ms. Once no counter has moved for ten readings, it is
+ * at least half a second.
  *
  * <p>Each reading also tells which worker answers, which spares the {@link RuntimeApplier} its own question.
  */
@@ -42,6 +42,7 @@ public final class PassiveChecks implements Stage {
     private final Worker worker;
     private final Published<Map<String, ServerCounters>> before = new Published<>(Map.of());
     private int unmoved;
+    private long tookBefore = Long.MAX_VALUE;
 
     /**
      * Creates the watcher of HAProxy's counters; {@link #start()} begins the work.
@@ -79,7 +80,10 @@ public final class PassiveChecks implements Stage {
         }
         long took = System.nanoTime() - began;
         unmoved = before.get().equals(earlier) ? Math.min(unmoved + 1, IDLE_READINGS) : 0;
-        long pause = Math.clamp(took * SHARE, unmoved < IDLE_READINGS ? SHORTEST_PAUSE : IDLE_PAUSE, LONGEST_PAUSE);
+        // One reading that meets a garbage collection would otherwise make the applier ask for the worker itself.
+        long quicker = Math.min(took, tookBefore);
+        tookBefore = took;
+        long pause = Math.clamp(quicker * SHARE, unmoved < IDLE_READINGS ? SHORTEST_PAUSE : IDLE_PAUSE, LONGEST_PAUSE);
         applier.workerWatch().saw(pause <= IDLE_PAUSE ? answering : Optional.empty());
         return pause == IDLE_PAUSE ? Cadence.pause(Duration.ofNanos(pause)) : Duration.ofNanos(pause);
     }

@@ -11,7 +11,7 @@ import java.util.List;
  */
 final class ReceivedLines {
     // The buffer begins small, because most answers are short and there are several a second.
-    private static final int FIRST_BUFFER = 2 << 10;
+    private static final int FIRST_BUFFER = 4 << 10;
     private static final int USUAL_BUFFER = 32 << 10;
 
     private final List<String> lines = new ArrayList<>();
@@ -22,7 +22,7 @@ final class ReceivedLines {
     ByteBuffer room() {
         if (!buffer.hasRemaining()) {
             takeWholeLines();
-            if (buffer.capacity() < USUAL_BUFFER || !buffer.hasRemaining()) {
+            if ((inLines > USUAL_BUFFER && buffer.capacity() < USUAL_BUFFER) || !buffer.hasRemaining()) {
                 buffer = ByteBuffer.allocate(2 * buffer.capacity()).put(buffer.flip());
             }
         }
@@ -35,7 +35,8 @@ final class ReceivedLines {
 
     /** Returns all lines without their line feeds. The last item is what follows the last line feed, and may be empty. */
     List<String> lines() {
-        lines.addAll(split(text(buffer.position())));
+        takeWholeLines();
+        lines.add(text(0, buffer.position()));
         return lines;
     }
 
@@ -45,18 +46,19 @@ final class ReceivedLines {
     }
 
     private void takeWholeLines() {
-        int end = buffer.position();
-        while (end > 0 && buffer.get(end - 1) != '\n') {
-            end--;
+        byte[] bytes = buffer.array();
+        int begin = 0;
+        for (int at = 0, offset = buffer.arrayOffset(), end = buffer.position(); at < end; at++) {
+            if (bytes[offset + at] == '\n') {
+                lines.add(text(begin, at));
+                begin = at + 1;
+            }
         }
-        if (end > 0) {
-            lines.addAll(split(text(end - 1)));
-            inLines += end;
-            buffer.flip().position(end).compact();
-        }
+        inLines += begin;
+        buffer.flip().position(begin).compact();
     }
 
-    private String text(int length) {
-        return new String(buffer.array(), buffer.arrayOffset(), length, StandardCharsets.UTF_8);
+    private String text(int begin, int end) {
+        return new String(buffer.array(), buffer.arrayOffset() + begin, end - begin, StandardCharsets.UTF_8);
     }
 }

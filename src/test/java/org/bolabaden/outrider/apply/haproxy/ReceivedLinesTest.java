@@ -8,7 +8,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class ReceivedLinesTest {
     @ParameterizedTest
-    @ValueSource(ints = {0, 1, 682, 683, 11_000, 100_000})
+    @ValueSource(ints = {0, 1, 1_365, 1_366, 11_000, 100_000})
     void linesComeOutWholeAlthoughTheirLettersLieAcrossBuffers(int letters) {
         String answer = ("€".repeat(letters) + "\n\nshort\n").repeat(1 + 20_000 / (letters + 1)) + "no line feed";
         byte[] sent = answer.getBytes(StandardCharsets.UTF_8);
