@@ -31,6 +31,10 @@ record OwnCopy(
     private static final Duration TRAEFIK_FOLLOWS = Duration.ofSeconds(4);
 
     Optional<CopyCondition> condition() {
+        // Each check of a port asks, and nearly always about one container that has not changed.
+        if (changes.isEmpty() && ports.size() < 2) {
+            return Optional.empty();
+        }
         if (all(Kind.ONE_OFF).findAny().isPresent()) {
             return Optional.of(CopyCondition.ONE_OFF);
         }

@@ -27,6 +27,10 @@ final class RecentOutcomes {
                 sample -> sample.at().plus(KEPT).isBefore(now) || !Collections.disjoint(sample.backends(), backends));
     }
 
+    boolean hasFailures() {
+        return newestFirst.stream().anyMatch(sample -> sample.outcomes().bad() > 0);
+    }
+
     boolean isEmpty() {
         return newestFirst.isEmpty();
     }

@@ -86,6 +86,16 @@ final class ServiceWatch {
      */
     void judge(Twins twins, Instant now) {
         forgetWhatChecksExplain(twins, now);
+        if (recent.hasFailures() || !suspicions.isEmpty() || now.isBefore(middlewareSuspectUntil)) {
+            weighFailures(twins, now);
+        } else {
+            suspiciousSince = Optional.empty();
+            wantsFrontPages = false;
+            failing = Optional.empty();
+        }
+    }
+
+    private void weighFailures(Twins twins, Instant now) {
         Set<BackendId> serving = serving(twins);
         boolean blocked = now.isBefore(middlewareSuspectUntil)
                 && serving.size() > 1
