@@ -254,7 +254,8 @@ final class CheckConnection extends TimedTask {
     private void stay(HangUpWatch peer) throws IOException {
         if (peer.isDue()) {
             stage = new Staying(peer);
-            host.checks.hasten(this, connectNanos + HANGS_UP_WITHIN);
+            long until = host.now() + connectNanos + HANGS_UP_WITHIN;
+            host.checks.hasten(this, peer.isProven() ? CheckSchedule.nextStep(until) : until);
             await(Readiness.READABLE);
         } else {
             peer.connected();

@@ -154,6 +154,11 @@ final class CheckSchedule {
         return due & -Math.clamp(Long.highestOneBit(delay / 64), 1, WIDEST_STEP);
     }
 
+    /** Rounds a time up to an instant at which the loop wakes up for other checks. */
+    static long nextStep(long time) {
+        return (time + WIDEST_STEP - 1) & -WIDEST_STEP;
+    }
+
     void schedule(ScheduledCheck target, long at) {
         target.dueNanos = at;
         due.schedule(target, at);

@@ -205,9 +205,8 @@ final class CheckScheduler {
         }
     }
 
-    /** Moves the deadline to {@code nanos} from now, unless it is earlier already. */
-    void hasten(CheckConnection exchange, long nanos) {
-        long at = loop.now() + nanos;
+    /** Moves the deadline to {@code at}, unless it is earlier already. */
+    void hasten(CheckConnection exchange, long at) {
         if (at - exchange.at() < 0) {
             deadlines.schedule(exchange, at);
         }

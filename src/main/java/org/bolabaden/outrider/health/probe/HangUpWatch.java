@@ -20,7 +20,12 @@ final class HangUpWatch {
 
     /** Returns true if the next port check must wait to see whether the peer hangs up. */
     boolean isDue() {
-        return proofs < PROOFS || (!speaksFirst && quick >= EVERY - 1);
+        return !isProven() || (!speaksFirst && quick >= EVERY - 1);
+    }
+
+    /** Returns true if the peer has kept its last connections open, so that no verdict waits for the next one. */
+    boolean isProven() {
+        return proofs >= PROOFS;
     }
 
     /** Records that a port check passed without waiting for a hang-up. */
