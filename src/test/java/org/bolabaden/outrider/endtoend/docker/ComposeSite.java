@@ -48,11 +48,19 @@ record ComposeSite(DockerHosts hosts, ComposeCommand command, int copies, List<D
             return failed.getCount() == 0 ? 0 : failed.getMax() - failed.getMin() + MILLIS_APART;
         }
 
+        /** Returns a line for each request that failed there, with its time and what it got. */
+        List<String> losses(String door) {
+            return failed(door)
+                    .map(visit -> Instant.ofEpochMilli(visit.began()) + " " + visit.outcome())
+                    .toList();
+        }
+
+        private Stream<Visit> failed(String door) {
+            return visits.stream().filter(visit -> visit.door().equals(door) && visit.failed());
+        }
+
         private LongSummaryStatistics failures(String door) {
-            return visits.stream()
-                    .filter(visit -> visit.door().equals(door) && visit.failed())
-                    .mapToLong(Visit::began)
-                    .summaryStatistics();
+            return failed(door).mapToLong(Visit::began).summaryStatistics();
         }
     }
 
@@ -117,6 +125,9 @@ record ComposeSite(DockerHosts hosts, ComposeCommand command, int copies, List<D
                         Stream.concat(words, doors().stream()).toArray(String[]::new));
         List<Long> marks = new ArrayList<>();
         try {
+            // These visitors come at a fixed rate. Without this, all containers of a host would share what one of
+            // Docker's processes gets.
+            hosts.tool(30, "favour", String.valueOf(visitors.pid()));
             marks.add(settled());
             for (int run = 1; run <= runs; run++) {
                 nodes.getFirst().sh("exec 2>&1; cd /run/sites/%s; RUN=%d; %s".formatted(name(), run, command.script));
@@ -127,11 +138,6 @@ record ComposeSite(DockerHosts hosts, ComposeCommand command, int copies, List<D
             visitors.onExit().join();
         }
         List<Visit> all = visits();
-        all.stream()
-                .filter(visit -> copies > 1 && visit.failed() && !visit.door().equals(alone()))
-                .forEach(visit -> System.out.printf(
-                        "lost: %s %s at %s: %s%n",
-                        Instant.ofEpochMilli(visit.began()), host(), visit.door(), visit.outcome()));
         return IntStream.range(0, runs)
                 .mapToObj(run -> new Run(all.stream()
                         .filter(visit -> visit.began() >= marks.get(run) && visit.began() < marks.get(run + 1))

@@ -35,6 +35,7 @@ class EverydayCommands {
 
     private static final int RUNS = Integer.getInteger("outrider.everyday.runs", 5);
     private static final String CHOSEN = System.getProperty("outrider.everyday.commands", "");
+    private static final int MOST_LOST_HERE = 3;
     private static final Duration FOR_A_LATE_MESSAGE = Duration.ofSeconds(20);
     private static final String RECEIVER = """
             import http.server
@@ -75,6 +76,7 @@ class EverydayCommands {
         // These losses depend on milliseconds, and all hosts share this machine's processors.
         for (ComposeSite site : twins) {
             measure(site);
+            printMisses(site);
         }
         Thread.sleep(FOR_A_LATE_MESSAGE);
         int between = messages().size();
@@ -89,7 +91,7 @@ class EverydayCommands {
             for (ComposeSite site : twins) {
                 softly.assertThat(each(site, run -> lostHere(site, run)))
                         .as("%s at its node", site.host())
-                        .allMatch(lost -> lost <= 3);
+                        .allMatch(lost -> lost <= MOST_LOST_HERE);
                 softly.assertThat(each(site, run -> lostElsewhere(site, run)))
                         .as("%s at the others", site.host())
                         .containsOnly(0L);
@@ -110,6 +112,22 @@ class EverydayCommands {
             runs.put(site, site.measure(RUNS));
         } catch (ConditionTimeoutException | AssertionError failed) {
             System.out.println("not measured: " + site.host() + ": " + failed);
+        }
+    }
+
+    /** Prints the lost requests of each run that lost too many. Their times can be found in the nodes' logs. */
+    private void printMisses(ComposeSite site) {
+        List<Run> all = runs.getOrDefault(site, List.of());
+        for (int run = 0; run < all.size(); run++) {
+            for (int node = 0; node < site.nodes().size(); node++) {
+                List<String> lost = all.get(run).losses(site.doors().get(node));
+                if (lost.size() > (node == 0 ? MOST_LOST_HERE : 0)) {
+                    System.out.printf(
+                            "missed: run %d of %s lost %d at %s%n",
+                            run + 1, site.host(), lost.size(), site.nodes().get(node));
+                    lost.forEach(request -> System.out.println("lost: " + request));
+                }
+            }
         }
     }
 
