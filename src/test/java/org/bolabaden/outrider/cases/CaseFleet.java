@@ -4,11 +4,13 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.bolabaden.outrider.apply.render.engine.RenderLimits;
 import org.bolabaden.outrider.apply.render.engine.Renderer;
 import org.bolabaden.outrider.apply.render.engine.TemplateException;
+import org.bolabaden.outrider.apply.render.model.TemplateModel;
 import org.bolabaden.outrider.config.registry.NodeName;
 import org.bolabaden.outrider.config.registry.NodeSettings;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
@@ -49,6 +51,15 @@ final class CaseFleet {
         Map<String, String> texts = proxyFiles(shown);
         texts.put("verdict.txt", new CaseVerdict(shown, nodes.values(), facts, now).text(loadedByTraefik(texts)));
         return texts;
+    }
+
+    /** Returns what each node's templates get after {@link #play}. */
+    List<TemplateModel> models() {
+        return nodes.values().stream()
+                .filter(node -> !facts.dead.containsKey(node.name))
+                .map(node -> node.model(
+                        node.routing().running().settings().templates().getFirst()))
+                .toList();
     }
 
     private void playRound() throws IOException {

@@ -20,6 +20,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.bolabaden.outrider.apply.render.model.EdgeRouter;
 import org.bolabaden.outrider.apply.render.model.ServiceModel;
 import org.jspecify.annotations.Nullable;
 
@@ -67,16 +68,20 @@ record LoopSection(
             budget.step(origin);
             Element element = new Element(alias, elements.next(), index, elements.hasNext());
             if (kept.isPresent() && element.value() instanceof ServiceModel service) {
-                text.append(kept.get().of(origin.getLine(), service, () -> {
-                    StringBuilder own = new StringBuilder();
-                    round(context, element).process(own::append);
-                    return own.toString();
-                }));
+                text.append(kept.get().of(origin.getLine(), service, () -> textOf(context, element)));
+            } else if (kept.isPresent() && element.value() instanceof EdgeRouter route) {
+                text.append(kept.get().of(origin.getLine(), route, () -> textOf(context, element)));
             } else {
                 text.add(round(context, element));
             }
         }
         return text;
+    }
+
+    private static String textOf(SectionResolutionContext context, Element element) {
+        StringBuilder text = new StringBuilder();
+        round(context, element).process(text::append);
+        return text.toString();
     }
 
     private static ResultNode round(SectionResolutionContext context, Element element) {

@@ -43,6 +43,11 @@ final class MissingNames implements ValueResolver {
         return Results.notFound(context);
     }
 
+    /** Lets go of the scopes of a rendering that has ended. */
+    void forget() {
+        bases.clear();
+    }
+
     /**
      * Returns the error message for the last unresolved name.
      *

@@ -25,7 +25,7 @@ final class RenderBudget {
     private static final int DEEPEST = 32;
 
     private final RenderLimits limits;
-    private final long start = ThreadTime.nanos();
+    private long start = ThreadTime.nanos();
     private Deadline nextLook;
     private long held;
     private long made;
@@ -34,6 +34,14 @@ final class RenderBudget {
     RenderBudget(RenderLimits limits) {
         this.limits = limits;
         this.nextLook = Deadline.after(limits.time());
+    }
+
+    /** Begins another rendering, which has the whole limits again. */
+    void renew() {
+        start = ThreadTime.nanos();
+        nextLook = Deadline.after(limits.time());
+        held = 0;
+        made = 0;
     }
 
     /** Counts one step of the rendering, and throws if its time is used up. */

@@ -1,13 +1,5 @@
 package org.bolabaden.outrider.apply.render.engine;
 
-import io.quarkus.qute.Engine;
-import io.quarkus.qute.EngineBuilder;
-import io.quarkus.qute.EvalContext;
-import io.quarkus.qute.EvalSectionHelper;
-import io.quarkus.qute.LoopSectionHelper;
-import io.quarkus.qute.ReflectionValueResolver;
-import io.quarkus.qute.Template;
-import io.quarkus.qute.ValueResolver;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
@@ -21,14 +13,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.bolabaden.outrider.apply.render.model.TemplateModel;
 import org.bolabaden.outrider.apply.render.text.ErrorText;
 import org.bolabaden.outrider.config.registry.NodeSettings;
 import org.bolabaden.outrider.support.files.FileContent;
-import org.bolabaden.outrider.support.files.Quoting;
-import org.bolabaden.outrider.support.observe.ProgramOutput;
 import org.bolabaden.outrider.support.observe.QuotableText;
 
 /**
@@ -46,6 +35,7 @@ public final class Renderer {
     private static final int LONGEST_SOURCE = 16 << 20;
     // A parsed tag takes up to a kilobyte.
     private static final int MOST_TAGS = 50_000;
+    private static final String FOR_TRAEFIK = NodeSettings.Template.BUILTIN + "traefik-http";
 
     private final RenderLimits limits;
     private final Map<String, Set<Path>> included = new ConcurrentHashMap<>();
@@ -67,7 +57,7 @@ public final class Renderer {
      *     MiB
      */
     public String render(String input, TemplateModel model) throws TemplateException {
-        return render(input, model, Optional.empty());
+        return render(input, model, new ParsedTemplate(input, source(input), limits, Optional.empty()));
     }
 
     /** Renders a template. A built-in one reuses the texts of unchanged services from its last rendering. */
@@ -76,24 +66,22 @@ public final class Renderer {
             return render(input, model);
         }
         kept.begin(model);
-        return render(input, model, Optional.of(kept));
+        Optional<ParsedTemplate> earlier = kept.template();
+        ParsedTemplate template = earlier.isPresent()
+                ? earlier.get()
+                : new ParsedTemplate(input, source(input), limits, Optional.of(kept));
+        // A parsed template takes memory. Only this one is kept, because the visitors of a stopped copy fail until its
+        // text is ready.
+        boolean awaited = input.equals(FOR_TRAEFIK) && !model.edgeRouters().isEmpty();
+        kept.keep(awaited ? Optional.of(template) : Optional.empty());
+        return render(input, model, template);
     }
 
-    private String render(String input, TemplateModel model, Optional<ServiceTexts> kept) throws TemplateException {
-        String source = source(input);
-        TemplateFiles files = new TemplateFiles(input);
-        MissingNames misses = new MissingNames();
-        RenderBudget budget = new RenderBudget(limits);
+    private String render(String input, TemplateModel model, ParsedTemplate template) throws TemplateException {
         try {
-            // Each template gets an engine of its own, so that one template's definitions do not reach another.
-            Template template = engine(files, misses, budget, kept).parse(source, null, input);
-            RenderedText text = budget.whole(template.getRootNode().getOrigin());
-            RenderBudget.now(template.data(model).consume(text::append));
-            return text.text();
-        } catch (RuntimeException | OutOfMemoryError | StackOverflowError mistake) {
-            throw new TemplateErrorText(files, misses, ProgramOutput.about(source)).of(input, mistake);
+            return template.render(model);
         } finally {
-            included.put(input, files.looked());
+            included.put(input, template.included());
         }
     }
 
@@ -170,33 +158,5 @@ public final class Renderer {
             }
             return in.readAllBytes();
         }
-    }
-
-    private Engine engine(TemplateFiles files, MissingNames misses, RenderBudget budget, Optional<ServiceTexts> kept) {
-        EngineBuilder builder = Engine.builder().addDefaults();
-        builder.addSectionHelper(
-                new BudgetedSection(new LoopSectionHelper.Factory(), context -> LoopSection.of(budget, kept, context)));
-        builder.addSectionHelper(BudgetedSection.nested(new IncludeSyntax(files), budget));
-        builder.addSectionHelper(BudgetedSection.nested(new EvalSectionHelper.Factory(), budget));
-        builder.addLocator(files);
-        builder.addValueResolver(new ScopeLookup());
-        ValueResolver methods = new ReflectionValueResolver();
-        builder.addValueResolver(new GrowingTexts(methods, limits, budget));
-        builder.addValueResolver(methods);
-        builder.addValueResolver(quoting("haproxy", Quoting::haproxy));
-        builder.addValueResolver(quoting("yaml", Quoting::yaml));
-        builder.addValueResolver(misses);
-        return builder.strictRendering(true)
-                .removeStandaloneLines(true)
-                .useAsyncTimeout(false)
-                .build();
-    }
-
-    private static ValueResolver quoting(String name, Function<String, String> quote) {
-        return ValueResolver.builder()
-                .applyToBaseClass(String.class)
-                .applyToName(name)
-                .resolveSync((EvalContext context) -> quote.apply((String) context.getBase()))
-                .build();
     }
 }

@@ -1,21 +1,24 @@
 package org.bolabaden.outrider.apply.render.engine;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+import org.bolabaden.outrider.apply.render.model.EdgeRouter;
 import org.bolabaden.outrider.apply.render.model.ServiceModel;
 import org.bolabaden.outrider.apply.render.model.TemplateModel;
 import org.bolabaden.outrider.support.observe.LastResults;
 
 /**
- * Caches the text that each loop of a built-in template rendered for each service, so that a change costs only the
- * services that it touches. Not thread-safe.
+ * Caches the text that each loop of one built-in template rendered for each service and discovered route, so that a change
+ * costs only those that it touches. Not thread-safe.
  *
- * <p>That is correct because such a loop reads only its service and what {@link #begin} lists. This is not known of a
+ * <p>That is correct because such a loop reads only its element and what {@link #begin} lists. This is not known of a
  * user's template.
  */
 public final class ServiceTexts {
     private final LastResults<Place, String> texts = new LastResults<>();
+    private Optional<ParsedTemplate> template = Optional.empty();
 
     /** The cache key: a service, and the template's line at which the loop begins. */
     private record Place(int line, String service) {}
@@ -25,6 +28,8 @@ public final class ServiceTexts {
         texts.begin(List.of(
                 model.haproxy(),
                 model.traefik(),
+                model.hop().tag(),
+                model.hop().authorities(),
                 model.sites().anyPlain(),
                 Set.copyOf(model.sites().sharedPorts().keySet())));
     }
@@ -35,5 +40,19 @@ public final class ServiceTexts {
      */
     String of(int line, ServiceModel service, Supplier<String> render) {
         return texts.of(new Place(line, service.name()), service, render);
+    }
+
+    /** Returns the same for the routers of a discovered route. */
+    String of(int line, EdgeRouter route, Supplier<String> render) {
+        return texts.of(new Place(line, route.name()), route, render);
+    }
+
+    /** Returns the template whose loops use this cache, if it was kept. */
+    Optional<ParsedTemplate> template() {
+        return template;
+    }
+
+    void keep(Optional<ParsedTemplate> parsed) {
+        template = parsed;
     }
 }

@@ -22,6 +22,9 @@ import java.util.stream.Stream;
  */
 final class ChangedPart {
     private static final String INDENT = "    ";
+    // The middlewares that count a route's hops have the service's name after these prefixes.
+    private static final String FIRST_HOP = ":hop1:";
+    private static final String SECOND_HOP = ":hop2:";
     // If more definitions than this were removed, the whole file is checked instead of its changed part, since each
     // removed name costs a search of the file.
     private static final int MOST_REMOVED = 50;
@@ -35,8 +38,9 @@ final class ChangedPart {
      */
     private record Piece(String section, String name, String text) {
         String owner() {
-            int colon = name.indexOf(':');
-            return colon < 0 ? name : name.substring(0, colon);
+            int begin = name.startsWith(FIRST_HOP) || name.startsWith(SECOND_HOP) ? name.indexOf(':', 1) + 1 : 0;
+            int colon = name.indexOf(':', begin);
+            return name.substring(begin, colon < 0 ? name.length() : colon);
         }
     }
 

@@ -65,7 +65,9 @@ public final class DynamicConfigurationCheck implements OutputCheck {
         List<Candidate> ours = candidates.stream()
                 .filter(candidate -> candidate.proxy() == Proxy.TRAEFIK)
                 .toList();
-        return ours.size() == 1 && ours.getFirst().template().isBuiltin() ? ofBuiltIn(ours.getFirst()) : ofAll(ours);
+        return ours.size() == 1 && ours.getFirst().template().isBuiltin()
+                ? ofBuiltIn(ours.getFirst())
+                : ofAll(ours, Optional.empty());
     }
 
     /**
@@ -76,19 +78,21 @@ public final class DynamicConfigurationCheck implements OutputCheck {
         Path output = place(candidate);
         Surroundings now = new Surroundings(
                 output, dialect.get(), named.get(), ProviderDirectory.of(output, List.of(), Set.of(output)));
+        Optional<ProviderDirectory> siblings = Optional.of(now.siblings());
         boolean stillRight = passed.filter(before -> before.surroundings().equals(now))
                 .flatMap(before -> ChangedPart.of(before.text(), candidate.text()))
-                .filter(part -> ofAll(List.of(new Candidate(candidate.template(), candidate.file(), part)))
+                .filter(part -> ofAll(List.of(new Candidate(candidate.template(), candidate.file(), part)), siblings)
                         .isEmpty())
                 .isPresent();
-        List<String> problems = stillRight ? List.of() : ofAll(List.of(candidate));
+        List<String> problems = stillRight ? List.of() : ofAll(List.of(candidate), siblings);
         if (problems.isEmpty()) {
             passed = Optional.of(new Passed(candidate.text(), now));
         }
         return problems;
     }
 
-    private List<String> ofAll(List<Candidate> ours) {
+    /** Checks the candidates, and reads the files beside them unless the caller has done so. */
+    private List<String> ofAll(List<Candidate> ours, Optional<ProviderDirectory> alreadyRead) {
         Map<Path, FileFindings> findings = new LinkedHashMap<>();
         List<ProvidedFile> readable = new ArrayList<>();
         for (Candidate candidate : ours) {
@@ -104,7 +108,8 @@ public final class DynamicConfigurationCheck implements OutputCheck {
             ShapeCheck.check(file.root(), currentDialect.version(), own);
             // The meaning of a file is checked only if its shape is right; otherwise it would be guesswork.
             if (own.lines().isEmpty()) {
-                ProviderDirectory siblings = ProviderDirectory.of(file.path(), readable, findings.keySet());
+                ProviderDirectory siblings =
+                        alreadyRead.orElseGet(() -> ProviderDirectory.of(file.path(), readable, findings.keySet()));
                 judge(file, siblings, allRead && siblings.complete(), currentDialect, own);
             }
         }

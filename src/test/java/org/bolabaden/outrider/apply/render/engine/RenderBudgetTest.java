@@ -23,6 +23,22 @@ class RenderBudgetTest {
     }
 
     @Test
+    void theNextRenderingHasTheWholeLimitsAgain() {
+        budget.make(AT, 2048);
+        budget.hold(AT, 1024);
+        workWithoutEndIsEnded();
+
+        budget.renew();
+
+        assertThatCode(() -> {
+                    budget.step(AT);
+                    budget.make(AT, 1);
+                    budget.text(AT).append("more");
+                })
+                .doesNotThrowAnyException();
+    }
+
+    @Test
     void workWithoutEndIsEnded() {
         assertThatThrownBy(() -> {
                     while (true) {

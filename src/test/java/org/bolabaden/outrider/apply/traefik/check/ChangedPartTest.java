@@ -101,6 +101,26 @@ class ChangedPartTest {
                 .hasValue(services("a", "new"));
     }
 
+    private static String hop(String route) {
+        return "    \":hop1:%s\":\n      headers: {customRequestHeaders: {X-Outrider-Hop: \"1\"}}\n".formatted(route);
+    }
+
+    @Test
+    void theMiddlewareOfAHopGoesWithItsRoute() {
+        assertThat(ChangedPart.of(services("a", "b") + hop("b"), services("a", "b", "c") + hop("b") + hop("c:http")))
+                .hasValue(services("a", "c") + hop("c:http"));
+    }
+
+    @Test
+    void aRouteThatLosesTheMiddlewareOfItsHopIsFound() {
+        String routes =
+                services("a", "b").replace("\"b\"\n      middlewares: [", "\"b\"\n      middlewares: [\":hop1:b\", ");
+        DynamicConfigurationCheck check = new DynamicConfigurationCheck();
+        assertThat(problems(check, routes + hop("b"))).isEmpty();
+
+        assertThat(problems(check, routes)).singleElement().asString().contains("router 'b'", ":hop1:b");
+    }
+
     @Test
     void whatIsGoneAndStillNamedIsFound() {
         String before = services("a", "b", "c").replace("service: \"b\"", "service: \"c\"");

@@ -1,0 +1,90 @@
+package org.bolabaden.outrider.apply.render.engine;
+
+import io.quarkus.qute.Engine;
+import io.quarkus.qute.EngineBuilder;
+import io.quarkus.qute.EvalContext;
+import io.quarkus.qute.EvalSectionHelper;
+import io.quarkus.qute.LoopSectionHelper;
+import io.quarkus.qute.ReflectionValueResolver;
+import io.quarkus.qute.Template;
+import io.quarkus.qute.ValueResolver;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import org.bolabaden.outrider.apply.render.model.TemplateModel;
+import org.bolabaden.outrider.support.files.Quoting;
+import org.bolabaden.outrider.support.observe.ProgramOutput;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A template that is parsed at its first rendering. It has an engine of its own, so that one template's definitions do not reach
+ * another. Not thread-safe.
+ */
+final class ParsedTemplate {
+    private final String input;
+    private final String source;
+    private final TemplateFiles files;
+    private final MissingNames misses = new MissingNames();
+    private final RenderBudget budget;
+    private final Engine engine;
+    private @Nullable Template template;
+
+    ParsedTemplate(String input, String source, RenderLimits limits, Optional<ServiceTexts> kept) {
+        this.input = input;
+        this.source = source;
+        this.files = new TemplateFiles(input);
+        this.budget = new RenderBudget(limits);
+        this.engine = engine(limits, kept);
+    }
+
+    String render(TemplateModel model) throws TemplateException {
+        try {
+            if (template == null) {
+                template = engine.parse(source, null, input);
+            } else {
+                budget.renew();
+            }
+            RenderedText text = budget.whole(template.getRootNode().getOrigin());
+            RenderBudget.now(template.data(model).consume(text::append));
+            return text.text();
+        } catch (RuntimeException | OutOfMemoryError | StackOverflowError mistake) {
+            throw new TemplateErrorText(files, misses, ProgramOutput.about(source)).of(input, mistake);
+        } finally {
+            misses.forget();
+        }
+    }
+
+    /** Returns the files that the template has included, and those that it did not find. */
+    Set<Path> included() {
+        return files.looked();
+    }
+
+    private Engine engine(RenderLimits limits, Optional<ServiceTexts> kept) {
+        EngineBuilder builder = Engine.builder().addDefaults();
+        builder.addSectionHelper(
+                new BudgetedSection(new LoopSectionHelper.Factory(), context -> LoopSection.of(budget, kept, context)));
+        builder.addSectionHelper(BudgetedSection.nested(new IncludeSyntax(files), budget));
+        builder.addSectionHelper(BudgetedSection.nested(new EvalSectionHelper.Factory(), budget));
+        builder.addLocator(files);
+        builder.addValueResolver(new ScopeLookup());
+        ValueResolver methods = new ReflectionValueResolver();
+        builder.addValueResolver(new GrowingTexts(methods, limits, budget));
+        builder.addValueResolver(methods);
+        builder.addValueResolver(quoting("haproxy", Quoting::haproxy));
+        builder.addValueResolver(quoting("yaml", Quoting::yaml));
+        builder.addValueResolver(misses);
+        return builder.strictRendering(true)
+                .removeStandaloneLines(true)
+                .useAsyncTimeout(false)
+                .build();
+    }
+
+    private static ValueResolver quoting(String name, Function<String, String> quote) {
+        return ValueResolver.builder()
+                .applyToBaseClass(String.class)
+                .applyToName(name)
+                .resolveSync((EvalContext context) -> quote.apply((String) context.getBase()))
+                .build();
+    }
+}
