@@ -50,24 +50,24 @@ record OutputCommit(
     }
 
     /**
+     * Groups the templates in the order in which they are rendered and written. Traefik learns of a stopped copy only by its file,
+     * which therefore waits for no other.
+     */
+    static List<List<Template>> batches(List<Template> templates) {
+        // The user's commands run side by side, and one that has ended late is checked together with the new files.
+        if (templates.stream().anyMatch(template -> !template.validate().isEmpty())) {
+            return List.of(templates);
+        }
+        Map<Boolean, List<Template>> forTraefik =
+                templates.stream().collect(Collectors.partitioningBy(template -> Proxy.of(template) == Proxy.TRAEFIK));
+        return List.of(forTraefik.getOrDefault(true, List.of()), forTraefik.getOrDefault(false, List.of()));
+    }
+
+    /**
      * Validates and writes the rendered files that need replacing, and those whose validate command has finished since
      * an earlier update. Returns the files that were written.
      */
     List<WrittenOutput> commit(List<OutputAction.Due> due, List<Template> templates) {
-        // The user's commands run side by side, and one that has ended late is checked together with the new files.
-        if (templates.stream().anyMatch(template -> !template.validate().isEmpty())) {
-            return commitTogether(due, templates);
-        }
-        // Traefik learns of a dead copy only by its file, which therefore does not wait for "haproxy -c".
-        Map<Boolean, List<OutputAction.Due>> forTraefik = due.stream()
-                .collect(Collectors.partitioningBy(next -> next.rendered().proxy() == Proxy.TRAEFIK));
-        List<WrittenOutput> written =
-                new ArrayList<>(commitTogether(forTraefik.getOrDefault(true, List.of()), templates));
-        written.addAll(commitTogether(forTraefik.getOrDefault(false, List.of()), templates));
-        return written;
-    }
-
-    private List<WrittenOutput> commitTogether(List<OutputAction.Due> due, List<Template> templates) {
         List<ValidateRun> resumed = trials.resumed();
         if (due.isEmpty() && resumed.isEmpty()) {
             return List.of();

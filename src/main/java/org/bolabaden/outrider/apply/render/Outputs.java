@@ -160,28 +160,24 @@ public final class Outputs implements AutoCloseable {
 
     private List<OutputStatus> round(List<Template> templates, Function<Template, TemplateModel> models, Mode mode) {
         List<WrittenOutput> standing = new ArrayList<>();
-        List<OutputAction.Due> due = new ArrayList<>();
+        List<WrittenOutput> committed = new ArrayList<>();
         Map<Template, TemplateModel> used = new HashMap<>();
         validations.retain(templates);
         renderings.retain(templates);
         steering.begin(templates);
         boolean byReload = reloading.carriesStates(templates);
-        for (Template template : templates) {
-            current = List.of(template);
-            if (validations.pending(template)) {
-                continue;
+        for (List<Template> batch : OutputCommit.batches(templates)) {
+            List<OutputAction.Due> due = new ArrayList<>();
+            for (Template template : batch) {
+                current = List.of(template);
+                if (!validations.pending(template)) {
+                    decide(template, used.computeIfAbsent(template, models), mode, byReload)
+                            .ifPresent(action -> take(action, standing, due));
+                }
             }
-            decide(template, used.computeIfAbsent(template, models), mode, byReload)
-                    .ifPresent(action -> {
-                        switch (action) {
-                            case OutputAction.Settled settled -> standing.add(settled(settled));
-                            case OutputAction.Due next -> due.add(next);
-                            case OutputAction.Held held -> hold(held);
-                        }
-                    });
+            current = due.stream().map(next -> next.rendered().template()).toList();
+            committed.addAll(committing.commit(due, templates));
         }
-        current = due.stream().map(next -> next.rendered().template()).toList();
-        List<WrittenOutput> committed = committing.commit(due, templates);
         steering.wrote(committed);
         standing.addAll(committed);
         current = standing.stream()
@@ -197,6 +193,14 @@ public final class Outputs implements AutoCloseable {
         current = List.of();
         retries.retain(templates.stream().map(Template::output).collect(Collectors.toSet()));
         return reports.statuses(templates);
+    }
+
+    private void take(OutputAction action, List<WrittenOutput> standing, List<OutputAction.Due> due) {
+        switch (action) {
+            case OutputAction.Settled settled -> standing.add(settled(settled));
+            case OutputAction.Due next -> due.add(next);
+            case OutputAction.Held held -> hold(held);
+        }
     }
 
     /** Returns true if the last update has put a change off, to spare HAProxy a reload. */

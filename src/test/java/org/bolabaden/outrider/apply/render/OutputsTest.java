@@ -16,6 +16,8 @@ import org.bolabaden.outrider.apply.haproxy.RenderingContext;
 import org.bolabaden.outrider.apply.render.OutputStatus.State;
 import org.bolabaden.outrider.apply.render.check.Candidate;
 import org.bolabaden.outrider.apply.render.check.OutputCheck;
+import org.bolabaden.outrider.apply.render.check.PreviousOutput;
+import org.bolabaden.outrider.apply.render.model.TemplateModel;
 import org.bolabaden.outrider.apply.render.model.TestModels;
 import org.bolabaden.outrider.config.registry.NodeSettings.Template;
 import org.bolabaden.outrider.config.registry.Proxy;
@@ -51,11 +53,19 @@ class OutputsTest {
     }
 
     @Test
-    void traefiksFileDoesNotWaitForHaproxysCheck() throws IOException {
+    void traefiksFileIsWrittenBeforeHaproxysIsRendered() throws IOException {
         Path routers = node.directory.resolve("routers.yaml");
-        node.checks.put(Proxy.HAPROXY, _ -> {
-            assertThat(routers).exists();
-            return List.of();
+        node.checks.put(Proxy.HAPROXY, new OutputCheck() {
+            @Override
+            public TemplateModel complete(TemplateModel model, PreviousOutput earlier) {
+                assertThat(routers).exists();
+                return model;
+            }
+
+            @Override
+            public List<String> problems(List<Candidate> candidates) {
+                return List.of();
+            }
         });
         node.restart();
         node.template("a.cfg", OutputsFixture.SOURCE);
