@@ -139,7 +139,11 @@ class EverydayCommands {
         nodes.forEach(node -> node.sh("""
                 docker tag nginx:1.29 site:0
                 printf 'FROM site:0\\nENV VERSION=1\\n' | docker build -q -t site:1 -
-                docker run -d --network host -v /run/docker.sock:/var/run/docker.sock:ro stand-in/traefik --global.checkNewVersion=false \\
+                # Without a default certificate, Traefik would make an RSA key at each change, and so be out for longer.
+                mkdir /run/alone; cp /etc/bolabaden/traefik/default.pem /run/alone
+                echo 'tls: {stores: {default: {defaultCertificate: {certFile: /alone/default.pem, keyFile: /alone/default.pem}}}}' >/run/alone/tls.yaml
+                docker run -d --network host -v /run/docker.sock:/var/run/docker.sock:ro -v /run/alone:/alone:ro stand-in/traefik \\
+                  --global.checkNewVersion=false --providers.file.filename=/alone/tls.yaml \\
                   --entryPoints.alone.address=:%d --entryPoints.alone.http.tls=true \\
                   --providers.docker.exposedByDefault=false --providers.providersThrottleDuration=200ms
                 """.formatted(ComposeSite.ALONE)));
