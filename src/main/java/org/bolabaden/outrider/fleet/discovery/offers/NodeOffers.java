@@ -123,10 +123,16 @@ public record NodeOffers(
      * @param rule its rule, restricted to that host; empty if each node keeps the host to itself, or the rule is
      *     unknown
      * @param schemes the schemes of the entry points at which it listens
+     * @param tlsOptions the TLS options that it gives the host; empty for the default ones, or if other nodes cannot apply them
      */
-    public record HomeRouter(String host, int priority, String rule, Set<EdgeScheme> schemes) {
+    public record HomeRouter(String host, int priority, String rule, Set<EdgeScheme> schemes, String tlsOptions) {
         public HomeRouter {
             schemes = Set.copyOf(schemes);
+        }
+
+        /** Describes a router without TLS options of its own. */
+        public HomeRouter(String host, int priority, String rule, Set<EdgeScheme> schemes) {
+            this(host, priority, rule, schemes, "");
         }
     }
 }

@@ -61,6 +61,9 @@ public final class OffersJson {
     private static void write(NodeOffers.HomeRouter router, ObjectNode into) {
         into.put("host", router.host()).put("priority", router.priority()).put("rule", router.rule());
         router.schemes().stream().sorted().map(EdgeScheme::word).forEach(into.putArray("schemes")::add);
+        if (!router.tlsOptions().isEmpty()) {
+            into.put("tls_options", router.tlsOptions());
+        }
     }
 
     /** Reads a node's offers; empty if the JSON has none. */
@@ -101,7 +104,8 @@ public final class OffersJson {
                 Stream.of(EdgeScheme.values())
                         .filter(scheme -> !from.has("schemes")
                                 || texts(from.path("schemes")).contains(scheme.word()))
-                        .collect(Collectors.toSet()));
+                        .collect(Collectors.toSet()),
+                name(from.path("tls_options")).orElse(""));
     }
 
     private static EntryPoints entryPoints(JsonNode from) {

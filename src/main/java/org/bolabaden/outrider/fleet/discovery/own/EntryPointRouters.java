@@ -185,7 +185,7 @@ final class EntryPointRouters {
      * written options would then make Traefik answer 421. A conflict with Outrider's own router does not count, because
      * that ends as soon as this router has the written options.
      */
-    private String tlsOptions(Router router) {
+    String tlsOptions(Router router) {
         boolean conflicts = router.name().startsWith(visitors.name() + "-conflicted-")
                 && router.rule().stream()
                         .flatMap(rule -> rule.hosts().stream())

@@ -26,6 +26,7 @@ import org.bolabaden.outrider.fleet.traefik.model.Passage;
 import org.bolabaden.outrider.fleet.traefik.model.Protocol;
 import org.bolabaden.outrider.fleet.traefik.model.Router;
 import org.bolabaden.outrider.fleet.traefik.model.Rule;
+import org.bolabaden.outrider.fleet.traefik.model.TlsOptions;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikService;
 
@@ -150,7 +151,8 @@ final class OfferCollector {
                                 local.ofHost(host).isEmpty()
                                         ? restricted(router, host).orElse("")
                                         : "",
-                                Set.of(entryPoint.scheme()))))
+                                Set.of(entryPoint.scheme()),
+                                optionsForPeers(router, host, entryPoint))))
                 .toList();
         home.add(new LocalOnlyRouter(
                 router.shortName(),
@@ -158,6 +160,16 @@ final class OfferCollector {
                 why,
                 router.enabled() ? List.copyOf(hosts) : List.of(),
                 routers));
+    }
+
+    /** Returns the TLS options that the other nodes give the host of a router which is not shared; empty for none. */
+    private String optionsForPeers(Router router, String host, EntryPointRouters entryPoint) {
+        String options = entryPoint.tlsOptions(router);
+        boolean none = options.equals(TlsOptions.DEFAULT)
+                || local.ofTls(router).isPresent()
+                || local.ofHost(host).isPresent()
+                || router.rule().filter(Rule::takesUnnamedHosts).isPresent();
+        return none ? "" : options;
     }
 
     private void offer(Router router, String host, EntryPointRouters entryPoint) {

@@ -17,7 +17,23 @@ import org.bolabaden.outrider.fleet.discovery.offers.OfferedVariant;
 record HomeShadows(NodeName self, HostOffers host) {
 
     Stream<Forwarding.Closed> closed() {
-        return Stream.of(EdgeScheme.values()).flatMap(scheme -> refused(scheme).map(router -> closed(router, scheme)));
+        return Stream.concat(
+                        Stream.of(EdgeScheme.values())
+                                .flatMap(scheme -> refused(scheme).map(router -> closed(router, scheme))),
+                        withTlsOptions().map(router -> closed(router, EdgeScheme.HTTPS)))
+                .distinct();
+    }
+
+    /** Returns the routers that count even below a catch-all, since their TLS options may keep it away from the host. */
+    private Stream<HomeRouter> withTlsOptions() {
+        boolean needed = host.wide().stream().anyMatch(TcpNames::servesHttps)
+                && host.allRoutes().noneMatch(TcpNames::servesHttps)
+                && host.tlsOptionsForeignTo(self).isPresent();
+        return needed
+                ? host.allHome()
+                        .filter(router ->
+                                TcpNames.servesHttps(router) && !router.rule().isEmpty())
+                : Stream.empty();
     }
 
     /**

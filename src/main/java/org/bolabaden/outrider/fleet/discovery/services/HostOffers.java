@@ -86,17 +86,19 @@ record HostOffers(
         return new HostOffers(others, home, wide);
     }
 
-    /** Returns the TLS options that all routes give the host; empty for the default ones, or if that node has a router for it. */
+    /** Returns the TLS options that all routers give the host; empty for the default ones, or if that node has a router for it. */
     Optional<String> tlsOptionsForeignTo(NodeName self) {
-        List<String> options = allRoutes()
-                .filter(route -> route.gone().isEmpty())
-                .flatMap(route -> route.variant(EdgeScheme.HTTPS).stream())
-                .map(OfferedVariant::tlsOptions)
+        List<String> options = Stream.concat(
+                        allRoutes()
+                                .filter(route -> route.gone().isEmpty())
+                                .flatMap(route -> route.variant(EdgeScheme.HTTPS).stream())
+                                .map(OfferedVariant::tlsOptions),
+                        allHome().filter(TcpNames::servesHttps).map(NodeOffers.HomeRouter::tlsOptions))
                 .distinct()
                 .toList();
         boolean namedHere = routesOf(self).stream().anyMatch(TcpNames::servesHttps)
                 || homeOf(self).stream().anyMatch(TcpNames::servesHttps);
-        return namedHere || options.size() != 1 || options.contains(TlsOptions.DEFAULT)
+        return namedHere || options.size() != 1 || options.contains(TlsOptions.DEFAULT) || options.contains("")
                 ? Optional.empty()
                 : Optional.of(options.getFirst());
     }

@@ -16,6 +16,7 @@ import static org.bolabaden.outrider.fleet.discovery.services.SharedServicesFixt
 import static org.bolabaden.outrider.fleet.discovery.services.SharedServicesFixture.node3;
 
 import java.util.List;
+import java.util.Set;
 import org.bolabaden.outrider.config.registry.EdgeScheme;
 import org.bolabaden.outrider.config.registry.Forwarding;
 import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers.HomeRouter;
@@ -44,6 +45,16 @@ class HomeShadowsTest {
     void aPathThatStaysAtHomeElsewhereDoesNotFallToTheOpenRouterHere() {
         assertThat(closed(node1(PAGES), node2().keeping(DASHBOARD)))
                 .containsExactly(new Forwarding.Closed(SHOP, ADMIN, EdgeScheme.HTTPS, 49));
+    }
+
+    @Test
+    void aRouterBelowTheCatchAllIsRefusedOnlyForItsTlsOptions() {
+        HomeRouter modern = new HomeRouter(SHOP, 4, WHOLE, Set.of(EdgeScheme.HTTPS), "modern@file");
+
+        assertThat(refuses(node1().catching(catchAll(5)), node2().keeping(modern)))
+                .isTrue();
+        assertThat(refuses(node1().catching(catchAll(5)), node2().keeping(kept(WHOLE, 4))))
+                .isFalse();
     }
 
     @Test
