@@ -116,7 +116,7 @@ final class RoutingWatch {
             }
         });
         faultFrom = wrong;
-        String text = wrong.isEmpty() ? "" : text(file);
+        String text = wrong.isEmpty() ? "" : UnnamedHosts.withoutExceptions(text(file));
         RoutingFaults routingFaults = new RoutingFaults(
                 file, host -> UnnamedHosts.hasRuleFor(host, text), now.unreadableFiles(), budget.answersLate());
         Map<ServedName, StepFault> lasting = new LinkedHashMap<>();

@@ -65,6 +65,11 @@ public final class UnnamedHosts {
         return "HostRegexp(`^" + host.replace(".", "[.]") + "[.]?$`)";
     }
 
+    /** Returns the text without the patterns by which a rule leaves hosts out. */
+    public static String withoutExceptions(String text) {
+        return text.replaceAll("!HostRegexp\\(`[^`]*`\\)", "");
+    }
+
     /** Returns true if a rule in that text is for the host, by name or by one of these patterns. */
     public static boolean hasRuleFor(String host, String text) {
         String spelt = host.replace(".", "[.]");

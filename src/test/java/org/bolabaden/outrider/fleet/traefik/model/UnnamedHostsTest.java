@@ -31,6 +31,15 @@ class UnnamedHostsTest {
                         inTraefik.answer(host, "/") == Rule.Answer.NO && !UnnamedHosts.hasRuleFor(host, written));
     }
 
+    @Test
+    void aHostThatTheCatchAllLeavesOutHasNoRuleThere() {
+        String text = UnnamedHosts.withoutExceptions("!" + UnnamedHosts.pattern("(?:a.example.org|b.example.org)")
+                + "\n" + UnnamedHosts.pattern("b.example.org"));
+
+        assertThat(UnnamedHosts.hasRuleFor("a.example.org", text)).isFalse();
+        assertThat(UnnamedHosts.hasRuleFor("b.example.org", text)).isTrue();
+    }
+
     @ParameterizedTest
     @ValueSource(
             strings = {
