@@ -125,7 +125,7 @@ build_best() { # KINDS
     pull_missing "$(needed_images)"
     build_base_image || exit=$?
     if [[ $exit == @(0|130) || $CHOSEN == *_jvm ]]; then return $exit; fi
-    [[ $1 == *jvm ]] || step_failed "the native build failed" "mend that, or give --build jvm${OUTRIDER_EXECUTABLE:+ in place of --executable}"
+    [[ $1 == *jvm ]] || step_failed "the native build failed" "remove the cause, or give --build jvm${OUTRIDER_EXECUTABLE:+ in place of --executable}"
     warn "the native build failed, see above, so this node gets the JVM build, which takes more memory." \
         "To change later: sudo outrider upgrade --build native, or --executable FILE (docs/reference/installer.md#builds)"
     CHOSEN=''

@@ -50,7 +50,7 @@ start_restored_node() { # TARGET FILE
 # The restored node has none of the user's containers.
 say_what_was_down() { # NAME
     if [ ! -s "$WORK/failed" ]; then return; fi
-    say "status lists the sites of $1 until they run again. Before the restore it said:"
+    say "status lists the sites that ran only on $1 until they run again. Before the restore it said:"
     sed 's/^/    /' "$WORK/failed"
 }
 

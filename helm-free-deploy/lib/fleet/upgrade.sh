@@ -26,7 +26,7 @@ await_recovery() { # NAME WAS WELL [TARGET]
         if [ $SECONDS -ge $until ]; then
             head -n 12 "$WORK/status" | sed 's/^/    /' >&2
             fail "$1 was well before its upgrade and is not now, so no further node is upgraded" \
-                "mend the cause above, or go back to the former version. A second run goes on whatever $1 says"
+                "remove the cause above, or go back to the former version. A second run goes on whatever $1 says"
             exit 1
         fi
         sleep 2
