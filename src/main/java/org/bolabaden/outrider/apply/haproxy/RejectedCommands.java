@@ -2,6 +2,7 @@ package org.bolabaden.outrider.apply.haproxy;
 
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -16,12 +17,13 @@ final class RejectedCommands {
     // HAProxy's refusal to delete a server that still has sessions. It is expected, and so is not reported.
     private static final String STILL_CONNECTED = "still has connections";
 
-    // A worker that is being replaced gives this refusal for a moment during a reload, so it is reported only when it
-    // is repeated at the next full pass, as it is for a proxy that its file disables.
-    private static final String LEAVING = "Proxy is disabled";
+    // During a reload, the old worker has disabled its proxies, and the new one may have a server from its file
+    // already.
+    // So these refusals are reported only when they are repeated at the next full pass.
+    private static final List<String> OF_A_RELOAD = List.of("Proxy is disabled", "Already exists a server");
 
     private final EventSink events;
-    private final Set<Command> leaving = new HashSet<>();
+    private final Set<Command> excused = new HashSet<>();
     private final Set<Command> reported = new HashSet<>();
     private final Map<Command, String> pending = new HashMap<>();
 
@@ -41,7 +43,7 @@ final class RejectedCommands {
 
     void refused(Command command, String text) {
         pending.put(command, text);
-        if (text.contains(LEAVING) && leaving.add(command)) {
+        if (OF_A_RELOAD.stream().anyMatch(text::contains) && excused.add(command)) {
             return;
         }
         if (reported.add(command) && !text.contains(STILL_CONNECTED)) {
@@ -62,13 +64,13 @@ final class RejectedCommands {
     void accepted(Command command) {
         pending.remove(command);
         reported.remove(command);
-        leaving.remove(command);
+        excused.remove(command);
     }
 
     /** Lets every refused command be tried again in a new full pass, and forgets those that were no longer sent. */
     void retry() {
         reported.retainAll(pending.keySet());
-        leaving.retainAll(pending.keySet());
+        excused.retainAll(pending.keySet());
         pending.clear();
     }
 
@@ -76,6 +78,6 @@ final class RejectedCommands {
     void forget() {
         pending.clear();
         reported.clear();
-        leaving.clear();
+        excused.clear();
     }
 }

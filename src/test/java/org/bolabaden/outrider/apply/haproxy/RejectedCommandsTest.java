@@ -13,6 +13,13 @@ import org.junit.jupiter.api.Test;
 
 class RejectedCommandsTest {
     private static final Command WEIGHT = new SetWeight(new ServerRef("site", "a:1"), new Weight(7));
+    private static final Command ADD = new AddServer(
+            new ServerRef("site", "a:1"),
+            InetAddress.ofLiteral("10.0.0.1"),
+            1,
+            new Weight(7),
+            false,
+            ServerOptions.PLAIN);
     private static final String UNKNOWN = "No such server.";
     private static final String DISABLED = "Proxy is disabled.";
 
@@ -83,19 +90,23 @@ class RejectedCommandsTest {
 
     @Test
     void aServerThatIsNotAddedIsToldAsThat() {
-        Command add = new AddServer(
-                new ServerRef("site", "a:1"),
-                InetAddress.ofLiteral("10.0.0.1"),
-                1,
-                new Weight(7),
-                false,
-                ServerOptions.PLAIN);
-
-        refusals.refused(add, UNKNOWN);
+        refusals.refused(ADD, UNKNOWN);
         refusals.refused(WEIGHT, UNKNOWN);
 
         assertThat(told).extracting(Event::name).containsExactly("server_not_added", "haproxy_command_failed");
         assertThat(told.getLast().reason()).contains("'set server site/a:1 weight 7': " + UNKNOWN);
+    }
+
+    @Test
+    void aServerThatAReloadHasJustBroughtIsNotReportedAsMissing() {
+        String exists = "Already exists a server with the same name in backend.";
+
+        refusals.refused(ADD, exists);
+        assertThat(told).isEmpty();
+
+        refusals.retry();
+        refusals.refused(ADD, exists);
+        assertThat(told).extracting(Event::name).containsExactly("server_not_added");
     }
 
     @Test
