@@ -64,12 +64,11 @@ public final class ContainerWatch implements ProbeListener, Stage {
     private final Set<BackendId> suspected = new HashSet<>();
 
     private final CopyGate gate;
+    private final ContainerAdviser adviser;
     private List<WatchedBackend> copies = List.of();
     private @Nullable ProbeEngine engine;
     private @Nullable Looks looks;
-    private List<WatchedBackend> followed = List.of();
     private Map<BackendId, WatchedBackend> names = Map.of();
-    private Map<NodeName, Set<String>> healthyByNode = Map.of();
 
     /**
      * Creates the watcher of discovered containers, which watches none yet.
@@ -93,6 +92,7 @@ public final class ContainerWatch implements ProbeListener, Stage {
         this.counts = counts;
         this.peers = peers;
         this.publisher = publisher;
+        this.adviser = new ContainerAdviser(edges, own, health);
         this.gate = new CopyGate(
                 id -> health.of(id)
                         .filter(known -> known.state().status() == BackendVerdict.Status.UP)
@@ -115,7 +115,7 @@ public final class ContainerWatch implements ProbeListener, Stage {
         looks = new Looks(Objects.requireNonNull(engine), running.settings().healthChecks());
         edges.budgets().follow(running.registry().nameOf(running.settings().node()), edgesOf(running));
         follow();
-        looks.soon(followed.stream()
+        looks.soon(adviser.followed().stream()
                 .filter(name -> health.of(name.backend().id())
                         .flatMap(BackendHealth::last)
                         .isEmpty())
@@ -152,7 +152,7 @@ public final class ContainerWatch implements ProbeListener, Stage {
     }
 
     private void watch(List<WatchedBackend> now, Looks looks) {
-        followed = now;
+        adviser.follow(now);
         Map<BackendId, WatchedBackend> before = names;
         names = now.stream().collect(Collectors.toMap(name -> name.backend().id(), name -> name, (one, other) -> one));
         symptoms.entrySet().removeIf(one -> !one.getValue().name().equals(names.get(one.getKey())));
@@ -174,58 +174,18 @@ public final class ContainerWatch implements ProbeListener, Stage {
      * silent.
      */
     public synchronized void heard() {
-        Map<NodeName, Set<String>> before = healthyByNode;
-        healthyByNode = peers.get();
+        Map<NodeName, Set<String>> healthyByNode = peers.get();
+        ContainerAdviser.Reported changed = adviser.heard(healthyByNode);
         recheck(gate.heard(healthyByNode, Instant.now()));
         if (looks != null) {
-            suspect(followed.stream()
-                    .filter(name -> reportsHealthy(before, name) && !reportsHealthy(healthyByNode, name))
-                    .toList());
-            looks.soon(followed.stream()
-                    .filter(name -> !reportsHealthy(before, name) && reportsHealthy(healthyByNode, name))
-                    .toList());
+            suspect(changed.failing());
+            looks.soon(changed.healthy());
         }
-    }
-
-    private static boolean reportsHealthy(Map<NodeName, Set<String>> healthyByNode, WatchedBackend name) {
-        return healthyByNode.getOrDefault(name.backend().node(), Set.of()).contains(name.route());
-    }
-
-    private Advice advice(WatchedBackend name) {
-        return BackendsByEdge.advice(
-                greetings(name),
-                name.backend().local() ? own.advice(name) : ownersAdvice(name),
-                edges.budgets().ofHost(name.backend().address()),
-                () -> hasPromptTwin(name));
-    }
-
-    private boolean hasPromptTwin(WatchedBackend name) {
-        ServiceName service = name.backend().id().service();
-        return name.twin()
-                && followed.stream()
-                        .anyMatch(other -> other.backend().id().service().equals(service)
-                                && greetings(other).passes()
-                                && isWell(other));
-    }
-
-    private boolean isWell(WatchedBackend name) {
-        return health.of(name.backend().id()).filter(KnownResults::isWell).isPresent();
     }
 
     private void suspect(List<WatchedBackend> failing) {
         failing.forEach(name -> suspected.add(name.backend().id()));
         looks().suspect(failing);
-    }
-
-    private CheckStreak greetings(WatchedBackend name) {
-        return edges.state(name.backend().address()).greetings();
-    }
-
-    private Advice ownersAdvice(WatchedBackend name) {
-        if (reportsHealthy(healthyByNode, name)) {
-            return Advice.WELL;
-        }
-        return name.gone() && healthyByNode.containsKey(name.backend().node()) ? Advice.GONE : Advice.ASK;
     }
 
     @Override
@@ -239,10 +199,11 @@ public final class ContainerWatch implements ProbeListener, Stage {
         if (name == null || before.isEmpty()) {
             return Optional.empty();
         }
-        Advice advice = gate.closed(backend.id()).<Advice>map(Advice.Dead::new).orElseGet(() -> advice(name));
+        Advice advice = gate.closed(backend.id()).<Advice>map(Advice.Dead::new).orElseGet(() -> adviser.advice(name));
         // Only a new request shows that a symptom is over.
         boolean asked = doubted || symptoms.containsKey(backend.id());
-        Optional<ProbeResult> known = KnownResults.of(advice, before.get(), greetings(name), asked, Instant.now());
+        Optional<ProbeResult> known =
+                KnownResults.of(advice, before.get(), adviser.greetings(name), asked, Instant.now());
         if (known.isEmpty()) {
             own.asking(name);
             return Optional.empty();
@@ -312,7 +273,7 @@ public final class ContainerWatch implements ProbeListener, Stage {
             health.of(id)
                     .flatMap(known -> ContainerSymptom.of(name, known, own::streak))
                     .ifPresentOrElse(symptom -> symptoms.put(id, symptom), () -> symptoms.remove(id));
-            reported.health(name.route(), isWell(name));
+            reported.health(name.route(), adviser.isWell(name));
         }
         return delay;
     }
@@ -377,7 +338,7 @@ public final class ContainerWatch implements ProbeListener, Stage {
         } else if (BackendsByEdge.isUnanswered(greetings)) {
             // Only the results that need no request are brought forward, since the edge has too much work already.
             suspect(byEdge.names(edge).stream()
-                    .filter(name -> isWell(name) && advice(name) instanceof Advice.Dead)
+                    .filter(name -> adviser.isWell(name) && adviser.advice(name) instanceof Advice.Dead)
                     .toList());
         } else {
             suspect(changed);

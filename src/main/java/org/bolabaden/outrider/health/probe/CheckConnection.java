@@ -162,7 +162,7 @@ final class CheckConnection extends TimedTask {
         if (stage instanceof Handshaking && edge != null) {
             // Giving up on a busy edge would waste its signature, and blame the container.
             if (now - openedNanos < plan.patienceNanos && edge.isQueued(plan.timeoutNanos)) {
-                host.checks.prolong(this, now + plan.timeoutNanos);
+                host.running().prolong(this, now + plan.timeoutNanos);
                 return;
             }
             edge.timedOut(now);
@@ -232,7 +232,7 @@ final class CheckConnection extends TimedTask {
             edge.connected(connect, plan.tls != null);
         }
         if (plan.isPatient()) {
-            host.checks.prolong(this, at() + ROUND_TRIPS * connectNanos);
+            host.running().prolong(this, at() + ROUND_TRIPS * connectNanos);
         }
         if (plan.proxyProtocol != 0 && !plan.overDatagrams()) {
             ProxyHeader.send(plan.proxyProtocol, channel, address.orElseThrow());
@@ -255,7 +255,7 @@ final class CheckConnection extends TimedTask {
         if (peer.isDue()) {
             stage = new Staying(peer);
             long until = host.now() + connectNanos + HANGS_UP_WITHIN;
-            host.checks.hasten(this, peer.isProven() ? CheckSchedule.nextStep(until) : until);
+            host.running().hasten(this, peer.isProven() ? CheckSchedule.nextStep(until) : until);
             await(Readiness.READABLE);
         } else {
             peer.connected();
@@ -322,7 +322,7 @@ final class CheckConnection extends TimedTask {
                 host.offLoop(this, prepare.work());
             }
             case NextStep.Passed passed -> end(null);
-            case NextStep.Reconnect again -> host.checks.reconnect(this, again.next());
+            case NextStep.Reconnect again -> host.running().reconnect(this, again.next());
             case NextStep.Failed failed -> end(failed.reason());
         }
     }
@@ -352,7 +352,7 @@ final class CheckConnection extends TimedTask {
         stage = talking;
         lap();
         if (plan.isPatient()) {
-            host.checks.prolong(this, stepNanos + plan.patienceNanos);
+            host.running().prolong(this, stepNanos + plan.patienceNanos);
         }
         await(Readiness.READABLE);
     }
@@ -388,6 +388,6 @@ final class CheckConnection extends TimedTask {
             edge.missed();
         }
         abandon();
-        host.checks.ended(this, failure);
+        host.running().ended(this, failure);
     }
 }

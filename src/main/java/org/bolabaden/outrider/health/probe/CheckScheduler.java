@@ -1,6 +1,5 @@
 package org.bolabaden.outrider.health.probe;
 
-import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -8,11 +7,8 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
-import org.bolabaden.outrider.health.probe.FailureReason.Kind;
 import org.bolabaden.outrider.health.probe.ProbeResult.Timings;
-import org.bolabaden.outrider.health.probe.socket.CheckSocket;
 import org.bolabaden.outrider.support.process.Commands;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Takes each check through its steps: it becomes due, it waits for its edge's budget, its name is resolved, it waits for a free connection, it runs, its result
@@ -28,16 +24,11 @@ final class CheckScheduler {
     private final EdgeQueues edges = new EdgeQueues();
     private final CheckSchedule roster;
     private final DueQueue<TimedTask> deadlines = new DueQueue<>();
-    private final ConcurrencyLimit sockets;
-    private final ConcurrencyLimit processes = new ConcurrencyLimit(CommandCheck.MOST);
-    /** The message for waiting checks, if the limit of open files is lower than {@code max_concurrent}. */
-    private final Optional<String> fewDescriptors;
-
+    private final RunningChecks running;
     private final ProbeLoop loop;
     private final CheckNames names;
     private final ResultDispatcher reports;
     private final ResourceLimits limits;
-    private final Commands commands;
 
     /**
      * Makes a scheduler without checks.
@@ -52,16 +43,11 @@ final class CheckScheduler {
             Commands commands,
             ResultDispatcher reports,
             ResourceLimits limits) {
-        int budget = DescriptorBudget.ofThisProcess();
-        this.sockets = new ConcurrencyLimit(Math.min(maxConcurrent, budget));
-        this.fewDescriptors = budget < maxConcurrent
-                ? Optional.of("the limit of open files leaves room for " + budget + " checks at once, and more are due")
-                : Optional.empty();
         this.loop = loop;
         this.names = new CheckNames(resolver, proxied, deadlines, loop::now, this);
         this.reports = reports;
         this.limits = limits;
-        this.commands = commands;
+        this.running = new RunningChecks(maxConcurrent, loop, deadlines, commands, reports, limits, this);
         this.roster = new CheckSchedule(this::abort, RandomGenerator.getDefault());
     }
 
@@ -69,8 +55,8 @@ final class CheckScheduler {
         return roster;
     }
 
-    int open() {
-        return sockets.taken() + processes.taken();
+    RunningChecks running() {
+        return running;
     }
 
     /** Returns how many nanoseconds the loop may sleep unless a socket gets ready; at most {@code longest}. */
@@ -84,7 +70,7 @@ final class CheckScheduler {
         if (deadline != null) {
             idle = Math.min(idle, deadline.at() - now);
         }
-        return Math.max(0, processes.idle(now, sockets.idle(now, edges.idle(now, idle))));
+        return Math.max(0, running.idle(now, edges.idle(now, idle)));
     }
 
     /** Extends the deadlines of the running checks by the time for which this process stood still. */
@@ -110,18 +96,7 @@ final class CheckScheduler {
             roster.take(target, now);
             begin(target, now);
         });
-        for (int opened = 0; opened < BURST; opened++) {
-            ScheduledCheck target = sockets.next(now);
-            if (target == null) {
-                break;
-            }
-            connect(target);
-        }
-        for (ScheduledCheck next = processes.next(now); next != null; next = processes.next(now)) {
-            CommandCheck execution = new CommandCheck(next, now, commands, loop::post, this::ended);
-            begun(execution, now);
-            execution.start();
-        }
+        running.start(BURST, now);
         limits.look(now);
     }
 
@@ -161,77 +136,6 @@ final class CheckScheduler {
         return true;
     }
 
-    /** Reports the end of an exchange. {@code failure} is null if the check passed. */
-    void ended(CheckConnection exchange, @Nullable FailureReason failure) {
-        deadlines.remove(exchange);
-        ScheduledCheck target = exchange.target;
-        sockets.release(target);
-        target.whole().ended(failure != null && failure.isTimeout());
-        if (failure != null && limits.mayHaveCaused(exchange, failure)) {
-            putOff(target, "cannot read a file: " + failure);
-            return;
-        }
-        report(target, exchange.result(failure));
-    }
-
-    private void ended(CommandCheck execution, Commands.Result result) {
-        ScheduledCheck target = execution.target;
-        processes.release(target);
-        // A command that Outrider's own stop has ended says nothing about its backend.
-        if (target.underWay != execution || result instanceof Commands.Result.Stopped) {
-            return;
-        }
-        deadlines.remove(execution);
-        target.underWay = null;
-        long now = loop.now();
-        if (ExternalCommand.overburdened(result)) {
-            processes.refused(target, now);
-            limits.met("cannot start a process", now);
-            return;
-        }
-        report(target, execution.result(result, now));
-    }
-
-    /** Suspends the deadline while Outrider itself computes. Returns the nanoseconds that were left. */
-    long suspend(CheckConnection exchange) {
-        deadlines.remove(exchange);
-        return exchange.at() - loop.now();
-    }
-
-    void resume(CheckConnection exchange, long left) {
-        if (exchange.target.underWay == exchange) {
-            deadlines.schedule(exchange, loop.now() + left);
-            exchange.ready();
-        }
-    }
-
-    /** Moves the deadline to {@code at}, unless it is earlier already. */
-    void hasten(CheckConnection exchange, long at) {
-        if (at - exchange.at() < 0) {
-            deadlines.schedule(exchange, at);
-        }
-    }
-
-    /** Moves the deadline to {@code at}, unless it is later already. */
-    void prolong(CheckConnection exchange, long at) {
-        if (at - exchange.at() > 0) {
-            deadlines.schedule(exchange, at);
-        }
-    }
-
-    /** Continues the check on a new connection. If no socket can be opened, the whole check starts again later. */
-    void reconnect(CheckConnection exchange, Prober.Source next) {
-        CheckSocket channel;
-        try {
-            channel = loop.sockets().socket(exchange.address.orElseThrow(), false);
-        } catch (IOException e) {
-            abort(exchange.target);
-            refused(exchange.target, e);
-            return;
-        }
-        exchange.restart(channel, next);
-    }
-
     /** Drops a check, and the combined check that it is part of, without a result. It is due again after an interval. */
     void drop(ScheduledCheck someTarget, long now) {
         ScheduledCheck target = someTarget.whole();
@@ -257,8 +161,7 @@ final class CheckScheduler {
 
     /** Drops all running checks without a result. They are due again after an interval. */
     void restart(long now) {
-        sockets.clear();
-        processes.clear();
+        running.clearWaiting();
         for (ScheduledCheck target : List.copyOf(roster.targets())) {
             roster.dropEchoes(target);
             if (!target.scheduled()) {
@@ -307,13 +210,8 @@ final class CheckScheduler {
     void arrived(ScheduledCheck target, long now) {
         if (!target.plan.parts.isEmpty()) {
             start(CombinedCheck.ofParts(target), now);
-        } else if (target.plan.runsCommand()) {
-            processes.add(target);
         } else {
-            sockets.add(target);
-            if (fewDescriptors.isPresent() && sockets.isCrowded()) {
-                limits.met(fewDescriptors.get(), now);
-            }
+            running.add(target, now);
         }
     }
 
@@ -328,59 +226,21 @@ final class CheckScheduler {
     }
 
     /** Reports a check that failed before it had a connection. */
-    private void fail(ScheduledCheck target, long nanos, FailureReason why, Optional<InetSocketAddress> address) {
+    void fail(ScheduledCheck target, long nanos, FailureReason why, Optional<InetSocketAddress> address) {
         target.startedAt = Instant.now();
         Timings timings = new Timings(nanos, 0, 0, 0, nanos);
         report(target, new ProbeResult(target.startedAt, timings, Optional.of(why), address, 0));
     }
 
     /** Repeats the check after an interval, because Outrider met a limit of its own. The backend gets no result. */
-    private void putOff(ScheduledCheck target, String why) {
+    void putOff(ScheduledCheck target, String why) {
         long now = loop.now();
         target.underWay = null;
         limits.met(why, now);
         drop(target, now);
     }
 
-    private void connect(ScheduledCheck target) {
-        CheckSocket channel;
-        try {
-            channel = loop.sockets().socket(target.address().orElseThrow(), target.plan.overDatagrams());
-        } catch (IOException e) {
-            sockets.release(target);
-            refused(target, e);
-            return;
-        } catch (UnsupportedOperationException e) {
-            sockets.release(target);
-            // An IPv6 address on a machine without IPv6.
-            fail(target, 0, new FailureReason(Kind.UNREACHABLE), target.reported(target.address()));
-            return;
-        }
-        CheckConnection exchange = new CheckConnection(target, target.address(), channel, loop);
-        begun(exchange, exchange.openedNanos);
-        exchange.start();
-    }
-
-    /** Opening a socket fails only at a limit of this process or machine: EMFILE, ENFILE, ENOBUFS. */
-    private void refused(ScheduledCheck target, IOException e) {
-        long now = loop.now();
-        sockets.refused(target, now);
-        limits.outOfDescriptors("cannot open a socket: " + e.getMessage(), now);
-    }
-
-    private void begun(TimedTask underWay, long opened) {
-        ScheduledCheck target = underWay.target;
-        target.underWay = underWay;
-        target.startedAt = Instant.now();
-        long late = opened - target.dueNanos - target.dnsNanos;
-        // Waiting for a free connection is no part of the check, so the next interval counts from now.
-        target.startedNanos = opened - target.dnsNanos;
-        target.whole().startedNanos = target.startedNanos;
-        deadlines.schedule(underWay, target.startedNanos + target.plan.timeoutNanos);
-        reports.started(target, Math.max(0, late));
-    }
-
-    private void report(ScheduledCheck target, ProbeResult result) {
+    void report(ScheduledCheck target, ProbeResult result) {
         target.underWay = null;
         edges.remove(target);
         if (!result.passed()) {
@@ -406,18 +266,17 @@ final class CheckScheduler {
         }
     }
 
-    private void abort(ScheduledCheck target) {
+    void abort(ScheduledCheck target) {
         edges.remove(target);
         TimedTask underWay = target.underWay;
         if (underWay == null) {
-            sockets.remove(target);
-            processes.remove(target);
+            running.removeWaiting(target);
             return;
         }
         target.underWay = null;
         deadlines.remove(underWay);
         if (underWay instanceof CheckConnection) {
-            sockets.release(target);
+            running.releaseSocket(target);
         }
         if (underWay instanceof CombinedCheck round) {
             round.open().forEach(this::abort);

@@ -46,7 +46,7 @@ final class ProbeLoop implements Runnable {
 
     private final ProbeCounters counters;
     private final OncePerMinute bugs;
-    final CheckScheduler checks;
+    private final CheckScheduler checks;
     final TlsContexts tls;
 
     private volatile boolean closed;
@@ -121,6 +121,10 @@ final class ProbeLoop implements Runnable {
         sockets.wakeup();
     }
 
+    RunningChecks running() {
+        return checks.running();
+    }
+
     CheckSchedule roster() {
         return checks.roster();
     }
@@ -142,18 +146,18 @@ final class ProbeLoop implements Runnable {
 
     /** Runs the work off the loop and then {@link CheckConnection#ready}; the deadline stands still meanwhile. */
     void offLoop(CheckConnection exchange, Runnable work) {
-        long left = checks.suspend(exchange);
+        long left = running().suspend(exchange);
         workers.execute(() -> {
             try {
                 work.run();
             } finally {
-                post(() -> checks.resume(exchange, left));
+                post(() -> running().resume(exchange, left));
             }
         });
     }
 
     private void turn() throws IOException {
-        long longest = checks.open() > 0 ? LONGEST_WAIT : LONGEST_SLEEP;
+        long longest = running().open() > 0 ? LONGEST_WAIT : LONGEST_SLEEP;
         long millis = (checks.idle(now(), longest) + 999_999) / 1_000_000;
         sockets.select(millis);
         long now = now();
@@ -166,7 +170,7 @@ final class ProbeLoop implements Runnable {
             work.run();
         }
         checks.run(now);
-        counters.turn(now, checks.roster().size(), checks.open());
+        counters.turn(now, checks.roster().size(), running().open());
     }
 
     /** Replaces the scheduled checks, and forgets the host names that they no longer use. */
