@@ -86,7 +86,7 @@ final class CaseNode {
         routing = FleetRouting.decide(
                 new FleetFacts(
                         files,
-                        own(now),
+                        own(),
                         peers.reports(),
                         peers.links(),
                         passing(peers),
@@ -109,13 +109,13 @@ final class CaseNode {
         plan = new Plan(0, pools.services(), pools.forwarding(), routing.planned());
     }
 
-    private FleetFacts.OwnNode own(Instant now) throws IOException {
+    private FleetFacts.OwnNode own() throws IOException {
         ArrayNode listed = JsonNodeFactory.instance.arrayNode();
         facts.containersOn(name).forEach(container -> listed.add(container.inDocker()));
         return new FleetFacts.OwnNode(
                 Optional.of(TraefikReading.of(
                         ++readings, traefik(), VERSION, TraefikPoller.edge(files), files.settings(), () -> false)),
-                Optional.of(SimulatedDocker.listed(listed, routing.report().containers(), now)),
+                Optional.of(SimulatedDocker.listed(listed)),
                 FREE_PORTS,
                 "",
                 true,

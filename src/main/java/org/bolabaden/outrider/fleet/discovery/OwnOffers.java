@@ -1,7 +1,6 @@
 package org.bolabaden.outrider.fleet.discovery;
 
 import java.net.InetAddress;
-import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -15,14 +14,16 @@ import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.fleet.discovery.links.Links;
 import org.bolabaden.outrider.fleet.discovery.offers.EdgeFacts;
 import org.bolabaden.outrider.fleet.discovery.offers.LocalOnlyRouter;
+import org.bolabaden.outrider.fleet.discovery.offers.MissedRoutes;
 import org.bolabaden.outrider.fleet.discovery.offers.NodeAddresses;
 import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers;
-import org.bolabaden.outrider.fleet.discovery.offers.OfferHistory;
 import org.bolabaden.outrider.fleet.discovery.offers.OfferLimits;
+import org.bolabaden.outrider.fleet.discovery.offers.OfferedRoute;
 import org.bolabaden.outrider.fleet.discovery.own.NodeEdge;
 import org.bolabaden.outrider.fleet.discovery.own.OfferRules;
 import org.bolabaden.outrider.fleet.discovery.own.OwnContainer;
 import org.bolabaden.outrider.fleet.discovery.own.OwnEdgeFacts;
+import org.bolabaden.outrider.fleet.ownership.StoppedClaims;
 import org.bolabaden.outrider.fleet.traefik.model.Router;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 
@@ -30,7 +31,7 @@ import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 public final class OwnOffers {
 
     private final NodeMark mark;
-    private final OfferHistory history;
+    private final MissedRoutes missed;
     private final Optional<Judgement> last;
     private final Optional<NodeOffers> offers;
 
@@ -51,9 +52,9 @@ public final class OwnOffers {
         }
     }
 
-    private OwnOffers(NodeMark mark, OfferHistory history, Optional<Judgement> last, Optional<NodeOffers> offers) {
+    private OwnOffers(NodeMark mark, MissedRoutes missed, Optional<Judgement> last, Optional<NodeOffers> offers) {
         this.mark = mark;
-        this.history = history;
+        this.missed = missed;
         this.last = last;
         this.offers = offers;
     }
@@ -65,10 +66,7 @@ public final class OwnOffers {
      */
     public static OwnOffers restored(Optional<NodeOffers> known, NodeMark newMark) {
         return new OwnOffers(
-                known.flatMap(NodeOffers::mark).orElse(newMark),
-                OfferHistory.of(known.map(NodeOffers::routes).orElse(List.of())),
-                Optional.empty(),
-                known);
+                known.flatMap(NodeOffers::mark).orElse(newMark), MissedRoutes.NONE, Optional.empty(), known);
     }
 
     /**
@@ -76,17 +74,15 @@ public final class OwnOffers {
      *
      * @param resolved the addresses of the nodes that are given by name
      * @param links this node's links, which it reports with its offers
-     * @param awaited the keys of the gone routes that are kept beyond ten minutes
      */
     public OwnOffers after(
             Optional<TraefikReading> traefik,
             Configuration files,
             Map<String, List<InetAddress>> resolved,
             Links links,
-            Set<String> awaited,
-            Instant now) {
+            StoppedClaims stopped) {
         return traefik.filter(reading -> isNew(reading, files, resolved))
-                .map(reading -> judge(reading, files, resolved, links, awaited, now))
+                .map(reading -> judge(reading, files, resolved, links, stopped))
                 .orElse(this)
                 .with(links);
     }
@@ -101,8 +97,7 @@ public final class OwnOffers {
             Configuration files,
             Map<String, List<InetAddress>> resolved,
             Links links,
-            Set<String> awaited,
-            Instant now) {
+            StoppedClaims stopped) {
         NodeSettings settings = files.settings();
         Registry registry = files.registry();
         TraefikConfig traefik = reading.config();
@@ -111,17 +106,20 @@ public final class OwnOffers {
                 registry.nameOf(settings.node()), registry.discovery(), NodeAddresses.of(settings, registry, resolved));
         OfferRules.Judged judged = last.filter(known -> known.isBy(files, resolved) && known.isOfTheSameAs(reading))
                 .map(Judgement::judged)
-                .orElseGet(() -> rules.judge(traefik, edge, now));
+                .orElseGet(() -> rules.judge(traefik, edge, stopped.now()));
         Set<String> providers =
                 traefik.http().routers().values().stream().map(Router::provider).collect(Collectors.toSet());
-        OfferHistory seen =
-                history.seen(judged.offered(), providers, awaited, now).without(judged.kept());
+        MissedRoutes.Read seen = missed.after(routes(), judged.offered(), providers, stopped);
+        // A router that still exists and is no longer shared must get no request from another node.
+        Set<String> local = judged.kept();
         EdgeFacts facts = OwnEdgeFacts.of(settings, traefik, reading.version(), edge, rules, judged.wide());
         Optional<NodeOffers> next = Optional.of(new NodeOffers(
                 edge.url(),
                 edge.plainUrl(),
                 edge.names(),
-                seen.routes(),
+                seen.routes().stream()
+                        .filter(route -> !local.contains(route.key()))
+                        .toList(),
                 List.copyOf(judged.closed()),
                 judged.home().stream()
                         .flatMap(one -> one.forPeers().stream())
@@ -132,21 +130,23 @@ public final class OwnOffers {
         // Unchanged offers keep their object, so that later comparisons succeed by identity.
         return new OwnOffers(
                 mark,
-                seen,
+                seen.missed(),
                 Optional.of(new Judgement(reading, files, resolved, judged)),
                 next.equals(offers) ? offers : next);
     }
 
-    /** Gives routes these ages, by their keys. The offers have them from the next reading of Traefik on. */
-    public OwnOffers backdated(Map<String, Instant> ages) {
-        return ages.isEmpty() ? this : new OwnOffers(mark, history.backdated(ages), last, offers);
+    /** Returns these offers with the same routes at their ranks. */
+    public OwnOffers ranked(List<OfferedRoute> routes) {
+        return routes.equals(routes())
+                ? this
+                : new OwnOffers(mark, missed, last, offers.map(said -> said.withRoutes(routes)));
     }
 
     private OwnOffers with(Links links) {
         if (offers.map(NodeOffers::links).orElse(links).equals(links)) {
             return this;
         }
-        return new OwnOffers(mark, history, last, offers.map(said -> said.with(links)));
+        return new OwnOffers(mark, missed, last, offers.map(said -> said.with(links)));
     }
 
     /** Returns the offers for the other nodes; empty if neither this process nor an earlier one has read Traefik. */
@@ -155,8 +155,12 @@ public final class OwnOffers {
     }
 
     /** Returns the routes that this node has, and those that it has had lately. */
-    public OfferHistory history() {
-        return history;
+    public List<OfferedRoute> routes() {
+        return offers.map(NodeOffers::routes).orElse(List.of());
+    }
+
+    public MissedRoutes missed() {
+        return missed;
     }
 
     /** Returns true if this process has read Traefik. */

@@ -11,7 +11,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.DiscoverySettings;
@@ -37,7 +36,6 @@ public final class DockerStage implements Stage {
 
     private final Runnable changed;
     private final Runnable eventListener;
-    private final Supplier<List<PublishedService>> earlier;
     private final EventSink events;
     private final InstantSource clock;
     private final Worker worker;
@@ -58,15 +56,9 @@ public final class DockerStage implements Stage {
      *
      * @param changed is run when a container starts, ends, or is about to end
      * @param eventListener is run after each event that may change Traefik's routers, and must not block
-     * @param earlier supplies the services that this node offers, at first those of an earlier process
      */
-    public DockerStage(
-            Runnable changed,
-            Runnable eventListener,
-            Supplier<List<PublishedService>> earlier,
-            EventSink events,
-            InstantSource clock) {
-        this.earlier = earlier;
+    public DockerStage(Runnable changed, Runnable eventListener, EventSink events, InstantSource clock) {
+
         this.changed = changed;
         this.eventListener = eventListener;
         this.events = events;
@@ -185,23 +177,9 @@ public final class DockerStage implements Stage {
         NodeContainers next = OutriderLabels.read(running.stream()
                         .filter(container -> !changes.isStopping(container.place(), now))
                         .toList())
-                .after(before(), now)
                 .with(states.with(changes.all()));
         seen = Optional.of(next);
         changed.run();
-    }
-
-    /** Returns the last offers, with the stopped ones that the routing has kept for longer. They have their age when they return. */
-    private List<PublishedService> before() {
-        List<PublishedService> offered = earlier.get();
-        return seen.map(NodeContainers::offers)
-                .map(last -> Stream.concat(
-                                last.stream(),
-                                offered.stream()
-                                        .filter(old -> old.gone().isPresent()
-                                                && last.stream().noneMatch(old::isSameAs)))
-                        .toList())
-                .orElse(offered);
     }
 
     @Override

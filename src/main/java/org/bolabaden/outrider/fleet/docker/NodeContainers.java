@@ -1,15 +1,10 @@
 package org.bolabaden.outrider.fleet.docker;
 
-import java.time.Duration;
-import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.Set;
-import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Copies;
 import org.bolabaden.outrider.config.registry.NodeName;
 import org.bolabaden.outrider.support.cause.NameFault;
@@ -18,7 +13,7 @@ import org.bolabaden.outrider.support.cause.VisitorStep;
 import org.bolabaden.outrider.support.names.HostName;
 
 /**
- * The services that this node's containers publish by Outrider's own labels.
+ * The services that this node's containers publish by Outrider's own labels, by one list of Docker's.
  *
  * @param offers the containers that the other nodes reach at published ports
  * @param home the containers that they cannot reach, with the reasons
@@ -32,8 +27,6 @@ public record NodeContainers(
         Map<String, Copies> routers,
         List<Container> running,
         Optional<ContainerStates> states) {
-    /** How long a service is remembered after its last container has gone. */
-    private static final Duration KEPT = Duration.ofMinutes(10);
 
     /**
      * A container whose label gives no working service, and the reason.
@@ -95,39 +88,8 @@ public record NodeContainers(
         this(offers, home, routers, running, Optional.empty());
     }
 
-    /** Returns the offers, and those of the earlier ones that are stopped and have one of these keys, however long ago they went. */
-    public List<PublishedService> offersWith(List<PublishedService> earlier, Set<String> keys) {
-        return Stream.concat(
-                        offers.stream(),
-                        earlier.stream()
-                                .filter(old -> old.gone().isPresent() && keys.contains(old.key()))
-                                .filter(old -> offers.stream().noneMatch(old::isSameAs)))
-                .toList();
-    }
-
     /** Returns a copy with the states of all containers. */
     public NodeContainers with(ContainerStates all) {
         return new NodeContainers(offers, home, routers, running, Optional.of(all));
-    }
-
-    /**
-     * Returns these containers plus those that went less than ten minutes ago, whose services stay known and refuse
-     * their clients. A service that was there before keeps its age.
-     */
-    public NodeContainers after(List<PublishedService> before, Instant now) {
-        List<PublishedService> all = new ArrayList<>();
-        offers.forEach(offer -> all.add(offer.since(before.stream()
-                .filter(offer::isSameAs)
-                .map(PublishedService::since)
-                .min(Instant::compareTo)
-                .orElse(now))));
-        before.stream()
-                .filter(old ->
-                        offers.stream().noneMatch(offer -> offer.isSameAs(old) && offer.published() == old.published()))
-                .map(old -> old.gone(now))
-                .filter(old ->
-                        old.gone().filter(gone -> gone.plus(KEPT).isBefore(now)).isEmpty())
-                .forEach(all::add);
-        return new NodeContainers(all, home, routers, running, states);
     }
 }

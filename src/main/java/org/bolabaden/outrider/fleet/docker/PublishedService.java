@@ -89,7 +89,7 @@ public record PublishedService(
     }
 
     /** Returns true if both containers belong to the same service. */
-    boolean isSameAs(PublishedService other) {
+    public boolean isSameAs(PublishedService other) {
         return isSameContainerAs(other) && port == other.port;
     }
 
@@ -122,7 +122,7 @@ public record PublishedService(
         return new PublishedService(section, name, port, published, gone, project, since, said, unknownKeys);
     }
 
-    PublishedService gone(Instant when) {
+    public PublishedService gone(Instant when) {
         return new PublishedService(
                 section, name, port, published, gone.or(() -> Optional.of(when)), project, since, copies, unknownKeys);
     }

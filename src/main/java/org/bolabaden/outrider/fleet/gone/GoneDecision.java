@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.NodeName;
 import org.bolabaden.outrider.config.registry.ServiceName;
-import org.bolabaden.outrider.fleet.discovery.offers.OfferHistory;
+import org.bolabaden.outrider.fleet.ownership.StoppedClaims;
 import org.bolabaden.outrider.health.drain.DrainTarget;
 
 /**
@@ -103,7 +103,7 @@ public record GoneDecision(GoneLedger ledger, GoneNames names, Set<ServiceName> 
         boolean inService = offer.filter(
                         copy -> copy.gone().isPresent() ? copy.name().kind() == OfferedName.Kind.OWN_LABEL : !dead)
                 .isPresent();
-        return missing.absence() == Absence.UNKNOWN && OfferHistory.isOver(missing.since(), now) && !inService;
+        return missing.absence() == Absence.UNKNOWN && StoppedClaims.isOver(missing.since(), now) && !inService;
     }
 
     /** Returns the absence of a name about which its node says nothing, because it is dead or runs an earlier release. */

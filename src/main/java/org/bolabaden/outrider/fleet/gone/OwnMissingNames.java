@@ -8,9 +8,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.bolabaden.outrider.fleet.discovery.offers.OfferHistory;
 import org.bolabaden.outrider.fleet.docker.ContainerState;
 import org.bolabaden.outrider.fleet.docker.ContainerStates;
+import org.bolabaden.outrider.fleet.ownership.StoppedClaims;
 
 /**
  * Finds out from Docker why this node has lost names. Pure.
@@ -40,7 +40,7 @@ public record OwnMissingNames(
                 .filter(one ->
                         one.isNotRestored() || !present.contains(one.name().id()))
                 .filter(one -> offered.contains(one.name().id())
-                        || (outlastsItsOffer(one) && (isAwaited(one) || !OfferHistory.isOver(one.since(), now))))
+                        || (outlastsItsOffer(one) && (isAwaited(one) || !StoppedClaims.isOver(one.since(), now))))
                 .sorted(Comparator.comparing(one -> one.name().id()))
                 .toList();
     }

@@ -79,7 +79,7 @@ public record FleetView(
         return heard.reports().containsKey(node) && report(node).isEmpty();
     }
 
-    List<NodeName> ofEarlierRelease() {
+    public List<NodeName> ofEarlierRelease() {
         return peers.stream().filter(this::runsEarlierRelease).sorted().toList();
     }
 

@@ -21,7 +21,7 @@ import org.bolabaden.outrider.config.registry.Turn;
 public record HolderDecision(
         HolderLedger ledger, FleetView fleet, Contenders contenders, Map<CopyState.Of, CopyState> checked) {
     /** Records of places that nothing asks for outvote a node that returns with older ones. Previews would add to them without end. */
-    private static final int MOST_ENDED = 500;
+    static final int MOST_ENDED = 500;
 
     /**
      * What the step needs beside the present facts.
@@ -67,7 +67,7 @@ public record HolderDecision(
                 .toList()
                 .forEach(all::remove);
         return new HolderDecision(
-                new HolderLedger(heard.knowledge(), all, heard.addresses()), fleet, contenders, checked);
+                new HolderLedger(heard.knowledge(), all, heard.ranks(), heard.addresses()), fleet, contenders, checked);
     }
 
     Turns turns() {
@@ -80,9 +80,9 @@ public record HolderDecision(
 
     public HolderReport report() {
         List<Holder> agreed = holders().filter(Holder::isAgreed).toList();
-        return agreed.isEmpty()
+        return agreed.isEmpty() && ledger.ranks().isEmpty()
                 ? HolderReport.EMPTY
-                : new HolderReport(agreed, ledger.addresses(), turns().toTell(agreed));
+                : new HolderReport(agreed, ledger.ranks(), ledger.addresses(), turns().toTell(agreed));
     }
 
     /** Returns what follows for the services. */

@@ -1,5 +1,6 @@
 package org.bolabaden.outrider.fleet.holder;
 
+import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -14,9 +15,11 @@ import org.bolabaden.outrider.support.observe.Worded;
 /**
  * The holders that this node has stored. Immutable.
  *
+ * @param ranks the order of the rivals for host names
  * @param addresses the addresses of the nodes, by the names that the records have for them
  */
-public record HolderLedger(Knowledge knowledge, Map<Place, Holder> holders, Map<NodeName, String> addresses) {
+public record HolderLedger(
+        Knowledge knowledge, Map<Place, Holder> holders, List<Rank> ranks, Map<NodeName, String> addresses) {
     /** The ledger of a node that has no file of holders. */
     public static final HolderLedger UNSAVED = empty(Knowledge.UNSAVED);
 
@@ -40,15 +43,15 @@ public record HolderLedger(Knowledge knowledge, Map<Place, Holder> holders, Map<
     }
 
     public static HolderLedger empty(Knowledge knowledge) {
-        return new HolderLedger(knowledge, Map.of(), Map.of());
+        return new HolderLedger(knowledge, Map.of(), List.of(), Map.of());
     }
 
     public static HolderLedger of(Knowledge knowledge, HolderReport stored) {
-        return new HolderLedger(knowledge, byPlace(stored.holders().stream()), stored.addresses());
+        return new HolderLedger(knowledge, byPlace(stored.holders().stream()), stored.ranks(), stored.addresses());
     }
 
     public HolderReport stored() {
-        return new HolderReport(List.copyOf(holders.values()), addresses, Map.of());
+        return new HolderReport(List.copyOf(holders.values()), ranks, addresses, Map.of());
     }
 
     /** Returns the ledger with the newest record that any peer has of each place. */
@@ -60,6 +63,7 @@ public record HolderLedger(Knowledge knowledge, Map<Place, Holder> holders, Map<
         return new HolderLedger(
                 knowledgeIn(fleet),
                 byPlace(Stream.concat(stored().holdersAmong(fleet.addresses()), told)),
+                ranks,
                 fleet.addresses());
     }
 
@@ -84,7 +88,19 @@ public record HolderLedger(Knowledge knowledge, Map<Place, Holder> holders, Map<
 
     /** Returns the stored ledger as it counts after the host has booted. */
     public HolderLedger afterBoot() {
-        return knowledge == Knowledge.INFORMED ? new HolderLedger(Knowledge.RETURNED, holders, addresses) : this;
+        return knowledge == Knowledge.INFORMED ? new HolderLedger(Knowledge.RETURNED, holders, ranks, addresses) : this;
+    }
+
+    public HolderLedger with(List<Rank> next) {
+        return new HolderLedger(knowledge, holders, next, addresses);
+    }
+
+    /** Returns the ledger in which these claims have moved up to these ranks. */
+    public HolderLedger promoting(Map<Rank.Of, Instant> heirs) {
+        Map<Rank.Of, Rank> all = new TreeMap<>(Rank.Of.ORDER);
+        ranks.forEach(rank -> all.put(rank.claim(), rank));
+        heirs.forEach((heir, since) -> all.merge(heir, Rank.first(heir, since), (last, _) -> last.at(since)));
+        return with(List.copyOf(all.values()));
     }
 
     boolean hasReturned() {
@@ -107,6 +123,6 @@ public record HolderLedger(Knowledge knowledge, Map<Place, Holder> holders, Map<
     }
 
     private HolderLedger changed(UnaryOperator<Holder> change) {
-        return new HolderLedger(knowledge, byPlace(holders.values().stream().map(change)), addresses);
+        return new HolderLedger(knowledge, byPlace(holders.values().stream().map(change)), ranks, addresses);
     }
 }

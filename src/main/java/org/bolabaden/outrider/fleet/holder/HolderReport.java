@@ -12,9 +12,10 @@ import org.bolabaden.outrider.config.registry.NodeName;
  * @param addresses the addresses of the nodes, by the names that the records have for them
  * @param states the state of each copy of its own that takes turns, and the other nodes' copies that it finds down
  */
-public record HolderReport(List<Holder> holders, Map<NodeName, String> addresses, Map<CopyState.Of, CopyState> states) {
+public record HolderReport(
+        List<Holder> holders, List<Rank> ranks, Map<NodeName, String> addresses, Map<CopyState.Of, CopyState> states) {
     /** The report of a node that knows no holder. */
-    public static final HolderReport EMPTY = new HolderReport(List.of(), Map.of(), Map.of());
+    public static final HolderReport EMPTY = new HolderReport(List.of(), List.of(), Map.of(), Map.of());
 
     /** Returns the records with the reader's names for the nodes. A renamed node is known by its address, and the nodes learn its name one by one. */
     Stream<Holder> holdersAmong(Map<NodeName, String> nodes) {

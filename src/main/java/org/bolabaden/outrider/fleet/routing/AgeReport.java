@@ -3,20 +3,39 @@ package org.bolabaden.outrider.fleet.routing;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.NodeName;
 import org.bolabaden.outrider.fleet.discovery.offers.RememberedAge;
+import org.bolabaden.outrider.fleet.holder.Rank;
 
 /**
- * The part of a node's report that lets the ages of claims survive a lost state directory: see {@link FleetAges}.
+ * The part of a node's report by which a release without {@link Rank}s keeps the order of rivals when a node loses its state.
  *
  * @param begun when the node began without state; it says so for ten minutes
  * @param remembered the ages that it remembers for its peers
  */
 public record AgeReport(Optional<Instant> begun, List<RememberedAge> remembered) {
 
-    /** The report of a node that has nothing to say about ages, or of an earlier release. */
+    /** The report of a node that has nothing to say about ages, or of a release before ages. */
     public static final AgeReport NONE = new AgeReport(Optional.empty(), List.of());
 
     public AgeReport {
         remembered = List.copyOf(remembered);
+    }
+
+    static AgeReport of(Optional<Instant> begun, List<Rank> ranks, NodeName self) {
+        return new AgeReport(
+                begun,
+                ranks.stream()
+                        .filter(rank -> !rank.ended() && !rank.claim().node().equals(self))
+                        .map(rank -> new RememberedAge(
+                                rank.claim().node(), rank.claim().id(), rank.since()))
+                        .toList());
+    }
+
+    Stream<Rank> ranksOf(NodeName node) {
+        return remembered.stream()
+                .filter(age -> age.node().equals(node))
+                .map(age -> Rank.first(new Rank.Of(node, age.claim()), age.since()));
     }
 }

@@ -171,7 +171,7 @@ public final class DiscoveredRouting {
 
     /** Returns the routers of this node that no other node serves. */
     List<LocalOnlyRouter> home() {
-        return PassedNames.home(memory.own.home(), passed);
+        return PassedNames.home(memory.own.traefik().home(), passed);
     }
 
     /** Returns the advice on the settings of this node's Traefik; empty if it was never read. */
@@ -181,6 +181,6 @@ public final class DiscoveredRouting {
 
     /** Returns what gets a request such as {@code example.org/api} at this node, or empty if no router takes it. */
     Optional<RequestTaker> taker(String asked) {
-        return state.taker(memory.own.home(), asked);
+        return state.taker(memory.own.traefik().home(), asked);
     }
 }

@@ -94,8 +94,7 @@ final class FactSources implements AutoCloseable {
                 new Readings(changed),
                 links.edges().budgets().own(),
                 events);
-        this.docker = new DockerStage(
-                changed, poller::expectChange, () -> routing.get().report().containers(), events, clock);
+        this.docker = new DockerStage(changed, poller::expectChange, events, clock);
     }
 
     /** Takes what the poller reads, on the poller's thread. */

@@ -4,19 +4,16 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Node;
 import org.bolabaden.outrider.config.registry.NodeName;
-import org.bolabaden.outrider.fleet.discovery.offers.ClaimAge;
 import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers;
-import org.bolabaden.outrider.fleet.discovery.offers.OfferHistory;
 import org.bolabaden.outrider.fleet.docker.HeardContainers;
 import org.bolabaden.outrider.fleet.docker.PublishedService;
 import org.bolabaden.outrider.fleet.docker.RenamedNodes;
+import org.bolabaden.outrider.fleet.ownership.StoppedClaims;
 
 /**
  * The latest offers of every node, this one included, by all kinds of label. A node that is out of reach keeps its last ones.
@@ -29,24 +26,19 @@ import org.bolabaden.outrider.fleet.docker.RenamedNodes;
  * @param containers the containers with Outrider's own labels
  * @param nodes the nodes of services.yaml at that time, to recognise those that are renamed later
  * @param withoutOffers since when each such node has answered without offers
+ * @param longDead the nodes that have been dead for ten minutes
  */
 record FleetOffers(
         Map<NodeName, NodeOffers> routes,
         Map<NodeName, List<PublishedService>> containers,
         Map<NodeName, Node> nodes,
-        Map<NodeName, Instant> withoutOffers) {
+        Map<NodeName, Instant> withoutOffers,
+        Set<NodeName> longDead) {
 
     /**
      * Takes over what was heard, and forgets the nodes that have left the fleet.
-     *
-     * @param own this node's routes; empty until its Traefik was read
      */
-    FleetOffers after(
-            Members members,
-            PeerFacts heard,
-            Optional<NodeOffers> own,
-            List<PublishedService> ownContainers,
-            Instant now) {
+    FleetOffers after(Members members, PeerFacts heard, OwnClaims own, Set<NodeName> dead, Instant now) {
         Map<NodeName, NodeOffers> nextRoutes = new TreeMap<>(routes);
         Map<NodeName, Instant> since = new HashMap<>();
         heard.offers()
@@ -56,8 +48,9 @@ record FleetOffers(
         nextRoutes.keySet().retainAll(members.peers());
         nextRoutes.keySet().removeAll(overdue(since, now));
         since.keySet().retainAll(nextRoutes.keySet());
-        own.ifPresent(offers -> nextRoutes.put(members.self(), offers));
-        return new FleetOffers(nextRoutes, containersAfter(members, heard, ownContainers), members.nodes(), since);
+        own.offers().ifPresent(offers -> nextRoutes.put(members.self(), offers));
+        return new FleetOffers(
+                nextRoutes, containersAfter(members, heard, own.containers()), members.nodes(), since, dead);
     }
 
     private Map<NodeName, List<PublishedService>> containersAfter(
@@ -75,43 +68,14 @@ record FleetOffers(
         return overdue(withoutOffers, now);
     }
 
-    private static Set<NodeName> overdue(Map<NodeName, Instant> since, Instant now) {
+    static Set<NodeName> overdue(Map<NodeName, Instant> since, Instant now) {
         return since.entrySet().stream()
-                .filter(node -> OfferHistory.isOver(node.getValue(), now))
+                .filter(node -> StoppedClaims.isOver(node.getValue(), now))
                 .map(Map.Entry::getKey)
                 .collect(Collectors.toSet());
     }
 
     List<PublishedService> containersOf(NodeName node) {
         return containers.getOrDefault(node, List.of());
-    }
-
-    /** Returns the ages of the claims that compete for their names, on all nodes. */
-    Stream<ClaimAge> ages() {
-        return Stream.concat(
-                routes.entrySet().stream().flatMap(node -> ClaimAge.all(node.getKey(), node.getValue())),
-                containers.entrySet().stream()
-                        .flatMap(node -> node.getValue().stream().flatMap(one -> ages(node.getKey(), one))));
-    }
-
-    /** A port has a stored holder, so only a host of {@code outrider.http} goes by age, against Traefik's labels. */
-    private static Stream<ClaimAge> ages(NodeName node, PublishedService container) {
-        return container.gone().isPresent() || container.port() > 0
-                ? Stream.empty()
-                : Stream.of(new ClaimAge(
-                        node, container.key(), container.place().host(), container.key(), container.since()));
-    }
-
-    /** Returns these offers with the ages that the node had before it lost its state. */
-    FleetOffers restoring(NodeName node, FormerAges former) {
-        Map<NodeName, NodeOffers> olderRoutes = new TreeMap<>(routes);
-        olderRoutes.computeIfPresent(node, (_, offers) -> ClaimAge.restore(offers, former::of));
-        Map<NodeName, List<PublishedService>> olderContainers = new TreeMap<>(containers);
-        olderContainers.computeIfPresent(
-                node,
-                (_, all) -> all.stream()
-                        .map(one -> one.since(former.of(one.key(), one.since())))
-                        .toList());
-        return new FleetOffers(olderRoutes, olderContainers, nodes, withoutOffers);
     }
 }

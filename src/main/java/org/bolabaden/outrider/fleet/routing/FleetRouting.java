@@ -7,7 +7,6 @@ import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.DiscoverySettings;
 import org.bolabaden.outrider.config.registry.NodeSettings;
 import org.bolabaden.outrider.fleet.discovery.DiscoveredState;
-import org.bolabaden.outrider.fleet.discovery.OwnOffers;
 import org.bolabaden.outrider.fleet.discovery.TraefikReading;
 import org.bolabaden.outrider.fleet.discovery.hops.EdgeAdvice;
 import org.bolabaden.outrider.fleet.discovery.hops.HopChoices;
@@ -15,7 +14,6 @@ import org.bolabaden.outrider.fleet.discovery.hops.NodeAuthorities;
 import org.bolabaden.outrider.fleet.discovery.hops.NodeMoves;
 import org.bolabaden.outrider.fleet.discovery.hops.SharedChallenges;
 import org.bolabaden.outrider.fleet.discovery.links.KnownHops;
-import org.bolabaden.outrider.fleet.discovery.passthrough.ClaimAges;
 import org.bolabaden.outrider.fleet.discovery.passthrough.OwnNames;
 import org.bolabaden.outrider.fleet.discovery.passthrough.PassedRouting;
 import org.bolabaden.outrider.fleet.discovery.services.NewPools;
@@ -34,7 +32,7 @@ import org.bolabaden.outrider.fleet.ownership.NodeStates;
  *
  * <ol>
  *   <li>This node's routers become its offers, as far as its labels share them.
- *   <li>The peers' offers are added, with the ages that a node has lost.
+ *   <li>The peers' offers are added, and rivals for a host get their stored ranks.
  *   <li>The hop to each node is chosen.
  *   <li>The stored holders of ports and of copies are brought up to date ({@link HolderStep}).
  *   <li>Claims to host names compete, by Traefik's labels and by {@code outrider.http}.
@@ -96,29 +94,31 @@ public final class FleetRouting {
 
     private Routing decide() {
         OfferSteps offering = new OfferSteps(facts, memory, files, members, steps);
-        OwnOffers own = offering.own();
         Optional<OwnNames> ownNames = offering.ownNames();
-        ClaimAges passedAges = offering.passedAges(ownNames);
-        OfferSteps.Offers offers = offering.offers(own, passedAges);
+        OwnClaims found = offering.own(ownNames);
+        GoneLedger ledger = offering.ledger(found);
+        RankedOffers offers = offering.offers(found, ledger);
+        OwnClaims own = found.rankedAs(offers.all(), members.self());
 
         NodeMoves moves = moves(offers.all());
         NodeStates nodes = moves.states(facts.links().dead());
         HopChoices choices = choices(moves);
 
-        GoneLedger ledger = offering.ledger(own, passedAges, offers.all());
-        HolderStep holders = holders(choices, offers.all(), nodes, ledger);
-        Holdings holdings = holders.holdings();
+        HolderStep held = holders(choices, offers, nodes, ledger);
+        Holdings holdings = held.holdings();
         ServiceSteps serving = new ServiceSteps(facts, memory, files, members, steps);
         HostOwners owners = serving.owners(choices, offers.all(), nodes, ledger, holdings);
+        HolderStep holders = held.promoting(owners.inheritedRanks(members.self()));
         LabelledServices labelled = serving.labelled(offers.all(), owners, holdings, ledger);
-        DiscoveredState state = serving.state(labelled, moves, choices, owners, own, new ServiceTurns(holdings, nodes));
+        DiscoveredState state =
+                serving.state(labelled, moves, choices, owners, own.traefik(), new ServiceTurns(holdings, nodes));
         PassedRouting passed = serving.passed(ownNames, offers.all(), owners, labelled, choices, holdings);
         SharedChallenges challenges = challenges(choices);
 
         List<PassedService> passedServices = serving.passedServices(passed, state);
         GoneDecision gone = serving.gone(state, owners, labelled, passedServices, ledger, holdings);
         RoutingResults results = new RoutingResults(facts, files, members, steps);
-        OwnReport report = results.report(own, passed, offers.all(), offers.ages(), gone.ledger(), holders.report());
+        OwnReport report = results.report(own, passed, gone.ledger(), holders.report());
         NewPools.Present served = steps.of(
                 NewPools.Present.class,
                 List.of(state, labelled, gone.ledger()),
@@ -134,10 +134,8 @@ public final class FleetRouting {
                 gone.names());
         RoutingMemory next = new RoutingMemory(
                 labels,
-                own.backdated(owners.inheritedAges(members.self())),
-                passedAges,
+                own,
                 offers.all(),
-                offers.ages(),
                 moves,
                 labelled.known().ports(),
                 pools,
@@ -174,21 +172,23 @@ public final class FleetRouting {
                         lacksCopy ? moves.hops().withoutKey() : moves.hops()));
     }
 
-    private HolderStep holders(HopChoices choices, FleetOffers offers, NodeStates nodes, GoneLedger ledger) {
+    private HolderStep holders(HopChoices choices, RankedOffers offers, NodeStates nodes, GoneLedger ledger) {
         FleetContenders contenders = new FleetContenders(
                 members.self(),
                 files.registry(),
                 choices.offers(),
-                offers.containers(),
+                offers.all().containers(),
                 nodes,
                 ledger,
                 facts.own().docker().flatMap(NodeContainers::states));
-        return memory.holders.after(
-                facts,
-                members,
-                contenders,
-                memory.state.map(last -> last.files().registry()),
-                steps);
+        return memory.holders
+                .with(offers.ranks())
+                .after(
+                        facts,
+                        members,
+                        contenders,
+                        memory.state.map(last -> last.files().registry()),
+                        steps);
     }
 
     private SharedChallenges challenges(HopChoices choices) {

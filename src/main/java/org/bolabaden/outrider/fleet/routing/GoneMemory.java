@@ -12,12 +12,9 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.config.registry.NodeName;
 import org.bolabaden.outrider.fleet.discovery.OwnOffers;
-import org.bolabaden.outrider.fleet.discovery.offers.OfferHistory;
 import org.bolabaden.outrider.fleet.discovery.offers.OfferedRoute;
-import org.bolabaden.outrider.fleet.discovery.passthrough.ClaimAges;
 import org.bolabaden.outrider.fleet.discovery.passthrough.NameClaim;
 import org.bolabaden.outrider.fleet.docker.ContainerStates;
-import org.bolabaden.outrider.fleet.docker.PublishedService;
 import org.bolabaden.outrider.fleet.gone.GoneDecision;
 import org.bolabaden.outrider.fleet.gone.GoneEvents;
 import org.bolabaden.outrider.fleet.gone.GoneLedger;
@@ -25,6 +22,7 @@ import org.bolabaden.outrider.fleet.gone.GoneName;
 import org.bolabaden.outrider.fleet.gone.GoneNames;
 import org.bolabaden.outrider.fleet.gone.OfferedName;
 import org.bolabaden.outrider.fleet.gone.OwnMissingNames;
+import org.bolabaden.outrider.fleet.ownership.StoppedClaims;
 
 /**
  * What one decision leaves to the next about gone names. Immutable and pure.
@@ -57,38 +55,40 @@ record GoneMemory(GoneLedger ledger, Optional<GoneNames> names, GoneEvents event
     /**
      * Collects what this node has and lacks.
      *
-     * @param passedBefore its passed names at the last decision
+     * @param before its claims at the last decision
      */
     OwnMissingNames own(
             NodeName self,
-            OwnOffers routes,
-            ClaimAges passedBefore,
-            ClaimAges passed,
-            List<PublishedService> containers,
+            OwnClaims before,
+            OwnClaims own,
             Optional<ContainerStates> docker,
-            boolean asksDocker) {
+            boolean asksDocker,
+            Instant now) {
         Map<OfferedName, Instant> lacking = new HashMap<>();
         Set<String> present = new HashSet<>();
-        OfferHistory history = routes.history();
+        OwnOffers routes = own.traefik();
         Set<String> known = ledger.of(self).stream().map(one -> one.name().id()).collect(Collectors.toSet());
-        for (OfferedRoute route : history.routes()) {
-            Optional<Instant> since = history.lackingSince(route);
+        for (OfferedRoute route : routes.routes()) {
+            Optional<Instant> since = routes.missed().lackingSince(route);
             // A route that was missing stays so until a reading of Traefik has it.
             if (since.isPresent()
                     || (known.contains(route.key())
-                            && (!routes.isRead() || history.missed().contains(route.key())))) {
+                            && (!routes.isRead() || routes.missed().once().contains(route.key())))) {
                 lacking.put(OfferedName.of(route), since.orElse(route.since()));
             } else {
                 present.add(route.key());
             }
         }
-        containers.forEach(one -> one.gone()
-                .ifPresentOrElse(since -> lacking.put(OfferedName.of(one), since), () -> present.add(one.key())));
-        passed.claims().forEach(claim -> present.add(OfferedName.of(claim).id()));
-        passedBefore.claims().stream()
+        own.containers()
+                .forEach(one -> one.gone()
+                        .ifPresentOrElse(
+                                since -> lacking.put(OfferedName.of(one), since), () -> present.add(one.key())));
+        own.passed().claims().forEach(claim -> present.add(OfferedName.of(claim).id()));
+        before.passed().claims().stream()
                 .filter(NameClaim::isShared)
-                .forEach(claim -> Optional.ofNullable(passed.gone().get(claim.name()))
-                        .ifPresent(since -> lacking.put(OfferedName.of(claim), since)));
+                .map(OfferedName::of)
+                .filter(name -> !present.contains(name.id()))
+                .forEach(name -> lacking.put(name, now));
         Set<String> awaited = names.map(gone -> gone.faults(self)).orElseGet(() -> ledger.waiting(self));
         return new OwnMissingNames(lacking, present, docker, asksDocker, awaited);
     }
@@ -97,7 +97,7 @@ record GoneMemory(GoneLedger ledger, Optional<GoneNames> names, GoneEvents event
     long expired(Instant now) {
         long missing = names.stream()
                 .flatMap(known -> known.all().stream())
-                .filter(gone -> OfferHistory.isOver(gone.missing().since(), now))
+                .filter(gone -> StoppedClaims.isOver(gone.missing().since(), now))
                 .count();
         return missing
                 + (ledger.forgotten().isEmpty()

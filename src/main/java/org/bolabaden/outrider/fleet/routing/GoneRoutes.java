@@ -6,8 +6,8 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.NodeName;
 import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers;
-import org.bolabaden.outrider.fleet.discovery.offers.OfferHistory;
 import org.bolabaden.outrider.fleet.discovery.passthrough.StoppedName;
+import org.bolabaden.outrider.fleet.ownership.StoppedClaims;
 
 /**
  * The times at which the routes and passed names went that are still offered. Such a route is forgotten without any news from its node.
@@ -26,6 +26,6 @@ record GoneRoutes(List<Instant> times) {
 
     /** Returns how many of the routes are forgotten by now. */
     long forgotten(Instant now) {
-        return times.stream().filter(gone -> OfferHistory.isOver(gone, now)).count();
+        return times.stream().filter(gone -> StoppedClaims.isOver(gone, now)).count();
     }
 }

@@ -13,7 +13,6 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.EdgeScheme;
 import org.bolabaden.outrider.config.registry.NodeName;
 import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers;
-import org.bolabaden.outrider.fleet.discovery.offers.OfferHistory;
 import org.bolabaden.outrider.fleet.discovery.offers.OfferedRoute;
 import org.bolabaden.outrider.fleet.discovery.passthrough.NameClaim;
 import org.bolabaden.outrider.fleet.discovery.passthrough.Outages;
@@ -21,6 +20,7 @@ import org.bolabaden.outrider.fleet.discovery.passthrough.SniName;
 import org.bolabaden.outrider.fleet.ownership.Claim;
 import org.bolabaden.outrider.fleet.ownership.NameOwners;
 import org.bolabaden.outrider.fleet.ownership.Refusal;
+import org.bolabaden.outrider.fleet.ownership.StoppedClaims;
 
 /**
  * Keeps a guarded name from an open rival of another kind of label, and from one that is passed through. Among HTTP routers
@@ -74,7 +74,7 @@ record GuardedNames(Map<SniName, List<Hold>> holds) {
         new TreeMap<>(offers).forEach((node, said) -> {
             BiConsumer<SniName, Hold> add = (name, hold) -> {
                 boolean forgotten = hold.stopped()
-                        && OfferHistory.isOver(hold.ended().orElseThrow(), now)
+                        && StoppedClaims.isOver(hold.ended().orElseThrow(), now)
                         && !awaited.test(node, name.host());
                 if (!forgotten && owners.whyNot(name.host(), node).isEmpty()) {
                     holds.computeIfAbsent(name, _ -> new ArrayList<>()).add(hold);

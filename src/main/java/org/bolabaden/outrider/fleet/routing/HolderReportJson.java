@@ -1,6 +1,7 @@
 package org.bolabaden.outrider.fleet.routing;
 
 import io.quarkus.runtime.annotations.RegisterForReflection;
+import java.time.Instant;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -17,6 +18,7 @@ import org.bolabaden.outrider.fleet.holder.CopyState;
 import org.bolabaden.outrider.fleet.holder.Holder;
 import org.bolabaden.outrider.fleet.holder.HolderReport;
 import org.bolabaden.outrider.fleet.holder.Place;
+import org.bolabaden.outrider.fleet.holder.Rank;
 import org.bolabaden.outrider.support.json.JsonRecord;
 import org.bolabaden.outrider.support.json.SkippableRecord;
 import org.bolabaden.outrider.support.names.HostName;
@@ -25,7 +27,8 @@ import org.bolabaden.outrider.support.observe.Worded;
 
 /** A {@link HolderReport} as JSON. An invalid entry is left out, and the others hold. Equal reports give equal text. */
 @RegisterForReflection(ignoreNested = false)
-public record HolderReportJson(List<HeldPlace> places, Map<String, String> addresses, List<CheckedCopy> states)
+public record HolderReportJson(
+        List<HeldPlace> places, List<RankJson> ranks, Map<String, String> addresses, List<CheckedCopy> states)
         implements JsonRecord {
     private static final int MOST = 20_000;
     private static final int LONGEST_TEXT = 600;
@@ -105,6 +108,22 @@ public record HolderReportJson(List<HeldPlace> places, Map<String, String> addre
         }
     }
 
+    record RankJson(String node, String claim, long term, Instant since, boolean ended) implements SkippableRecord {
+        static RankJson of(Rank rank) {
+            return new RankJson(
+                    rank.claim().node().value(), rank.claim().id(), rank.term(), rank.since(), rank.ended());
+        }
+
+        Stream<Rank> read() {
+            return HostName.isValid(node)
+                            && term >= 0
+                            && term < HIGHEST_COUNT
+                            && Math.abs(since.getEpochSecond()) < HIGHEST_COUNT
+                    ? Stream.of(new Rank(new Rank.Of(new NodeName(node), claim), term, since, ended))
+                    : Stream.empty();
+        }
+    }
+
     record CheckedCopy(PlaceJson place, String node, String state) implements SkippableRecord {}
 
     private static String line(String text) {
@@ -116,6 +135,7 @@ public record HolderReportJson(List<HeldPlace> places, Map<String, String> addre
         report.addresses().forEach((node, address) -> addresses.put(node.value(), address));
         return new HolderReportJson(
                 report.holders().stream().map(HeldPlace::of).toList(),
+                report.ranks().stream().map(RankJson::of).toList(),
                 addresses,
                 report.states().entrySet().stream()
                         .sorted(Map.Entry.comparingByKey(
@@ -144,6 +164,9 @@ public record HolderReportJson(List<HeldPlace> places, Map<String, String> addre
                                 new CopyState.Of(place, new NodeName(one.node())),
                                 Worded.of(CopyState.values(), one.state()).orElse(CopyState.DOWN))));
         return new HolderReport(
-                places.stream().limit(MOST).flatMap(HeldPlace::read).toList(), nodes, checked);
+                places.stream().limit(MOST).flatMap(HeldPlace::read).toList(),
+                ranks.stream().limit(MOST).flatMap(RankJson::read).toList(),
+                nodes,
+                checked);
     }
 }

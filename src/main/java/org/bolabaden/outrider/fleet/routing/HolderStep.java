@@ -1,5 +1,6 @@
 package org.bolabaden.outrider.fleet.routing;
 
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -19,6 +20,7 @@ import org.bolabaden.outrider.fleet.holder.HolderLedger;
 import org.bolabaden.outrider.fleet.holder.HolderReport;
 import org.bolabaden.outrider.fleet.holder.Holdings;
 import org.bolabaden.outrider.fleet.holder.Place;
+import org.bolabaden.outrider.fleet.holder.Rank;
 import org.bolabaden.outrider.health.drain.Drain;
 import org.bolabaden.outrider.health.drain.DrainTarget;
 
@@ -89,7 +91,7 @@ record HolderStep(
         return new HolderStep(next.ledger(), Optional.of(next), next.holdings(), next.report(), offers.kept(next));
     }
 
-    private static FleetView view(FleetFacts facts, Members members) {
+    static FleetView view(FleetFacts facts, Members members) {
         Map<NodeName, String> addresses = new HashMap<>();
         members.nodes().forEach((name, node) -> node.address().ifPresent(address -> addresses.put(name, address)));
         Map<NodeName, Set<NodeName>> drained = new HashMap<>();
@@ -101,6 +103,17 @@ record HolderStep(
         }
         return new FleetView(
                 members.self(), members.peers(), addresses, facts.peers().holders(), drained, facts.recovering());
+    }
+
+    HolderStep with(List<Rank> ranks) {
+        return ranks.equals(ledger.ranks())
+                ? this
+                : new HolderStep(ledger.with(ranks), decision, holdings, report, kept);
+    }
+
+    /** Moves these claims up. That counts, and is told, from the next decision on. */
+    HolderStep promoting(Map<Rank.Of, Instant> heirs) {
+        return heirs.isEmpty() ? this : with(ledger.promoting(heirs).ranks());
     }
 
     Set<Place> toForget(String name) {

@@ -21,6 +21,7 @@ import org.bolabaden.outrider.fleet.holder.ApplicationId;
 import org.bolabaden.outrider.fleet.holder.CopyId;
 import org.bolabaden.outrider.fleet.holder.Holdings;
 import org.bolabaden.outrider.fleet.holder.Place;
+import org.bolabaden.outrider.fleet.holder.Rank;
 import org.bolabaden.outrider.fleet.ownership.Claim;
 import org.bolabaden.outrider.fleet.ownership.NameOwners;
 import org.bolabaden.outrider.fleet.ownership.NodeStates;
@@ -85,13 +86,13 @@ public record HostOwners(Map<Claim, OfferedRoute> routes, Ownership ownership, M
         return holdings.refusal(place, id).map(why -> Refusal.of(claim, Refusal.Kind.SECOND_COPY, why.reason()));
     }
 
-    /** Returns the ages that a node's routes inherit from a guarded owner, by the routes' keys. */
-    Map<String, Instant> inheritedAges(NodeName node) {
-        Map<String, Instant> ages = new HashMap<>();
+    /** Returns the ranks that a node's routes inherit from a guarded owner. */
+    Map<Rank.Of, Instant> inheritedRanks(NodeName node) {
+        Map<Rank.Of, Instant> ranks = new HashMap<>();
         ownership
                 .inheritedAges(node)
-                .forEach((claim, since) ->
-                        Optional.ofNullable(routes.get(claim)).ifPresent(route -> ages.put(route.key(), since)));
-        return ages;
+                .forEach((claim, since) -> Optional.ofNullable(routes.get(claim))
+                        .ifPresent(route -> ranks.put(new Rank.Of(node, route.key()), since)));
+        return ranks;
     }
 }

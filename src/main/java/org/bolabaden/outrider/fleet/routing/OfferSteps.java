@@ -1,39 +1,41 @@
 package org.bolabaden.outrider.fleet.routing;
 
 import java.net.InetAddress;
-import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.DiscoverySettings;
 import org.bolabaden.outrider.config.registry.NodeName;
 import org.bolabaden.outrider.fleet.discovery.OwnOffers;
 import org.bolabaden.outrider.fleet.discovery.PassedNames;
-import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers;
-import org.bolabaden.outrider.fleet.discovery.passthrough.ClaimAges;
 import org.bolabaden.outrider.fleet.discovery.passthrough.OwnNames;
 import org.bolabaden.outrider.fleet.docker.ContainerStates;
 import org.bolabaden.outrider.fleet.docker.NodeContainers;
 import org.bolabaden.outrider.fleet.docker.PublishedService;
 import org.bolabaden.outrider.fleet.gone.GoneLedger;
 import org.bolabaden.outrider.fleet.gone.MissingName;
+import org.bolabaden.outrider.fleet.gone.OfferedName;
+import org.bolabaden.outrider.fleet.holder.ClaimInLine;
+import org.bolabaden.outrider.fleet.holder.FleetView;
+import org.bolabaden.outrider.fleet.holder.Rank;
+import org.bolabaden.outrider.fleet.holder.RankDecision;
+import org.bolabaden.outrider.fleet.ownership.StoppedClaims;
 
 /** The steps of {@link FleetRouting} that find what each node offers, and what it has ceased to offer. Pure. */
 record OfferSteps(FleetFacts facts, RoutingMemory memory, Configuration files, Members members, StepResults steps) {
 
-    record Offers(FleetOffers all, FleetAges ages) {}
-
-    OwnOffers own() {
-        return memory.own.after(
-                facts.own().traefik(), files, resolved(), facts.links().links(), kept(), facts.now());
-    }
-
-    ClaimAges passedAges(Optional<OwnNames> ownNames) {
-        return ownNames.map(names -> memory.passedAges.after(names, kept(), facts.now()))
-                .orElse(memory.passedAges);
+    OwnClaims own(Optional<OwnNames> names) {
+        StoppedClaims stopped = stopped();
+        OwnOffers routes = memory.own
+                .traefik()
+                .after(facts.own().traefik(), files, resolved(), facts.links().links(), stopped);
+        OwnClaims own = memory.own.after(routes, names, facts.own().docker().map(NodeContainers::offers), stopped);
+        return asksDocker() ? own : new OwnClaims(routes, own.passed(), List.of(), own.begun());
     }
 
     Optional<OwnNames> ownNames() {
@@ -45,66 +47,85 @@ record OfferSteps(FleetFacts facts, RoutingMemory memory, Configuration files, M
                         () -> PassedNames.own(reading, files, resolved())));
     }
 
-    Offers offers(OwnOffers own, ClaimAges passedAges) {
-        Map<NodeName, Instant> dead = facts.links().dead();
-        List<PublishedService> containers = ownContainers();
-        List<Object> expired = List.of(
-                memory.offers.overdue(facts.now()),
-                FleetAges.longDead(dead, facts.now()),
-                memory.ages.recent(facts.now()));
+    RankedOffers offers(OwnClaims own, GoneLedger ledger) {
+        NodeName self = members.self();
+        Set<NodeName> longDead = FleetOffers.overdue(facts.links().dead(), facts.now());
+        Set<String> stopped = stoppedPassedNames(ledger);
+        Set<NodeName> complete = complete(own);
+        List<Rank> stored = memory.holders.ledger().ranks();
+        List<Object> ofSelf = List.of(own.offers(), own.containers(), own.begun(), stopped);
         List<Object> inputs =
-                List.of(members, facts.peers(), own.offers(), passedAges.offers(), containers, dead, expired);
-        return steps.of(Offers.class, inputs, () -> {
-            Optional<NodeOffers> routes = own.offers().map(said -> said.with(passedAges.offers()));
-            FleetAges ages = memory.ages.hearing(facts.peers(), memory.offers, members.self(), dead, facts.now());
-            FleetOffers all = ages.restored(
-                    memory.offers.after(members, facts.peers(), routes, containers, facts.now()), members.self());
-            return new Offers(all, ages.telling(all, members.self(), facts.now()));
+                List.of(members, facts.peers(), ofSelf, stored, complete, longDead, memory.offers.overdue(facts.now()));
+        return steps.of(RankedOffers.class, inputs, () -> {
+            FleetOffers told = memory.offers.after(members, facts.peers(), own, longDead, facts.now());
+            FleetView fleet = HolderStep.view(facts, members);
+            Stream<Rank> recalled = own.begun().isEmpty()
+                    ? Stream.empty()
+                    : fleet.ofEarlierRelease().stream()
+                            .flatMap(peer -> agesBy(peer).ranksOf(self));
+            List<ClaimInLine> before = RankedOffers.claims(self, memory.own.offers(), memory.own.containers());
+            RankDecision decision =
+                    new RankDecision(fleet, RankedOffers.claims(told), before, stopped, complete, longDead);
+            return RankedOffers.of(told, decision.after(stored, recalled, memory.offers.longDead()));
         });
     }
 
-    /** Until Docker has answered, the containers that an earlier process knew count. */
-    private List<PublishedService> ownContainers() {
-        if (files.settings().discovery().flatMap(DiscoverySettings::docker).isEmpty()) {
-            return List.of();
-        }
-        List<PublishedService> last = memory.offers.containersOf(members.self());
-        return facts.own()
-                .docker()
-                .map(docker -> docker.offersWith(last, kept()))
-                .orElse(last);
+    private Set<String> stoppedPassedNames(GoneLedger ledger) {
+        StoppedClaims stopped = stopped();
+        return ledger.of(members.self()).stream()
+                .filter(one -> one.name().kind() == OfferedName.Kind.PASSED
+                        && stopped.keeps(one.name().id(), one.since()))
+                .map(one -> one.name().id())
+                .collect(Collectors.toSet());
     }
 
-    GoneLedger ledger(OwnOffers own, ClaimAges passedAges, FleetOffers offers) {
+    /** Returns the nodes that have their state and have told all their claims. A node's first answer may lack its routes. */
+    private Set<NodeName> complete(OwnClaims own) {
+        Set<NodeName> nodes = new HashSet<>();
+        facts.peers().offers().forEach((peer, offers) -> {
+            if (agesBy(peer).begun().isEmpty()
+                    && (offers.isPresent() || !memory.offers.routes().containsKey(peer))) {
+                nodes.add(peer);
+            }
+        });
+        if (own.begun().isEmpty() && own.traefik().isRead() && !Recovery.lacksContainers(facts)) {
+            nodes.add(members.self());
+        }
+        return nodes;
+    }
+
+    private AgeReport agesBy(NodeName peer) {
+        return facts.peers().ages().getOrDefault(peer, AgeReport.NONE);
+    }
+
+    GoneLedger ledger(OwnClaims own) {
         NodeName self = members.self();
         GoneMemory last = memory.gone;
-        List<PublishedService> containers = offers.containersOf(self);
+        List<PublishedService> containers = own.containers();
         Optional<ContainerStates> docker = facts.own().docker().flatMap(NodeContainers::states);
-        boolean asksDocker =
-                files.settings().discovery().flatMap(DiscoverySettings::docker).isPresent();
+        boolean asksDocker = asksDocker();
         List<Object> routes = List.of(
-                own.offers(),
-                own.isRead(),
-                own.history().missed(),
-                own.history().emptied());
-        List<Object> passed = List.of(memory.passedAges, passedAges);
+                own.traefik().offers(), own.traefik().isRead(), own.traefik().missed());
+        List<Object> passed = List.of(memory.own.passed(), own.passed());
         List<Object> before = List.of(last.ledger(), last.names(), last.expired(facts.now()));
         List<Object> inputs =
                 List.of(members, facts.peers().gone(), routes, passed, containers, docker, asksDocker, before);
         return steps.of(GoneLedger.class, inputs, () -> {
-            List<MissingName> missing = last.own(
-                            self, own, memory.passedAges, passedAges, containers, docker, asksDocker)
+            List<MissingName> missing = last.own(self, memory.own, own, docker, asksDocker, facts.now())
                     .after(last.ledger().of(self), facts.now());
             return last.ledger()
                     .after(self, missing, members.peers(), facts.peers().gone());
         });
     }
 
-    /** Returns the ids of this node's stopped names that stay among its offers beyond ten minutes. */
-    private Set<String> kept() {
+    private boolean asksDocker() {
+        return files.settings().discovery().flatMap(DiscoverySettings::docker).isPresent();
+    }
+
+    private StoppedClaims stopped() {
         Set<String> kept = new HashSet<>(memory.gone.kept(members.self()));
         kept.addAll(memory.holders.kept());
-        return kept;
+        return new StoppedClaims(kept, facts.now());
     }
 
     private Map<String, List<InetAddress>> resolved() {

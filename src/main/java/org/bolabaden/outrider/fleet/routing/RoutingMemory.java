@@ -8,16 +8,10 @@ import java.util.Optional;
 import java.util.Set;
 import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.NodeMark;
-import org.bolabaden.outrider.config.registry.NodeName;
 import org.bolabaden.outrider.fleet.discovery.DiscoveredState;
-import org.bolabaden.outrider.fleet.discovery.OwnOffers;
 import org.bolabaden.outrider.fleet.discovery.hops.NodeMoves;
-import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers;
-import org.bolabaden.outrider.fleet.discovery.passthrough.ClaimAges;
-import org.bolabaden.outrider.fleet.discovery.passthrough.PassedOffers;
 import org.bolabaden.outrider.fleet.discovery.services.NewPools;
 import org.bolabaden.outrider.fleet.docker.LabelledRouters;
-import org.bolabaden.outrider.fleet.docker.PublishedService;
 import org.bolabaden.outrider.fleet.gone.GoneName;
 import org.bolabaden.outrider.fleet.holder.Place;
 
@@ -25,10 +19,8 @@ import org.bolabaden.outrider.fleet.holder.Place;
 public final class RoutingMemory {
 
     final LabelledRouters labels;
-    final OwnOffers own;
-    final ClaimAges passedAges;
+    final OwnClaims own;
     final FleetOffers offers;
-    final FleetAges ages;
     final NodeMoves moves;
     final Set<Integer> ports;
     final NewPools pools;
@@ -40,10 +32,8 @@ public final class RoutingMemory {
 
     RoutingMemory(
             LabelledRouters labels,
-            OwnOffers own,
-            ClaimAges passedAges,
+            OwnClaims own,
             FleetOffers offers,
-            FleetAges ages,
             NodeMoves moves,
             Set<Integer> ports,
             NewPools pools,
@@ -54,9 +44,7 @@ public final class RoutingMemory {
             HolderStep holders) {
         this.labels = labels;
         this.own = own;
-        this.passedAges = passedAges;
         this.offers = offers;
-        this.ages = ages;
         this.moves = moves;
         this.ports = ports;
         this.pools = pools;
@@ -74,15 +62,12 @@ public final class RoutingMemory {
      */
     public static RoutingMemory of(SavedRouting saved, Configuration files, NodeMark mark, Instant now) {
         Members members = Members.of(files);
-        Map<NodeName, NodeOffers> routes = saved.routesFor(members.self());
-        Optional<NodeOffers> own = Optional.ofNullable(routes.get(members.self()));
-        Map<NodeName, List<PublishedService>> containers = saved.containers().services();
+        FleetOffers offers = new FleetOffers(
+                saved.routesFor(members.self()), saved.containers().services(), members.nodes(), Map.of(), Set.of());
         return new RoutingMemory(
                 LabelledRouters.restored(saved.labels()),
-                OwnOffers.restored(own, mark),
-                ClaimAges.restored(own.map(NodeOffers::passed).orElse(PassedOffers.NONE)),
-                new FleetOffers(routes, containers, members.nodes(), Map.of()),
-                routes.isEmpty() && containers.isEmpty() ? FleetAges.withoutState(now) : FleetAges.KEPT,
+                OwnClaims.restored(offers, members.self(), mark, now),
+                offers,
                 NodeMoves.NONE,
                 saved.containers().ports(),
                 new NewPools(saved.owners().pools()),
@@ -96,19 +81,7 @@ public final class RoutingMemory {
     /** Returns this memory without the results that only save time, for a test that they do no more than that. */
     public RoutingMemory withoutResults() {
         return new RoutingMemory(
-                labels,
-                own,
-                passedAges,
-                offers,
-                ages,
-                moves,
-                ports,
-                pools,
-                faults,
-                state,
-                StepResults.Kept.NONE,
-                gone,
-                holders);
+                labels, own, offers, moves, ports, pools, faults, state, StepResults.Kept.NONE, gone, holders);
     }
 
     /** Returns true if {@code outrider forget} has anything to end for this host, service or port. */
@@ -131,9 +104,7 @@ public final class RoutingMemory {
         return new RoutingMemory(
                 labels,
                 own,
-                passedAges,
                 offers,
-                ages,
                 moves,
                 ports,
                 pools,

@@ -13,7 +13,6 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.EntryPoints;
 import org.bolabaden.outrider.config.registry.NodeName;
-import org.bolabaden.outrider.fleet.discovery.OwnOffers;
 import org.bolabaden.outrider.fleet.discovery.OwnersFile;
 import org.bolabaden.outrider.fleet.discovery.TraefikReading;
 import org.bolabaden.outrider.fleet.discovery.hops.HopChoices;
@@ -50,23 +49,18 @@ record RoutingResults(FleetFacts facts, Configuration files, Members members, St
 
     private record LabelFaults(List<NameFault> all) {}
 
-    OwnReport report(
-            OwnOffers own,
-            PassedRouting passed,
-            FleetOffers offers,
-            FleetAges ages,
-            GoneLedger gone,
-            HolderReport holders) {
-        AgeReport told = ages.report(facts.now());
+    OwnReport report(OwnClaims own, PassedRouting passed, GoneLedger gone, HolderReport holders) {
+
         // The peers keep this node's last offers meanwhile. New ones would lack the leases that it has granted.
-        Optional<NodeOffers> routes = facts.recovering() ? Optional.empty() : own.offers();
+        Optional<NodeOffers> routes =
+                facts.recovering() ? Optional.empty() : own.traefik().offers();
         return steps.of(
                 OwnReport.class,
-                List.of(routes, passed.offers(), offers, ages, told, gone, holders),
+                List.of(routes, passed.offers(), own.containers(), own.begun(), members, gone, holders),
                 () -> new OwnReport(
-                        routes.map(said -> ages.restored(said.with(passed.offers()))),
-                        offers.containersOf(members.self()),
-                        told,
+                        routes.map(said -> said.with(passed.offers())),
+                        own.containers(),
+                        AgeReport.of(own.begun(), holders.ranks(), members.self()),
                         gone.report(members.self()),
                         holders));
     }

@@ -14,7 +14,6 @@ import org.bolabaden.outrider.fleet.discovery.PassedNames;
 import org.bolabaden.outrider.fleet.discovery.hops.HopChoices;
 import org.bolabaden.outrider.fleet.discovery.hops.NodeMoves;
 import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers;
-import org.bolabaden.outrider.fleet.discovery.passthrough.ClaimAges;
 import org.bolabaden.outrider.fleet.discovery.passthrough.Outages;
 import org.bolabaden.outrider.fleet.discovery.passthrough.OwnNames;
 import org.bolabaden.outrider.fleet.discovery.passthrough.PassedOffers;
@@ -94,10 +93,10 @@ record ServiceSteps(FleetFacts facts, RoutingMemory memory, Configuration files,
         Set<String> former = facts.peers().formerNodes();
         return steps.of(
                 PassedRouting.class, List.of(ownNames, dated, all, choices, facts.passing(), outages, former), () -> {
-                    ClaimAges ages = ClaimAges.restored(dated.orElse(PassedOffers.NONE));
+                    PassedOffers ranked = dated.orElse(PassedOffers.NONE);
                     // A host that a container has won by outrider.http is not passed through, like one of
                     // services.yaml.
-                    boolean taken = ages.claims().stream()
+                    boolean taken = ranked.claims().stream()
                             .anyMatch(claim -> labelled.hasService(claim.name().host()));
                     Optional<OwnNames> names = taken
                             ? facts.own()
@@ -107,7 +106,7 @@ record ServiceSteps(FleetFacts facts, RoutingMemory memory, Configuration files,
                             : ownNames;
                     return PassedRouting.decide(
                             names,
-                            ages,
+                            ranked,
                             PassedNames.fleet(all.registry(), choices, outages).closedTo(former),
                             facts.passing(),
                             facts.now());

@@ -16,11 +16,11 @@ import org.bolabaden.outrider.config.registry.BackendId;
 import org.bolabaden.outrider.config.registry.NodeName;
 import org.bolabaden.outrider.config.registry.ServiceName;
 import org.bolabaden.outrider.fleet.discovery.links.CheckStreak;
-import org.bolabaden.outrider.fleet.discovery.offers.OfferHistory;
 import org.bolabaden.outrider.fleet.discovery.offers.OfferedRoute;
 import org.bolabaden.outrider.fleet.discovery.own.OwnContainer;
 import org.bolabaden.outrider.fleet.discovery.services.WatchedBackend;
 import org.bolabaden.outrider.fleet.docker.ContainerChange;
+import org.bolabaden.outrider.fleet.ownership.StoppedClaims;
 import org.bolabaden.outrider.health.probe.FailureReason;
 import org.bolabaden.outrider.health.probe.ProbeResult;
 import org.bolabaden.outrider.support.names.Endpoint;
@@ -84,7 +84,7 @@ final class CopyGate {
                 .flatMap(List::stream)
                 .filter(copy -> copy.backend().local())
                 .forEach(copy -> route(copy, now).last = now);
-        ownRoutes.values().removeIf(route -> OfferHistory.isOver(route.last, now));
+        ownRoutes.values().removeIf(route -> StoppedClaims.isOver(route.last, now));
         copies = all.stream().collect(Collectors.groupingBy(copy -> id(copy).service()));
         takingTurns = inTurns;
         findings.keySet().retainAll(all.stream().map(CopyGate::id).collect(Collectors.toSet()));

@@ -15,6 +15,7 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.NodeName;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.fleet.ownership.NodeStates;
+import org.bolabaden.outrider.fleet.routing.SimulatedDecisions;
 import org.junit.jupiter.api.Test;
 
 /** Compose projects whose containers have the same name, or want the same port. */
@@ -38,10 +39,11 @@ class ContainerContestTest {
         NodeName name = new NodeName(node);
         ArrayNode told = JSON.createArrayNode();
         PublishedServicesJson.write(
-                OutriderLabels.read(RunningContainers.read(
-                                JSON.readTree(Stream.of(containers).collect(Collectors.joining(",", "[", "]")))))
-                        .after(offers.getOrDefault(name, List.of()), now)
-                        .offers(),
+                SimulatedDecisions.offered(
+                        offers.getOrDefault(name, List.of()),
+                        OutriderLabels.read(RunningContainers.read(
+                                JSON.readTree(Stream.of(containers).collect(Collectors.joining(",", "[", "]"))))),
+                        now),
                 told);
         offers.put(name, PublishedServicesJson.read(told));
     }

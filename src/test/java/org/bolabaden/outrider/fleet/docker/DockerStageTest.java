@@ -8,13 +8,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
-import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.bolabaden.outrider.config.registry.Configuration;
-import org.bolabaden.outrider.config.registry.Section;
 import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
 import org.bolabaden.outrider.endtoend.rig.StandInDocker;
 import org.bolabaden.outrider.support.observe.Event;
@@ -42,7 +39,7 @@ class DockerStageTest {
     void follow() throws Exception {
         docker = new StandInDocker(directory).version("1.51");
         stage = new DockerStage(
-                () -> {}, () -> heard.add(present()), List::of, event -> events.add(name(event)), Clock.systemUTC());
+                () -> {}, () -> heard.add(present()), event -> events.add(name(event)), Clock.systemUTC());
         Files.writeString(directory.resolve("services.yaml"), "version: 1\n");
         Files.writeString(
                 directory.resolve("watcher.yaml"), "discovery: {docker: \"unix://" + docker.socket() + "\"}\n");
@@ -66,7 +63,6 @@ class DockerStageTest {
     private List<String> present() {
         return stage.seen().stream()
                 .flatMap(seen -> seen.offers().stream())
-                .filter(service -> service.gone().isEmpty())
                 .map(PublishedService::name)
                 .toList();
     }
@@ -81,7 +77,6 @@ class DockerStageTest {
         docker.tell("{\"Action\":\"kill\",\"Actor\":{\"Attributes\":{\"name\":\"cache\",\"signal\":\"15\"}}}");
 
         await().until(() -> present().isEmpty());
-        assertThat(stage.seen().orElseThrow().offers()).hasSize(1);
         assertThat(docker.asked()).containsOnly("GET /_ping", "GET /v1.51/events", "GET /v1.51/containers/json");
     }
 
@@ -93,26 +88,6 @@ class DockerStageTest {
         docker.runs(REDIS).tell("{\"Action\": \"start\", \"Actor\": {\"Attributes\": {\"name\": \"cache\"}}}");
 
         await().until(() -> heard.contains(List.of("cache")));
-    }
-
-    @Test
-    void aServiceKeepsItsAgeAndSoItsPortWhenOutriderRestarts() throws Exception {
-        docker.runs(REDIS);
-        Instant longAgo = Instant.parse("2020-01-01T00:00:00Z");
-        PublishedService earlier =
-                new PublishedService(Section.TCP, "cache", 6379, 16379, Optional.empty()).since(longAgo);
-        ConfigurationDirectory files = new ConfigurationDirectory(directory, Map.of());
-
-        try (DockerStage restarted =
-                new DockerStage(() -> {}, () -> {}, () -> List.of(earlier), event -> {}, Clock.systemUTC())) {
-            restarted.configure(new Configuration(files.settings(), files.registry(files.settings()), longAgo));
-
-            assertThat(await().until(restarted::seen, Optional::isPresent)
-                            .orElseThrow()
-                            .offers())
-                    .extracting(PublishedService::since)
-                    .containsExactly(longAgo);
-        }
     }
 
     @Test

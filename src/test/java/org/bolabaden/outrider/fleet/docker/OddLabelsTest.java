@@ -196,9 +196,9 @@ class OddLabelsTest {
             Stream.generate(() -> odd(random)).limit(6).forEach(list::add);
             ArrayNode told = JSON.createArrayNode();
             PublishedServicesJson.write(
-                    OutriderLabels.read(RunningContainers.read(list))
-                            .after(List.of(), Instant.ofEpochSecond(1))
-                            .offers(),
+                    OutriderLabels.read(RunningContainers.read(list)).offers().stream()
+                            .map(one -> one.since(Instant.ofEpochSecond(1)))
+                            .toList(),
                     told);
 
             Registry after = Contests.served(

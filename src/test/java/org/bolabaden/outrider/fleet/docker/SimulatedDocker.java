@@ -3,7 +3,6 @@ package org.bolabaden.outrider.fleet.docker;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import java.io.IOException;
-import java.time.Instant;
 import java.util.List;
 
 /** Gives the simulation the reader of Outrider's own labels, which is not public. */
@@ -12,13 +11,12 @@ public final class SimulatedDocker {
     private SimulatedDocker() {}
 
     /** Returns what {@link DockerStage} makes of a list of containers. */
-    public static NodeContainers seen(List<Container> running, List<PublishedService> before, Instant now) {
-        return OutriderLabels.read(running).after(before, now);
+    public static NodeContainers seen(List<Container> running) {
+        return OutriderLabels.read(running);
     }
 
     /** Returns what {@link DockerStage} makes of Docker's list of all containers, if it can inspect none. */
-    public static NodeContainers listed(JsonNode all, List<PublishedService> before, Instant now) throws IOException {
-        return seen(RunningContainers.read(all), before, now)
-                .with(ContainerStates.read(all, _ -> MissingNode.getInstance()));
+    public static NodeContainers listed(JsonNode all) throws IOException {
+        return seen(RunningContainers.read(all)).with(ContainerStates.read(all, _ -> MissingNode.getInstance()));
     }
 }

@@ -46,6 +46,7 @@ final class DecidingNode {
     private Optional<TraefikReading> traefik = Optional.empty();
     private RoutingMemory memory;
     private long readings;
+    private boolean besideEarlierRelease;
 
     /** Starts the node without state. */
     DecidingNode(NodeName name, Path directory, Instant now) throws IOException, ConfigurationException {
@@ -103,9 +104,8 @@ final class DecidingNode {
     }
 
     /** Takes Docker's list of all containers, as the stage that follows Docker does. */
-    DecidingNode lists(String json, Instant now) throws IOException {
-        List<PublishedService> before = memory.offers.containersOf(name);
-        docker = Optional.of(SimulatedDocker.listed(JsonTrees.parse(json), before, now));
+    DecidingNode lists(String json) throws IOException {
+        docker = Optional.of(SimulatedDocker.listed(JsonTrees.parse(json)));
         return this;
     }
 
@@ -136,6 +136,12 @@ final class DecidingNode {
         return this;
     }
 
+    /** Takes the other node for one of a release that tells ages, and no holders. */
+    DecidingNode besideEarlierRelease() {
+        besideEarlierRelease = true;
+        return this;
+    }
+
     DecidingNode knowsDead(Map<NodeName, Instant> nodes) {
         dead = nodes;
         return this;
@@ -152,7 +158,7 @@ final class DecidingNode {
                                 part(OwnReport::gone),
                                 dead.keySet())
                         .with(new HeardHolders(
-                                part(told -> Optional.of(told.holders())),
+                                part(told -> Optional.of(told.holders()).filter(_ -> !besideEarlierRelease)),
                                 dead.isEmpty() ? Set.copyOf(heard.keySet()) : Set.of(),
                                 Set.of())),
                 new FleetFacts.LinkFacts(KnownHops.NOTHING, Links.WHOLE, dead),

@@ -123,7 +123,7 @@ class GoneNamesTest {
             if (peer.up && peer.last != null) {
                 node.hears(peer.last.report());
             }
-            last = node.lists(containers.stream().map(Listed::json).toList().toString(), now)
+            last = node.lists(containers.stream().map(Listed::json).toList().toString())
                     .reads(traefik())
                     .decides(now);
             last.discovered().orElseThrow().goneEvents().forEach(events::add);

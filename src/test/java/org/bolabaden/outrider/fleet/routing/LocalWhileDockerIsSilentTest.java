@@ -29,8 +29,7 @@ class LocalWhileDockerIsSilentTest {
     void theContainerStaysAtHomeUntilDockerSaysOtherwise(boolean savedByAnEarlierRelease, @TempDir Path directory)
             throws Exception {
         DecidingNode node = new DecidingNode(Offers.HERE, directory, Offers.NOW);
-        Routing first =
-                node.lists(PRINTER.formatted(false), Offers.NOW).reads(TRAEFIK).decides(Offers.NOW);
+        Routing first = node.lists(PRINTER.formatted(false)).reads(TRAEFIK).decides(Offers.NOW);
         new RoutingFiles(directory, _ -> {})
                 .save(first.discovered().orElseThrow().saved());
         if (savedByAnEarlierRelease) {
@@ -44,8 +43,7 @@ class LocalWhileDockerIsSilentTest {
 
         assertThat(shared(node.decides(Offers.NOW))).containsExactly("wiki.example.org");
         assertThat(shared(node.decides(later))).containsExactly("wiki.example.org");
-        assertThat(shared(node.lists(PRINTER.formatted(true), later).decides(later)))
-                .contains("printer.example.org");
+        assertThat(shared(node.lists(PRINTER.formatted(true)).decides(later))).contains("printer.example.org");
     }
 
     private static Stream<String> shared(Routing decided) {

@@ -21,13 +21,16 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** node1 has had a name for a day, and loses its state directory. node2 watches. */
+/** node1 has had a name for a day, and loses its state directory. It runs a release without ranks, and node2 has a rival. */
 class LostStateTest {
 
     private static final Instant YESTERDAY = NOW.minusSeconds(86_400);
     private static final Instant AN_HOUR_AGO = NOW.minusSeconds(3_600);
     private static final AgeReport JUST_BEGUN = new AgeReport(Optional.of(NOW), List.of());
     private static final OwnReport NOTHING_YET = new OwnReport(Optional.empty(), List.of(), JUST_BEGUN);
+
+    private static final PublishedService SITE =
+            new PublishedService(Section.HTTP, "ledger.example.org", 0, 8080, Optional.empty());
 
     @TempDir
     Path directory;
@@ -36,7 +39,9 @@ class LostStateTest {
 
     @BeforeEach
     void node2HasRunForADay() throws Exception {
-        node2 = new DecidingNode(OTHER, directory, YESTERDAY);
+        node2 = new DecidingNode(OTHER, directory, YESTERDAY)
+                .besideEarlierRelease()
+                .runs(SITE);
     }
 
     private static OwnReport ledger(Instant since, AgeReport ages) {
@@ -110,14 +115,8 @@ class LostStateTest {
         OfferedRoute guarded = Offers.allowing(Offers.route("ledger.example.org"), "10.0.0.0/8");
         OfferedRoute stopped = guarded.since(YESTERDAY).gone(NOW);
         OwnReport node1 = new OwnReport(Optional.of(Offers.at("10.8.0.1", stopped)), List.of(), AgeReport.NONE);
-        PublishedService rival = new PublishedService(Section.HTTP, "ledger.example.org", 0, 8080, Optional.empty());
 
-        assertThat(node2.runs(rival.since(AN_HOUR_AGO))
-                        .hears(node1)
-                        .decides(NOW)
-                        .report()
-                        .ages()
-                        .remembered())
+        assertThat(node2.hears(node1).decides(NOW).report().ages().remembered())
                 .extracting(RememberedAge::since)
                 .containsExactly(YESTERDAY);
     }
@@ -130,10 +129,25 @@ class LostStateTest {
                 List.of(new RememberedAge(HERE, db("shop", NOW).key(), YESTERDAY)));
 
         Routing decided = node1.restarted(node1.decides(NOW), NOW)
+                .besideEarlierRelease()
                 .hears(new OwnReport(Optional.empty(), List.of(), told))
                 .decides(NOW);
 
         assertThat(decided.report().containers()).containsExactly(db("shop", NOW));
+    }
+
+    @Test
+    void aNodeWithoutStateTakesWhatAnEarlierReleaseRemembers() throws Exception {
+        AgeReport told = new AgeReport(Optional.empty(), List.of(new RememberedAge(HERE, SITE.key(), YESTERDAY)));
+        DecidingNode node1 =
+                new DecidingNode(HERE, directory, NOW).besideEarlierRelease().runs(SITE);
+
+        assertThat(node1.decides(NOW).report().ages()).isEqualTo(JUST_BEGUN);
+        assertThat(node1.hears(new OwnReport(Optional.empty(), List.of(), told))
+                        .decides(NOW)
+                        .report()
+                        .containers())
+                .containsExactly(SITE.since(YESTERDAY));
     }
 
     @Test

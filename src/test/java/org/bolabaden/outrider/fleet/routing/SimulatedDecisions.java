@@ -4,8 +4,12 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.fleet.discovery.services.SharedServices;
+import org.bolabaden.outrider.fleet.docker.NodeContainers;
+import org.bolabaden.outrider.fleet.docker.PublishedService;
+import org.bolabaden.outrider.fleet.ownership.StoppedClaims;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.cause.NameFault;
 import org.bolabaden.outrider.support.observe.Event;
@@ -23,6 +27,11 @@ public final class SimulatedDecisions {
         };
         new RoutingFiles(stateDirectory, fails).save(saved);
         return new RoutingFiles(stateDirectory, fails).last();
+    }
+
+    /** Returns the containers that a node offers after one more list of Docker's. */
+    public static List<PublishedService> offered(List<PublishedService> last, NodeContainers listed, Instant now) {
+        return OwnClaims.containersAfter(last, listed.offers(), new StoppedClaims(Set.of(), now));
     }
 
     /** Returns the routes that have won their hosts, and the claims that have lost. */

@@ -114,10 +114,7 @@ final class HostOutrider {
                 .forEach(one -> one.listIn(list));
         Optional<NodeContainers> before = docker;
         try {
-            docker = Optional.of(SimulatedDocker.listed(
-                    list,
-                    before.map(NodeContainers::offers).orElse(last.report().containers()),
-                    host.now()));
+            docker = Optional.of(SimulatedDocker.listed(list));
         } catch (IOException noList) {
             throw new UncheckedIOException(noList);
         }
@@ -235,6 +232,7 @@ final class HostOutrider {
                         .filter(one -> fleet.planted != HolderFault.DOES_NOT_REPEAT_THE_PEERS
                                 || one.node().equals(host.name))
                         .toList(),
+                own.holders().ranks(),
                 own.holders().addresses(),
                 own.holders().states());
         NodeReport bare = new NodeReport(

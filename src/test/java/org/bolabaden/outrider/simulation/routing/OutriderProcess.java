@@ -59,7 +59,7 @@ final class OutriderProcess {
         List<BooleanSupplier> steps = new ArrayList<>(List.of(
                 () -> wakes(sources.readTraefik()),
                 () -> wakes(sources.askTraefik()),
-                () -> wakes(sources.readDocker(last.routing().report().containers())),
+                () -> wakes(sources.readDocker()),
                 () -> wakes(sources.testLinks()),
                 this::decide,
                 this::save,

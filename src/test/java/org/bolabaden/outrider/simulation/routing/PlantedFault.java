@@ -6,8 +6,8 @@ enum PlantedFault {
     BELIEVES_THE_WRITTEN_FILES,
     /** A lease ends when the file without its router is written, and not when Traefik has loaded that file. */
     ENDS_LEASES_BEFORE_TRAEFIK_HAS_LOADED,
-    /** What the peers say about the ages of claims is dropped. */
-    DROPS_REMEMBERED_AGES,
+    /** Each rank that a peer tells counts as ended, so that only the times in the offers are left. */
+    TAKES_RANKS_FOR_ENDED,
     /** The peers' reports go into the maps that the last decision got, and not into new ones. */
     CHANGES_FACTS_IN_PLACE,
     /** A node takes the first report of each peer, and no later one. */

@@ -41,8 +41,8 @@ class RoutingSimulationTest {
     @CsvSource({
         "BELIEVES_THE_WRITTEN_FILES, WELL_MEANS_SERVED, 1",
         "ENDS_LEASES_BEFORE_TRAEFIK_HAS_LOADED, NO_LOOP, 16",
-        "DROPS_REMEMBERED_AGES, GUARD_HOLDS, 14",
-        "DROPS_REMEMBERED_AGES, OWNER_KEEPS_ITS_NAME, 24",
+        "TAKES_RANKS_FOR_ENDED, GUARD_HOLDS, 14",
+        "TAKES_RANKS_FOR_ENDED, OWNER_KEEPS_ITS_NAME, 24",
         "KEEPS_THE_FIRST_REPORT, SAME_OWNERS, 5",
         "CHANGES_FACTS_IN_PLACE, KEPT_RESULTS_CHANGE_NOTHING, 5"
     })
@@ -54,8 +54,8 @@ class RoutingSimulationTest {
 
     @Test
     void aSeedGivesTheSameRunAgain() {
-        RoutingSimulation.Run first = run(14, PlantedFault.DROPS_REMEMBERED_AGES);
-        RoutingSimulation.Run second = run(14, PlantedFault.DROPS_REMEMBERED_AGES);
+        RoutingSimulation.Run first = run(14, PlantedFault.TAKES_RANKS_FOR_ENDED);
+        RoutingSimulation.Run second = run(14, PlantedFault.TAKES_RANKS_FOR_ENDED);
 
         assertThat(second.story()).isEqualTo(first.story());
         assertThat(second.steps()).isEqualTo(first.steps());

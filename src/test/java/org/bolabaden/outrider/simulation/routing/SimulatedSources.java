@@ -26,13 +26,13 @@ import org.bolabaden.outrider.fleet.discovery.links.NodeEntryPoint;
 import org.bolabaden.outrider.fleet.discovery.links.PassedPortTests;
 import org.bolabaden.outrider.fleet.discovery.passthrough.PassFacts;
 import org.bolabaden.outrider.fleet.docker.NodeContainers;
-import org.bolabaden.outrider.fleet.docker.PublishedService;
 import org.bolabaden.outrider.fleet.docker.SimulatedDocker;
 import org.bolabaden.outrider.fleet.holder.CopyState;
 import org.bolabaden.outrider.fleet.holder.HeardHolders;
+import org.bolabaden.outrider.fleet.holder.HolderReport;
+import org.bolabaden.outrider.fleet.holder.Rank;
 import org.bolabaden.outrider.fleet.peers.NodeReport;
 import org.bolabaden.outrider.fleet.peers.NodeReportJson;
-import org.bolabaden.outrider.fleet.routing.AgeReport;
 import org.bolabaden.outrider.fleet.routing.FleetFacts;
 import org.bolabaden.outrider.fleet.routing.PeerFacts;
 import org.bolabaden.outrider.fleet.traefik.PassedRouters;
@@ -104,7 +104,7 @@ final class SimulatedSources {
         PeerFacts now = new PeerFacts(
                 part(NodeReport::offers),
                 part(NodeReport::containers),
-                part(this::ages),
+                part(NodeReport::ages),
                 part(NodeReport::gone),
                 Set.of());
         if (!fleet.has(PlantedFault.CHANGES_FACTS_IN_PLACE)) {
@@ -119,7 +119,8 @@ final class SimulatedSources {
     private HeardHolders holders() {
         Map<Boolean, Set<NodeName>> byHeard =
                 answering.stream().collect(Collectors.partitioningBy(heard::containsKey, Collectors.toSet()));
-        return new HeardHolders(part(NodeReport::holders), byHeard.get(true), byHeard.get(false));
+        return new HeardHolders(
+                part(report -> report.holders().map(this::understood)), byHeard.get(true), byHeard.get(false));
     }
 
     private <T> Map<NodeName, T> part(Function<NodeReport, T> of) {
@@ -128,8 +129,14 @@ final class SimulatedSources {
         return parts;
     }
 
-    private AgeReport ages(NodeReport report) {
-        return fleet.has(PlantedFault.DROPS_REMEMBERED_AGES) ? AgeReport.NONE : report.ages();
+    private HolderReport understood(HolderReport told) {
+        if (!fleet.has(PlantedFault.TAKES_RANKS_FOR_ENDED)) {
+            return told;
+        }
+        List<Rank> ended = told.ranks().stream()
+                .map(rank -> new Rank(rank.claim(), Integer.MAX_VALUE, Instant.EPOCH, true))
+                .toList();
+        return new HolderReport(told.holders(), ended, told.addresses(), told.states());
     }
 
     /** Returns the containers that ran at the last reading of Traefik. */
@@ -182,17 +189,10 @@ final class SimulatedSources {
         return !before.equals(List.<Object>of(loaded, purging));
     }
 
-    /**
-     * Lists Docker's containers.
-     *
-     * @param reported the services that this node reports now
-     */
-    boolean readDocker(List<PublishedService> reported) {
+    boolean readDocker() {
         Optional<NodeContainers> before = docker;
         docker = Optional.of(SimulatedDocker.seen(
-                machine.containers().stream().map(one -> one.image().listed()).toList(),
-                before.map(NodeContainers::offers).orElse(reported),
-                fleet.now()));
+                machine.containers().stream().map(one -> one.image().listed()).toList()));
         return !docker.equals(before);
     }
 

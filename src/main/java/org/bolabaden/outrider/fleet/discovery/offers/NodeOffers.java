@@ -60,7 +60,7 @@ public record NodeOffers(
         return new NodeOffers(edge, plainEdge, entryPoints, routes, closed, home, readTimeout, facts, names);
     }
 
-    NodeOffers withRoutes(List<OfferedRoute> others) {
+    public NodeOffers withRoutes(List<OfferedRoute> others) {
         return new NodeOffers(edge, plainEdge, entryPoints, others, closed, home, readTimeout, facts, passed);
     }
 

@@ -6,6 +6,6 @@ import org.bolabaden.outrider.config.registry.NodeName;
 /**
  * A node's statement to a peer of since when that peer has had a claim. The peer needs it after it has lost its state directory.
  *
- * @param claim as in {@link ClaimAge}
+ * @param claim tells the claim from the others of that peer
  */
 public record RememberedAge(NodeName node, String claim, Instant since) {}

@@ -1,7 +1,17 @@
 package org.bolabaden.outrider.fleet.discovery.passthrough;
 
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.fleet.ownership.StoppedClaims;
 
 /**
  * A node's report to its peers about passing through: the TLS server names that it has routers for, and the permissions
@@ -36,6 +46,31 @@ public final class PassedOffers {
     /** Returns these offers with other names. */
     public PassedOffers with(List<NameClaim> others, List<StoppedName> othersStopped) {
         return new PassedOffers(others, othersStopped, leases);
+    }
+
+    /** Returns the names that this node's Traefik has now, and the guarded ones that have stopped. */
+    public PassedOffers after(OwnNames found, StoppedClaims rule) {
+        Instant now = rule.now().truncatedTo(ChronoUnit.MILLIS);
+        Set<SniName> present = found.claims().stream().map(NameClaim::name).collect(Collectors.toSet());
+        Stream<StoppedName> guarded = claims.stream()
+                .filter(claim -> claim.isGuarded() && claim.standing() != NameClaim.Standing.OWN)
+                .map(claim -> new StoppedName(claim.name(), claim.kind(), claim.priority(), claim.since(), now));
+        return with(
+                dated(found.claims(), _ -> now),
+                Stream.concat(stopped.stream(), guarded)
+                        .filter(one -> !present.contains(one.name())
+                                && rule.keeps(one.name().toString(), one.gone()))
+                        .toList());
+    }
+
+    /** Returns those claims with the times that their names have in these offers. */
+    List<NameClaim> dated(Collection<NameClaim> found, Function<NameClaim, Instant> ifNew) {
+        Map<SniName, Instant> since = new HashMap<>();
+        stopped.forEach(one -> since.put(one.name(), one.since()));
+        claims.forEach(one -> since.put(one.name(), one.since()));
+        return found.stream()
+                .map(one -> one.with(one.standing(), since.getOrDefault(one.name(), ifNew.apply(one))))
+                .toList();
     }
 
     Leases leases() {

@@ -53,15 +53,15 @@ public final class PassedRouting {
      * @param local the names of this node's Traefik; empty until it was read, and nothing changes so long
      */
     public static PassedRouting decide(
-            Optional<OwnNames> local, ClaimAges ages, PassFleet fleet, PassFacts facts, Instant now) {
-        List<NameClaim> claims = local.map(own -> ages.dated(own.claims()).stream()
+            Optional<OwnNames> local, PassedOffers ranked, PassFleet fleet, PassFacts facts, Instant now) {
+        List<NameClaim> claims = local.map(own -> ranked.dated(own.claims(), NameClaim::since).stream()
                         .map(claim ->
                                 isDown(claim, own, facts) || fleet.outages().isDrained(fleet.self(), claim.name())
                                         ? claim.down()
                                         : claim)
                         .toList())
-                .orElse(ages.claims());
-        return new PassedRouting(local, claims, ages.stopped(), fleet, facts, now);
+                .orElse(ranked.claims());
+        return new PassedRouting(local, claims, ranked.stopped(), fleet, facts, now);
     }
 
     private static boolean isDown(NameClaim claim, OwnNames own, PassFacts facts) {

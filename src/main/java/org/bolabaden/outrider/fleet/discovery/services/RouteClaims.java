@@ -10,9 +10,9 @@ import java.util.function.BiPredicate;
 import org.bolabaden.outrider.config.registry.EdgeScheme;
 import org.bolabaden.outrider.config.registry.NodeName;
 import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers;
-import org.bolabaden.outrider.fleet.discovery.offers.OfferHistory;
 import org.bolabaden.outrider.fleet.discovery.offers.OfferedRoute;
 import org.bolabaden.outrider.fleet.ownership.Claim;
+import org.bolabaden.outrider.fleet.ownership.StoppedClaims;
 import org.bolabaden.outrider.fleet.traefik.model.Reach;
 import org.bolabaden.outrider.fleet.traefik.model.Rule;
 
@@ -36,7 +36,7 @@ public final class RouteClaims {
         offersByNode.forEach((node, offers) -> offers.routes().stream()
                 .filter(route -> !closed.contains(route.host()))
                 .filter(route -> route.gone()
-                        .filter(gone -> OfferHistory.isOver(gone, now) && !awaited.test(node, route.host()))
+                        .filter(gone -> StoppedClaims.isOver(gone, now) && !awaited.test(node, route.host()))
                         .isEmpty())
                 .forEach(route -> claims.putIfAbsent(claim(node, route), route)));
         return claims;

@@ -7,18 +7,19 @@ import static org.bolabaden.outrider.fleet.discovery.offers.Offers.route;
 import java.time.Instant;
 import java.util.List;
 import java.util.Set;
+import org.bolabaden.outrider.fleet.ownership.StoppedClaims;
 import org.junit.jupiter.api.Test;
 
 /** What one look after the other at Traefik makes of a node's routes. */
-class OfferHistoryTest {
+class MissedRoutesTest {
     private static final OfferedRoute SHOP = route("shop.example.org");
     private static final OfferedRoute WIKI = route("wiki.example.org");
     private static final Set<String> DOCKER = Set.of("docker");
 
-    private OfferHistory history = OfferHistory.of(List.of()).seen(List.of(SHOP, WIKI), DOCKER, NOW);
+    private MissedRoutes.Read last = new MissedRoutes.Read(List.of(SHOP, WIKI), MissedRoutes.NONE);
 
     private void look(long second, Set<String> providers, OfferedRoute... found) {
-        history = history.seen(List.of(found), providers, at(second));
+        last = last.missed().after(last.routes(), List.of(found), providers, new StoppedClaims(Set.of(), at(second)));
     }
 
     private static Instant at(long second) {
@@ -26,7 +27,7 @@ class OfferHistoryTest {
     }
 
     private List<String> served() {
-        return history.routes().stream()
+        return last.routes().stream()
                 .filter(route -> route.gone().isEmpty())
                 .map(OfferedRoute::host)
                 .toList();
@@ -40,8 +41,8 @@ class OfferHistoryTest {
         OfferedRoute judged = Offers.needing(
                 Offers.route("a.org", rule, "app", 80, at(1)), HopNeeds.of(HopNeeds.Level.ADDRESS, "a plugin", false));
 
-        assertThat(OfferHistory.of(List.of(released))
-                        .seen(List.of(judged), Set.of("docker"), at(1))
+        assertThat(MissedRoutes.NONE
+                        .after(List.of(released), List.of(judged), DOCKER, new StoppedClaims(Set.of(), at(1)))
                         .routes())
                 .singleElement()
                 .matches(route -> route.router().equals("app@docker")
@@ -55,10 +56,10 @@ class OfferHistoryTest {
 
         look(2, DOCKER, WIKI);
         assertThat(served()).containsExactly(WIKI.host());
-        assertThat(history.routes()).hasSize(2);
+        assertThat(last.routes()).hasSize(2);
 
         look(602, DOCKER, WIKI);
-        assertThat(history.routes()).hasSize(1);
+        assertThat(last.routes()).hasSize(1);
     }
 
     @Test
@@ -77,6 +78,6 @@ class OfferHistoryTest {
         look(1, Set.of());
         look(2, DOCKER, Offers.since(SHOP, at(2)), Offers.since(WIKI, at(2)));
 
-        assertThat(history.routes()).containsExactly(SHOP, WIKI);
+        assertThat(last.routes()).containsExactly(SHOP, WIKI);
     }
 }

@@ -9,15 +9,19 @@ import static org.bolabaden.outrider.fleet.discovery.services.SharedServicesFixt
 import java.time.Instant;
 import java.util.List;
 import java.util.Set;
+import org.bolabaden.outrider.fleet.ownership.StoppedClaims;
 import org.junit.jupiter.api.Test;
 
-/** Which earlier route a new one continues, and how a route is withdrawn. */
-class OfferHistoryKeysTest {
+/** Which earlier route a new one continues. */
+class FormerRouteKeysTest {
     private static final OfferedRoute EARLIER = label("websecure-app", WHOLE, 10);
 
     /** The age that the first of these routes has after a reading that finds them all. */
     private static Instant since(OfferedRoute... found) {
-        return OfferHistory.of(List.of(EARLIER)).seen(List.of(found), Set.of("docker"), NOW).routes().stream()
+        return MissedRoutes.NONE
+                .after(List.of(EARLIER), List.of(found), Set.of("docker"), new StoppedClaims(Set.of(), NOW))
+                .routes()
+                .stream()
                 .filter(route -> route.key().equals(found[0].key()))
                 .findFirst()
                 .orElseThrow()
@@ -38,15 +42,5 @@ class OfferHistoryKeysTest {
     @Test
     void aRouteTakesNothingOverFromARouterThatIsStillThere() {
         assertThat(since(started("app", WHOLE), EARLIER)).isEqualTo(NOW);
-    }
-
-    @Test
-    void aRouteThatIsNoLongerSharedIsForgottenAtOnce() {
-        OfferedRoute api = label("api", API, 20);
-
-        assertThat(OfferHistory.of(List.of(EARLIER, api))
-                        .without(Set.of(EARLIER.key()))
-                        .routes())
-                .containsExactly(api);
     }
 }

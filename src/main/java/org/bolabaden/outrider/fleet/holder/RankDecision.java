@@ -1,0 +1,140 @@
+package org.bolabaden.outrider.fleet.holder;
+
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.BinaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.NodeName;
+
+/**
+ * Merges the peers' ranks with the stored ones, and adds what this node may decide.
+ *
+ * <p>A node ranks its own claims, and ends the rank of one that it no longer has. Any node notes the rivals that it sees, so a holder
+ * keeps its name even if its Outrider was off when the rival came. A new claim goes behind the first, whatever the clocks say.
+ *
+ * @param claims the offers of all nodes, the stopped ones included
+ * @param ownBefore this node's claims at the last decision
+ * @param ownStopped the ids of this node's stopped claims that are not among its offers
+ * @param complete the nodes that have their state and have told all their claims
+ * @param longDead the nodes that may return as new machines
+ */
+public record RankDecision(
+        FleetView fleet,
+        List<ClaimInLine> claims,
+        List<ClaimInLine> ownBefore,
+        Set<String> ownStopped,
+        Set<NodeName> complete,
+        Set<NodeName> longDead) {
+
+    /**
+     * Returns the ranks to store and to tell.
+     *
+     * @param recalled what nodes of an earlier release remember of this one
+     * @param longDeadBefore a death ends ranks only once, or a node that is dead for one peer alone would renew them without end
+     */
+    public List<Rank> after(List<Rank> stored, Stream<Rank> recalled, Set<NodeName> longDeadBefore) {
+        Map<Rank.Of, Rank> all = merged(stored, recalled);
+        Map<Rank.Of, ClaimInLine> present = claims.stream()
+                .collect(Collectors.toMap(
+                        ClaimInLine::id,
+                        claim -> claim,
+                        BinaryOperator.minBy(Comparator.comparing(ClaimInLine::since))));
+        all.replaceAll((id, rank) -> (longDead.contains(id.node()) && !longDeadBefore.contains(id.node()))
+                        || (!rank.ended() && !present.containsKey(id) && hasLeft(id))
+                ? rank.end()
+                : rank);
+        Map<Rank.Of, Rank> known = Map.copyOf(all);
+        for (List<ClaimInLine> line : present.values().stream()
+                .collect(Collectors.groupingBy(ClaimInLine::host))
+                .values()) {
+            boolean ordered = ClaimInLine.needAnOrder(line);
+            line.stream()
+                    .filter(claim -> ordered || known.containsKey(claim.id()) || (claim.passed() && isOwn(claim.id())))
+                    .forEach(claim -> all.put(claim.id(), rank(claim, line, known)));
+        }
+        all.values().stream()
+                .filter(Rank::ended)
+                .sorted(Comparator.comparing(Rank::since).reversed())
+                .skip(HolderDecision.MOST_ENDED)
+                .map(Rank::claim)
+                .toList()
+                .forEach(all::remove);
+        return List.copyOf(all.values());
+    }
+
+    private Map<Rank.Of, Rank> merged(List<Rank> stored, Stream<Rank> recalled) {
+        Stream<Rank> told = fleet.peers().stream()
+                .flatMap(peer -> fleet.report(peer).stream())
+                .flatMap(report -> report.ranks().stream());
+        Map<Rank.Of, Rank> all = new TreeMap<>(Rank.Of.ORDER);
+        Stream.concat(stored.stream(), Stream.concat(told, recalled))
+                .filter(rank -> fleet.isMember(rank.claim().node()))
+                .forEach(rank -> all.merge(rank.claim(), rank, Rank::merge));
+        // This node was taken for dead, and is the same machine.
+        stored.stream()
+                .filter(own -> isOwn(own.claim()) && !own.ended())
+                .forEach(own ->
+                        all.computeIfPresent(own.claim(), (_, heard) -> heard.ended() ? heard.at(own.since()) : heard));
+        return all;
+    }
+
+    private boolean hasLeft(Rank.Of absent) {
+        if (!isOwn(absent)) {
+            return isBelieved(absent.node());
+        }
+        return !ownStopped.contains(absent.id())
+                && (isBelieved(absent.node())
+                        || ownBefore.stream().anyMatch(old -> old.id().equals(absent)));
+    }
+
+    private Rank rank(ClaimInLine claim, List<ClaimInLine> line, Map<Rank.Of, Rank> known) {
+        Rank last =
+                known.getOrDefault(claim.id(), new Rank(claim.id(), 0, claim.since(), longDead.contains(claim.node())));
+        if (isOwn(claim.id())) {
+            Instant since = held(claim, known).orElseGet(() -> joining(claim, line, known));
+            // The peers may have a rank that this node has lost.
+            boolean confirms = last.term() > 0
+                    || last.ended()
+                    || (fleet.hasAskedAll() && fleet.peers().stream().anyMatch(fleet::hears));
+            return confirms ? last.at(since) : new Rank(claim.id(), 0, since, false);
+        }
+        return isBelieved(claim.node()) ? last.at(claim.since()) : last;
+    }
+
+    /** Returns the rank at which a claim of this node joins the line. One that was there before any rival has its age. */
+    private Instant joining(ClaimInLine claim, List<ClaimInLine> line, Map<Rank.Of, Rank> known) {
+        if (ownBefore.stream()
+                .anyMatch(old -> old.host().equals(claim.host()) && old.since().equals(claim.since()))) {
+            return claim.since();
+        }
+        return line.stream()
+                .filter(other -> !isOwn(other.id()))
+                .map(other -> held(other, known).orElse(other.since()))
+                .min(Comparator.naturalOrder())
+                .filter(claim.since()::isBefore)
+                // Reports have the times of passed names in milliseconds.
+                .map(first -> first.truncatedTo(ChronoUnit.MILLIS).plusMillis(1))
+                .orElse(claim.since());
+    }
+
+    private static Optional<Instant> held(ClaimInLine claim, Map<Rank.Of, Rank> known) {
+        return Optional.ofNullable(known.get(claim.id()))
+                .filter(rank -> !rank.ended())
+                .map(Rank::since);
+    }
+
+    private boolean isBelieved(NodeName node) {
+        return complete.contains(node) && fleet.speaksFor(node);
+    }
+
+    private boolean isOwn(Rank.Of claim) {
+        return claim.node().equals(fleet.self());
+    }
+}

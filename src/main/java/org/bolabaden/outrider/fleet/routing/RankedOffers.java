@@ -1,0 +1,101 @@
+package org.bolabaden.outrider.fleet.routing;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.NodeName;
+import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers;
+import org.bolabaden.outrider.fleet.discovery.offers.OfferedRoute;
+import org.bolabaden.outrider.fleet.discovery.passthrough.NameClaim;
+import org.bolabaden.outrider.fleet.discovery.passthrough.SniName;
+import org.bolabaden.outrider.fleet.discovery.passthrough.StoppedName;
+import org.bolabaden.outrider.fleet.docker.PublishedService;
+import org.bolabaden.outrider.fleet.holder.ClaimInLine;
+import org.bolabaden.outrider.fleet.holder.Rank;
+
+/** The offers of all nodes with the holders' ranks written into them, as the later steps and earlier releases read them. Pure. */
+record RankedOffers(FleetOffers all, List<Rank> ranks) {
+
+    static RankedOffers of(FleetOffers told, List<Rank> ranks) {
+        Map<NodeName, NodeOffers> routes = new TreeMap<>(told.routes());
+        Map<NodeName, List<PublishedService>> containers = new TreeMap<>(told.containers());
+        ranks.stream()
+                .filter(rank -> !rank.ended())
+                .collect(Collectors.groupingBy(
+                        rank -> rank.claim().node(),
+                        Collectors.toMap(rank -> rank.claim().id(), Rank::since)))
+                .forEach((node, since) -> {
+                    routes.computeIfPresent(node, (_, offers) -> ranked(offers, since));
+                    containers.computeIfPresent(
+                            node,
+                            (_, all) -> all.stream()
+                                    .map(one -> one.since(since.getOrDefault(one.key(), one.since())))
+                                    .toList());
+                });
+        return new RankedOffers(
+                new FleetOffers(routes, containers, told.nodes(), told.withoutOffers(), told.longDead()), ranks);
+    }
+
+    private static NodeOffers ranked(NodeOffers offers, Map<String, Instant> since) {
+        List<OfferedRoute> routes = offers.routes().stream()
+                .map(one -> Optional.ofNullable(since.get(one.key()))
+                        .map(one::since)
+                        .orElse(one))
+                .toList();
+        List<NameClaim> names = offers.passed().claims().stream()
+                .map(one ->
+                        one.with(one.standing(), since.getOrDefault(one.name().toString(), one.since())))
+                .toList();
+        List<StoppedName> stopped = offers.passed().stopped().stream()
+                .map(one -> new StoppedName(
+                        one.name(),
+                        one.kind(),
+                        one.priority(),
+                        since.getOrDefault(one.name().toString(), one.since()),
+                        one.gone()))
+                .toList();
+        NodeOffers next = offers.withRoutes(routes).with(offers.passed().with(names, stopped));
+        // Unchanged offers keep their object, so that later comparisons succeed by identity.
+        return next.equals(offers) ? offers : next;
+    }
+
+    static List<ClaimInLine> claims(FleetOffers offers) {
+        return Stream.concat(offers.routes().keySet().stream(), offers.containers().keySet().stream())
+                .distinct()
+                .flatMap(node ->
+                        claims(node, Optional.ofNullable(offers.routes().get(node)), offers.containersOf(node))
+                                .stream())
+                .toList();
+    }
+
+    static List<ClaimInLine> claims(NodeName node, Optional<NodeOffers> traefik, List<PublishedService> containers) {
+        List<ClaimInLine> all = new ArrayList<>();
+        traefik.ifPresent(offers -> {
+            offers.routes()
+                    .forEach(one -> all.add(new ClaimInLine(
+                            new Rank.Of(node, one.key()),
+                            one.host(),
+                            one.copies().takesTurns() ? "" : one.application() + one.protection(),
+                            false,
+                            one.since())));
+            offers.passed().claims().forEach(one -> all.add(passed(node, one.name(), one.since())));
+            offers.passed().stopped().forEach(one -> all.add(passed(node, one.name(), one.since())));
+        });
+        containers.forEach(one -> all.add(new ClaimInLine(
+                new Rank.Of(node, one.key()),
+                one.place().host(),
+                one.copies().takesTurns() ? "" : one.key(),
+                false,
+                one.since())));
+        return all;
+    }
+
+    private static ClaimInLine passed(NodeName node, SniName name, Instant since) {
+        return new ClaimInLine(new Rank.Of(node, name.toString()), name.host(), "", true, since);
+    }
+}
