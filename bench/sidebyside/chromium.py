@@ -4,6 +4,7 @@ import contextlib
 import json
 import os
 import select
+import shutil
 import tempfile
 import time
 
@@ -96,7 +97,8 @@ def chromium(scratch: str):
     """Starts Chromium, and yields a function that opens a tab."""
     commands, answers = os.pipe(), os.pipe()
     with tempfile.TemporaryDirectory(prefix="chromium-", dir=scratch) as profile:
-        words = " ".join(["chromium", *ARGUMENTS, f"--user-data-dir={profile}"])
+        program = shutil.which("chromium-headless-shell") or "chromium"
+        words = " ".join([program, *ARGUMENTS, f"--user-data-dir={profile}"])
         # The browser reads from descriptor 3 and writes to 4.
         shell = ["bash", "-c", f"exec {words} 3<&{commands[0]} 4>&{answers[1]}"]
         with running(shell, os.path.join(scratch, "chromium.log"), pass_fds=(commands[0], answers[1])):
