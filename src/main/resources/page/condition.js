@@ -30,7 +30,6 @@ export function markUnseen(page) {
   return page;
 }
 
-/** The condition of one backend. */
 export function condition(cell) {
   if (cell.unseen) return CONDITIONS.unknown;
   if (cell.planned && cell.status === "down") return OF_BACKEND.stopped;

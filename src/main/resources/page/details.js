@@ -49,7 +49,6 @@ export function open(known, { service, backend, node }) {
   refresh(known);
 }
 
-/** Fetches anew what the open sheet shows. */
 export async function refresh(known) {
   const about = subject;
   if (!about) return;

@@ -15,7 +15,11 @@ const ROUTINE = /^(weight|hop|reload)_|_(reloaded|worker_changed|loaded|fetched|
 const FIRST_STATES = ["unverified", "unknown", "absent"];
 const isFirstUp = ({ event, ts }) => /^(peer|haproxy|traefik)_up/.test(event) && !recent.some((one) => one.ts < ts && one.event === event.replace("_up", "_down"));
 const isRoutine = (event) => event.level === "info" && (ROUTINE.test(event.event) || FIRST_STATES.includes(event.from) || isFirstUp(event));
-const title = ({ event }) => event.replace("registry", "services.yaml").replace("front_door", "self-check").replaceAll("_", " ");
+const PLAINER = {
+  backend_held: "backend flapping", registry_held: "services.yaml needs confirmation",
+  router_held: "router not written", route_pooled: "load-balanced", edge_unhealthy: "proxies down", edge_healthy: "proxies up",
+};
+const title = ({ event }) => PLAINER[event] ?? event.replace("registry", "services.yaml").replace("front_door", "self-check").replaceAll("_", " ");
 
 const section = document.getElementById("events");
 const lists = section.querySelectorAll("ol");
@@ -49,7 +53,6 @@ export function add(event) {
   unsaid.push(event);
 }
 
-/** Builds the list item for an event. */
 export function line(event, withService = true) {
   const subject = [withService && event.service, event.backend].filter(Boolean).join(" ");
   const edge = event.from !== undefined && event.to !== undefined ? `${event.from} → ${event.to}` : "";

@@ -12,5 +12,4 @@ export function learn(nodes) {
   ending = common === 0 ? "" : `.${named[0].slice(-common).join(".")}`;
 }
 
-/** The short form of a node's name. */
 export const short = (node) => (ending && node.endsWith(ending) ? node.slice(0, -ending.length) : node);

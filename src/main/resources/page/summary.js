@@ -1,7 +1,7 @@
-// The verdict on top, and its causes: each with since when, why and the next step.
+// The verdict on top, and its causes: a line of what, and a line of what to do.
 import { CONDITIONS } from "./condition.js";
 import { attribute, el, patch, text } from "./dom.js";
-import { ago, clock, local } from "./times.js";
+import { clock, local } from "./times.js";
 
 const LISTED = 5;
 
@@ -54,21 +54,22 @@ function make({ about }) {
   const title = about.node || about.service
     ? el("button", { type: "button", class: "link", "aria-haspopup": "dialog", onclick: () => open(about) })
     : el("a", { href: "#files", class: "link" });
-  return el("li", {}, title, " ", el("small"), el("p", { class: "why" }), el("p", {}));
+  return el("li", {}, el("p", { class: "what" }, title, " ", el("small"), " ", el("span")), el("p"));
 }
 
 function update(item, cause, traffic) {
-  const [title, since, why, next] = item.children;
+  const [what, next] = item.children;
+  const [title, since, why] = what.children;
   const { sign, kind } = CONDITIONS[cause.condition];
   const errors = cause.down.reduce((sum, name) => sum + (traffic.get(name)?.errors ?? 0), 0);
   const others = cause.down.filter((name) => name !== cause.about.service);
   attribute(title, "data-kind", kind);
   text(title, `${sign} ${cause.title}${cause.effect && `: ${cause.effect}`}`);
   text(since, [
-    `since ${clock(cause.since)} (${ago(cause.since)})`,
+    `since ${clock(cause.since)}`,
     others.length > 0 && `down: ${others.slice(0, LISTED).join(", ")}${others.length > LISTED ? ", …" : ""}`,
     errors > 0 && `${errors} failed in the last minute`,
   ].filter(Boolean).join(" · "));
-  text(why, local(cause.why));
+  text(why, cause.why && `– ${local(cause.why)}`);
   text(next, `→ ${cause.next}`);
 }

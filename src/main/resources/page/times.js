@@ -25,13 +25,11 @@ export function lasting(millis) {
   return `${Math.round(seconds / 86400)} days`;
 }
 
-/** How long ago. */
 export const ago = (when) => `${lasting(Date.now() + ahead - new Date(when))} ago`;
 
 /** Replaces the UTC timestamps in a text from the sidecar with local times, as on the rest of the page. */
 export const local = (words) => words?.replace(/\d{4}-\d\d-\d\dT[\d:.]+Z/g, (when) => (Date.parse(when) ? clock(when) : when));
 
-/** The element for a time. */
 export function time(when, withAgo = false) {
   const date = new Date(when);
   return el("time", { datetime: date.toISOString(), title: date.toLocaleString() },

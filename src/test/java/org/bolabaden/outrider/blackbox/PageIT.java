@@ -178,7 +178,9 @@ class PageIT {
         shows(cell(page, "gone", "n1"), "down");
         shows(cell(page, "gone", "n1"), "refused");
         shows(page.locator("#matrix tbody tr").first(), "service down");
-        shows(page.locator("#troubles"), "gone is down: no healthy backend");
+        Locator cause = page.locator("#troubles li:has-text('gone is down: no healthy backend') > *");
+        shows(cause.first(), "refused");
+        shows(cause.nth(1), "→ ");
         shows(page.locator("#nodes"), "n1 (this node)");
         shows(page.locator("#files"), "services.yaml");
         shows(page.locator("#events"), "backend down");

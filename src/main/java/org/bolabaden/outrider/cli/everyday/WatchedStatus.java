@@ -16,8 +16,8 @@ import org.bolabaden.outrider.report.api.StatusJson;
  * @param at when the status was fetched
  */
 record WatchedStatus(StatusJson.Status status, List<Service> services, Instant at) {
-    // One cause is shown for this many lines of the window: a cause takes three or four, and the services need the
-    // rest.
+    // One cause is shown for this many lines of the window: a cause wraps to three or four, and the services need
+    // the rest.
     private static final int LINES_FOR_A_CAUSE = 7;
 
     /**

@@ -27,10 +27,8 @@ public final class VerdictText {
                 .filter(cause -> cause.condition().isBad())
                 .toList();
         causes.stream().limit(most).forEach(cause -> {
-            terminal.say(marked(terminal, cause.condition(), cause.sentence()) + ", for "
-                    + lasting(Duration.between(cause.since(), Instant.now())));
-            cause.why().lines().forEach(line -> terminal.say("    " + line));
-            terminal.say("    → " + cause.next());
+            String age = lasting(Duration.between(cause.since(), Instant.now()));
+            print(terminal, marked(terminal, cause.condition(), cause.sentence()) + ", for " + age, cause);
         });
         int rest = Math.max(0, causes.size() - most) + verdict.more();
         if (rest > 0) {
@@ -46,10 +44,20 @@ public final class VerdictText {
                 .filter(cause -> cause.condition() == Condition.WELL)
                 .forEach(note -> {
                     terminal.say("");
-                    terminal.say("Note: " + note.sentence());
-                    note.why().lines().forEach(line -> terminal.say("    " + line));
-                    terminal.say("    → " + note.next());
+                    print(terminal, "Note: " + note.sentence(), note);
                 });
+    }
+
+    /** Prints one line of what has happened, and one of what to do. Several reasons, such as a file's errors, get a line each. */
+    private static void print(Terminal terminal, String title, Cause cause) {
+        List<String> reasons = cause.why().lines().toList();
+        if (reasons.size() == 1) {
+            terminal.say(title + ": " + reasons.getFirst());
+        } else {
+            terminal.say(title);
+            reasons.forEach(reason -> terminal.say("    " + reason));
+        }
+        terminal.say("    → " + cause.next());
     }
 
     static String marked(Terminal terminal, Condition condition, String text) {

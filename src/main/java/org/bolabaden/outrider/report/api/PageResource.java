@@ -51,7 +51,7 @@ public class PageResource {
         OverviewJson overview = OverviewJson.of(stages.overview());
         String causes = overview.causes().stream()
                 .limit(MOST_CAUSES)
-                .map(cause -> "<li><strong>%s</strong><p>%s</p><p>%s</p></li>"
+                .map(cause -> "<li><strong>%s</strong> – %s<p>→ %s</p></li>"
                         .formatted(Markup.text(cause.sentence()), Markup.text(cause.why()), Markup.text(cause.next())))
                 .collect(Collectors.joining());
         String verdict = "data-is=\"%s\"><h2 id=\"headline\">%s</h2><noscript><ul>%s</ul></noscript>"

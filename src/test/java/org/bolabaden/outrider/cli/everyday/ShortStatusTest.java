@@ -51,11 +51,25 @@ class ShortStatusTest {
     }
 
     @Test
+    void aCauseIsOneLineOfWhatAndOneOfWhatToDo() throws Exception {
+        List<String> lines = lines(1, "a catch-all is in the way", new FullScreen.Size(24, 80));
+
+        assertThat(lines.get(2)).matches("✕ s0 answers 404, for \\w+: a catch-all is in the way");
+        assertThat(lines.get(3)).isEqualTo("    → Mend it.");
+    }
+
+    @Test
+    void severalErrorsOfAFileKeepALineEach() throws Exception {
+        assertThat(lines(1, "a.yaml:1: no port\\na.yaml:2: no host", new FullScreen.Size(24, 80)))
+                .containsSequence("    a.yaml:1: no port", "    a.yaml:2: no host", "    → Mend it.");
+    }
+
+    @Test
     void causesWithoutRoomAreCountedAndTheirServicesAreNotCalledWell() throws Exception {
         assertThat(lines(9, "a catch-all is in the way", new FullScreen.Size(12, 80)))
                 .anyMatch(line -> line.startsWith("✕ s1 answers 404"))
                 .endsWith(
-                        "7 more: 'outrider status --all' lists them",
+                        "6 more: 'outrider status --all' lists them",
                         "✓ 51 services are well; 'outrider status --all' lists every backend");
     }
 
