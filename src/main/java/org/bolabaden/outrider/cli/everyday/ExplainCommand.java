@@ -146,7 +146,8 @@ public final class ExplainCommand extends JsonCommand {
 
     /** Describes a backend's verdict: its status, how long it has held, and the reason. */
     private static String verdict(ServiceJson.Backend backend) {
-        return StatusTable.health(backend) + " for " + StatusTable.since(backend) + ": " + backend.reason();
+        String age = backend.since().isPresent() ? " for " + StatusTable.since(backend) : "";
+        return StatusTable.health(backend) + age + ": " + backend.reason();
     }
 
     private static String muted(ServiceJson.Service service, ServiceJson.Backend backend) {

@@ -75,7 +75,7 @@ public final class DiscoveredCommand extends JsonCommand {
 
     private static void printPassed(Terminal terminal, List<DiscoveredJson.Passed> passed) {
         if (!passed.isEmpty()) {
-            terminal.out().printf("%nPassed through unopened:%n");
+            terminal.out().printf("%nTLS passthrough:%n");
         }
         passed.forEach(one -> {
             terminal.out()

@@ -103,6 +103,9 @@ final class PassedServiceJson {
     }
 
     private static String planReason(PassedCopies.Copy copy, boolean local) {
+        if (copy.chosen() && copy.status() == BackendVerdict.Status.DOWN) {
+            return "this node's connections still go to it, but " + copy.why();
+        }
         if (copy.chosen()) {
             return (local ? "gets this node's connections" : "gets this node's connections, passed through unopened")
                     + (copy.drained() ? ", although it is drained" : "");

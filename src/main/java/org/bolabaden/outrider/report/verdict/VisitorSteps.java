@@ -225,7 +225,11 @@ public final class VisitorSteps {
 
     private StepResult container(Destination to) {
         if (to.serving()) {
-            return StepResult.passed(VisitorStep.CONTAINER, "it passes its checks");
+            return StepResult.passed(
+                    VisitorStep.CONTAINER,
+                    to.isPassed()
+                            ? "its node offers it; TLS passthrough has no health checks"
+                            : "it passes its checks");
         }
         return StepResult.unknown(VisitorStep.CONTAINER, to.failure().isPresent() ? NOT_REACHED : to.state());
     }
