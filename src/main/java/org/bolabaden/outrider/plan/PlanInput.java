@@ -36,7 +36,8 @@ public record PlanInput(
         Drains drains,
         PlanCarryOver before,
         Instant now) {
-    private static final Primary NOT_ASKED = new Primary.Unknown(Set.of(), "nobody has been asked yet");
+    private static final Primary NOT_ASKED =
+            new Primary.Unknown(Set.of(), "Outrider has not asked for the primary yet");
 
     public PlanInput {
         // Map.copyOf is avoided: numbered names have consecutive hashes, which make its linear probing slow.

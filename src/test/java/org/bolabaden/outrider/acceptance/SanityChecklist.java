@@ -68,7 +68,7 @@ class SanityChecklist {
         Daemon container = stage.node(2).program("site");
         Node restarted = stage.node(3);
 
-        new Scenario(stage, "the registry stops syncing; a sidecar is restarted and a container killed meanwhile")
+        new Scenario(stage, "services.yaml stops syncing; a sidecar is restarted and a container killed meanwhile")
                 .happens(() -> {
                     stage.sync(false);
                     restarted.sidecar().stop();

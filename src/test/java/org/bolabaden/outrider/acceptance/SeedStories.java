@@ -22,7 +22,7 @@ class SeedStories {
                 dynamicTest("every node returns the site", checklist::everyNodeReturnsTheSite),
                 dynamicTest("every node returns Dozzle", checklist::everyNodeReturnsDozzleFromTheNodeThatRunsIt),
                 dynamicTest("a backend is killed", checklist::aKilledContainerIsTakenOutAndTrafficShifts),
-                dynamicTest("the registry stops syncing", checklist::stoppingTheRegistrySyncIsNoOutage),
+                dynamicTest("services.yaml stops syncing", checklist::stoppingTheRegistrySyncIsNoOutage),
                 dynamicTest("TLS is renewed", checklist::certificatesAreRenewedByDns01WithoutDowntime),
                 dynamicTest("the Redis primary restarts", checklist::aRestartedRedisPrimaryIsFollowedByTheProxies),
                 dynamicTest("a node dies silently", stories::aNodeDiesSilently),

@@ -68,7 +68,7 @@ record NewServerOptions(
                 : ServerOptions.of(
                         List.of((ServerOptions.PLAIN + " " + defaults).strip().split(" ")));
         return added.tls() && !defaults.has("ssl")
-                ? new ServerReach.Unknown("nobody says how its certificate is verified", options)
+                ? new ServerReach.Unknown("no default-server line says how its certificate is verified", options)
                 : sayable(options);
     }
 

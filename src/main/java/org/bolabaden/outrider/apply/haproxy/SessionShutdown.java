@@ -124,7 +124,7 @@ public final class SessionShutdown implements SinglePrimaryListener, Stage {
         Event event = Event.info("primary_switched")
                 .service(move.service())
                 .change(from, to)
-                .reason("HAProxy sends new sessions to " + (move.to().isPresent() ? to : "nobody"));
+                .reason("HAProxy sends new sessions to " + (move.to().isPresent() ? to : "no server"));
         return move.to().isPresent() ? event.backend(to) : event;
     }
 
@@ -210,7 +210,7 @@ public final class SessionShutdown implements SinglePrimaryListener, Stage {
                         .reason(
                                 late.whole()
                                         ? late.left() + " are left, though they are shut again and again"
-                                        : "not every worker of HAProxy answers, so nobody knows whether some are left")
+                                        : "not every worker of HAProxy answers, so some sessions may be left")
                         .took(late.since()));
         }
     }

@@ -298,7 +298,7 @@ final class RouterPlanner {
                 true,
                 (refused ? "has protected paths, which are refused, at a host that is left to " : "is left to ")
                         + guard.shown() + (isGone(guard) ? ", which is gone," : "")
-                        + " so that nobody gets round it: " + why));
+                        + " so that no visitor can bypass that router: " + why));
         return new OfService(false, false, false, refused ? TraefikRouters.ABOVE_LABELS : 0, List.of(), List.of());
     }
 
@@ -340,7 +340,7 @@ final class RouterPlanner {
                         service.name().value(),
                         true,
                         "needs the middleware '" + name
-                                + "', which Traefik does not have, so that it serves nobody there:"
+                                + "', which Traefik does not have, so Traefik does not serve it:"
                                 + " define it, or take it out of middlewares")));
     }
 

@@ -88,7 +88,7 @@ record RolePrimaryDetector(
                 + standing.primary()
                         .map(before ->
                                 before + (role(before) instanceof RedisRole.Replica ? " says replica" : " is silent"))
-                        .orElse("nobody was offered before");
+                        .orElse("there was no primary before");
         FailoverDecision decision = new FailoverDecision.Offer(next, Epoch.ZERO, false, proof);
         return new RolePrimaryDetector(
                 followed,

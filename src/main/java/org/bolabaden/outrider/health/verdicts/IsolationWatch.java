@@ -111,7 +111,7 @@ final class IsolationWatch {
         if (hosts.size() == 1 && witnesses.isEmpty()) {
             return hosts.iterator().next()
                     + " does not answer, and there is no other host to ask: it may be dead, or this node"
-                    + " cut off; its verdicts stay as they are, because taking out all there is helps nobody. Name"
+                    + " cut off; its verdicts stay as they are, because no backend would be left otherwise. Name"
                     + " health_checks.isolation.witnesses to be able to tell";
         }
         String asked =

@@ -123,7 +123,7 @@ class ReadAccess {
         if (unreadable.isPresent()) {
             tokens.unreadable(unreadable.get());
             refused.accept(new Refusal(
-                    403, "the sidecar cannot read a token file of api:, so nobody may read this: look at its log"));
+                    403, "the sidecar cannot read a token file of api:, so it refuses this request: look at its log"));
         } else if (tokens.isOneTooMany(request)) {
             // The refusal is delayed by a timer, so that a guessing client gets one answer a second on each connection
             // and blocks no thread.

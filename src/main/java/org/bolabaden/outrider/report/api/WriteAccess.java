@@ -41,7 +41,7 @@ class WriteAccess {
             tokens.require(
                     file.get(),
                     request,
-                    "the sidecar cannot read api.token_file, so nobody may change anything: look at its log",
+                    "the sidecar cannot read api.token_file, so it refuses every change: look at its log",
                     "a change needs a token: send 'Authorization: Bearer TOKEN' with the one in api.token_file");
         } else {
             requireInPerson(request);

@@ -176,7 +176,7 @@ final class NodeCauses {
                 node.name() + "/" + proxy,
                 Condition.DOWN,
                 proxy + " on " + name + " is down",
-                "visitors who come by it get nothing",
+                "its visitors get nothing",
                 why,
                 withDns(
                         node,

@@ -128,7 +128,7 @@ public final class RedisConnection {
     private void heard(Reply reply) {
         try {
             if (closedBy == null && (subscription == null || !subscription.take(reply))) {
-                ended(new RedisProtocolException("it says what nobody asked for"));
+                ended(new RedisProtocolException("it sends a reply without a request"));
             }
         } catch (RedisProtocolException flood) {
             ended(flood);

@@ -150,7 +150,7 @@ class FailuresOfThreeHosts {
         DockerHost other = nodes.node(2);
         List<Stop> stops = new ArrayList<>();
 
-        Outcome outcome = new Scenario(nodes, "a container stops while the only other one is held for coming and going")
+        Outcome outcome = new Scenario(nodes, "a container stops while the only other one is flapping")
                 .happens(() -> {
                     for (String then : List.of("up", "held")) {
                         stops.add(Stop.of(flapping));

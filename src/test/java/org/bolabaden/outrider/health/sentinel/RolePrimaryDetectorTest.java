@@ -214,7 +214,7 @@ class RolePrimaryDetectorTest {
     @Test
     void theProofSaysWhoWasThereBeforeAndHowItWentAway() {
         givenA();
-        assertThat(election.standing().proof()).isEqualTo("node1:6379 alone says master; nobody was offered before");
+        assertThat(election.standing().proof()).isEqualTo("node1:6379 alone says master; there was no primary before");
 
         master(B);
         follows(A, B);

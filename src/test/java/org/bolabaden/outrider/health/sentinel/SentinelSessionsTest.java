@@ -147,7 +147,7 @@ class SentinelSessionsTest {
             relay.blurt("+AUTH hunter2 is what you said\r\n");
 
             assertThat(following.awaitEvent("sentinel_lost").event().reason().orElseThrow())
-                    .contains("nobody asked for", "see what listens there")
+                    .contains("a reply without a request", "see what listens there")
                     .doesNotContain("hunter2");
             following.awaitEvent("sentinel_found");
             assertThat(following.told("sentinel_lost")).hasSize(1);

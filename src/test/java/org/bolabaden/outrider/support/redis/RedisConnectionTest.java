@@ -203,7 +203,7 @@ class RedisConnectionTest {
             RedisConnection connection = open(server);
             on(() -> connection.ask("PING"));
 
-            await().until(() -> ends.equals(List.of("it says what nobody asked for")));
+            await().until(() -> ends.equals(List.of("it sends a reply without a request")));
             assertThatThrownBy(() -> on(() -> connection.ask("PING"))).hasMessage("the connection was closed");
         }
     }
