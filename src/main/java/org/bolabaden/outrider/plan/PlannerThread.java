@@ -38,7 +38,7 @@ public final class PlannerThread implements AutoCloseable {
 
     private final AtomicReference<@Nullable ReplanRequest> next = new AtomicReference<>();
     private final Worker worker;
-    private volatile Consumer<ReplanRequest> make = request -> {};
+    private final Consumer<ReplanRequest> make;
     private volatile Optional<Due> due = Optional.empty();
     private Deadline nextByTime = Deadline.now();
     private Deadline burstEnd = Deadline.now();
@@ -58,8 +58,13 @@ public final class PlannerThread implements AutoCloseable {
         }
     }
 
-    /** Creates the planner's thread, which makes no plan before {@link #start}. */
-    public PlannerThread(EventSink events) {
+    /**
+     * Creates the planner's thread, which makes no plan before {@link #start}.
+     *
+     * @param make makes one plan, and hands it on
+     */
+    public PlannerThread(Consumer<ReplanRequest> make, EventSink events) {
+        this.make = make;
         worker = new Worker(
                 "planner",
                 LONGEST_TURN,
@@ -70,13 +75,8 @@ public final class PlannerThread implements AutoCloseable {
                 fault -> events.emit(Event.error("planner_fault").reason(fault.toString())));
     }
 
-    /**
-     * Starts the thread, which first serves the requests made so far.
-     *
-     * @param maker makes one plan, and hands it on
-     */
-    public void start(Consumer<ReplanRequest> maker) {
-        make = maker;
+    /** Starts the thread, which first serves the requests made so far. */
+    public void start() {
         worker.start();
     }
 

@@ -14,7 +14,10 @@ import org.bolabaden.outrider.report.frontdoor.EdgeCertificates;
 record CertificateStages(CertificateStage shared, OrderStage orders, EdgeCertificates served) {
 
     static CertificateStages of(
-            StageContext context, ConfigurationStages configuration, Optional<HaproxyStage> haproxy) {
+            StageContext context,
+            ConfigurationStages configuration,
+            Optional<HaproxyStage> haproxy,
+            LaterStages later) {
         PeerStage peers = configuration.peers();
         AuthorityClock authorityClock = new AuthorityClock(context.clock());
         CertificateStage shared = new CertificateStage(
@@ -23,6 +26,7 @@ record CertificateStages(CertificateStage shared, OrderStage orders, EdgeCertifi
                 () -> haproxy.flatMap(HaproxyStage::actual)
                         .map(actual -> actual.worker().pid()),
                 peers::publishSoon,
+                later::onCertificates,
                 context.events(),
                 authorityClock);
         OrderStage orders = new OrderStage(
@@ -36,7 +40,6 @@ record CertificateStages(CertificateStage shared, OrderStage orders, EdgeCertifi
                 context.readers(),
                 context.events(),
                 authorityClock);
-        shared.orderBy(orders);
         EdgeCertificates served = new EdgeCertificates(shared, context.events(), context.clock());
         return new CertificateStages(shared, orders, served);
     }

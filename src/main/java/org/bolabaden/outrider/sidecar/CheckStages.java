@@ -2,10 +2,8 @@ package org.bolabaden.outrider.sidecar;
 
 import java.time.Duration;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ThreadLocalRandom;
-import java.util.function.Consumer;
 import org.bolabaden.outrider.config.registry.AddressRule;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.NodeSettings;
@@ -17,7 +15,6 @@ import org.bolabaden.outrider.health.probe.ProbeMetrics;
 import org.bolabaden.outrider.health.probe.ProbeResult;
 import org.bolabaden.outrider.health.probe.RecentChecks;
 import org.bolabaden.outrider.health.replicas.ReplicaWatch;
-import org.bolabaden.outrider.health.verdicts.BackendVerdictChange;
 import org.bolabaden.outrider.health.verdicts.HealthTracker;
 import org.bolabaden.outrider.health.verdicts.HealthTracker.Judgement;
 import org.bolabaden.outrider.health.verdicts.WitnessChecker;
@@ -51,28 +48,28 @@ record CheckStages(
         }
     }
 
-    static CheckStages of(
-            StageContext context, ConfigurationStages configuration, Consumer<BackendVerdictChange> onVerdict) {
+    static CheckStages of(StageContext context, ConfigurationStages configuration, LaterStages later) {
         NodeSettings settings = context.settings();
-        WitnessChecker witnesses = new WitnessChecker(context.events(), configuration::running);
+        WitnessChecker witnesses =
+                new WitnessChecker(context.events(), configuration::running, later::health, later::engine);
         HealthTracker health = new HealthTracker(
                 Judgement.of(settings.healthChecks()),
                 context.clock(),
                 () -> ThreadLocalRandom.current().nextDouble(),
-                onVerdict,
-                witnesses);
+                later::onVerdict,
+                witnesses,
+                later.sharedPacing().orWhileUp(configuration.discovery().view()::pace));
         OwnChecks counts =
                 new OwnChecks(configuration::services, configuration.peers().checkNotices());
         ProbeMetrics probes = new ProbeMetrics(context.meters(), counts::sent);
         RecentChecks recent = new RecentChecks();
         AddressRule addresses = AddressRule.of(configuration::settings, configuration::services);
-        // The engine is made last, and has no result to hand on before it is configured.
-        CompletableFuture<ProbeEngine> started = new CompletableFuture<>();
         ReplicaWatch replicas = new ReplicaWatch(
                 () -> configuration.registry().running().registry(),
-                backend -> started.thenCompose(prober -> prober.probeOnce(backend)));
+                backend -> later.engine().probeOnce(backend));
         ContainerWatch watch = new ContainerWatch(
                 configuration.discovery(),
+                later::engine,
                 health,
                 new Results(health, recent, counts, replicas),
                 probes,
@@ -86,11 +83,7 @@ record CheckStages(
                         addresses),
                 watch,
                 context.events());
-        started.complete(engine);
-        witnesses.connect(health, engine);
         CheckSharingStage sharing = new CheckSharingStage(context.vertx(), health, engine, configuration::running);
-        health.setCheckPacing(sharing.orWhileUp(configuration.discovery().view()::pace));
-        watch.connect(engine);
         return new CheckStages(addresses, engine, watch, health, recent, witnesses, sharing, counts, replicas);
     }
 

@@ -72,6 +72,8 @@ record ConfigurationStages(
                 decided -> CheckedCopies.of(decided, later::verdict, drains.inForce(), clock.instant()),
                 files::authoritiesFault,
                 files,
+                later::onTraefik,
+                later::engine,
                 state,
                 context.readers());
         return new ConfigurationStages(

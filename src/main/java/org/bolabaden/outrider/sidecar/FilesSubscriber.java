@@ -20,7 +20,7 @@ class FilesSubscriber {
         this.stages = stages;
     }
 
-    @Incoming(PlanLoop.PLANS)
+    @Incoming(PlanChannel.PLANS)
     void follow(PlanUpdate update) {
         Plan plan = update.plan();
         if (plan.routing().recovering()) {

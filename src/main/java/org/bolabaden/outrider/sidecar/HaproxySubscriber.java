@@ -22,7 +22,7 @@ class HaproxySubscriber {
         this.stages = stages;
     }
 
-    @Incoming(PlanLoop.PLANS)
+    @Incoming(PlanChannel.PLANS)
     void follow(PlanUpdate update) {
         stages.haproxy().ifPresent(haproxy -> haproxy.applier().submit(certain(update.plan()), update.causedAt()));
     }

@@ -5,9 +5,13 @@ import java.util.function.Supplier;
 import org.bolabaden.outrider.config.registry.BackendId;
 import org.bolabaden.outrider.fleet.peers.PeerStage;
 import org.bolabaden.outrider.fleet.routing.RoutingStage;
+import org.bolabaden.outrider.fleet.traefik.TraefikSnapshot;
+import org.bolabaden.outrider.health.probe.ProbeEngine;
 import org.bolabaden.outrider.health.verdicts.BackendHealth;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict;
 import org.bolabaden.outrider.health.verdicts.BackendVerdictChange;
+import org.bolabaden.outrider.health.verdicts.CheckPacing;
+import org.bolabaden.outrider.health.verdicts.HealthTracker;
 import org.bolabaden.outrider.report.stages.Stages;
 
 /**
@@ -48,7 +52,27 @@ final class LaterStages {
                 running::follow,
                 peers::publishSoon,
                 () -> checks.get().watch().follow(),
-                backend -> checks.get().engine().probeSoon(backend));
+                backend -> engine().probeSoon(backend));
+    }
+
+    ProbeEngine engine() {
+        return checks.get().engine();
+    }
+
+    HealthTracker health() {
+        return checks.get().health();
+    }
+
+    CheckPacing sharedPacing() {
+        return (backend, settled) -> checks.get().sharing().pace(backend, settled);
+    }
+
+    void onTraefik(TraefikSnapshot snapshot, boolean pending) {
+        stages().traefik().take(snapshot, pending);
+    }
+
+    void onCertificates() {
+        stages().orderer().changed();
     }
 
     void onCommit() {
@@ -56,7 +80,7 @@ final class LaterStages {
     }
 
     Optional<BackendVerdict> verdict(BackendId backend) {
-        return checks.get().health().of(backend).map(BackendHealth::verdict);
+        return health().of(backend).map(BackendHealth::verdict);
     }
 
     void onVerdict(BackendVerdictChange change) {

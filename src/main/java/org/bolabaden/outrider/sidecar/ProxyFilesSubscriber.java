@@ -15,7 +15,7 @@ class ProxyFilesSubscriber {
         this.stages = stages;
     }
 
-    @Incoming(PlanLoop.PLANS)
+    @Incoming(PlanChannel.PLANS)
     void follow(PlanUpdate update) {
         stages.proxyFiles()
                 .follow(update.plan().sequence(), update.plan().routing().files());

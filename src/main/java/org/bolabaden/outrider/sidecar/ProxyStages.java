@@ -36,6 +36,7 @@ record ProxyStages(
             ConfigurationStages configuration,
             ProbeEngine engine,
             PrimaryStage primaries,
+            boolean upgraded,
             Optional<OtlpExport> otlp,
             Supplier<Stages> stages) {
         EventLog events = context.events();
@@ -44,13 +45,14 @@ record ProxyStages(
         HaproxyFeedback feedback = new HaproxyFeedback(stages, engine, haproxyMetrics);
         Optional<HaproxyStage> haproxy = HaproxyStage.of(
                 context.settings(),
+                upgraded,
                 events,
                 new HaproxyStage.Listeners(
                         haproxyMetrics, primaries::noted, feedback::onFirstSeen, feedback::onTrafficErrors));
         haproxy.ifPresent(stage -> haproxyMetrics.driven(context.meters()));
         Runnable render = () -> stages.get().outputs().look();
         RunningTraefik traefik =
-                RunningTraefik.following(configuration.poller(), configuration::settings, render, events);
+                RunningTraefik.following(configuration.poller().health(), configuration::settings, render, events);
         TraefikMetrics traefikMetrics = new TraefikMetrics(
                 () -> configuration.settings().traefik().metrics(),
                 () -> configuration.services().services().keySet(),

@@ -49,9 +49,9 @@ final class RunningStages {
     }
 
     /** Starts the stages, and has the first plan made. */
-    synchronized void start(PlanLoop planning) {
+    synchronized void start() {
         stages().events().witness(_ -> all.forEach(Stage::endRest));
-        planning.start();
+        stages().planner().start();
         Configuration running = stages().running();
         followed = Optional.of(running);
         EarlierRelease.mark(running.settings().stateDir());
@@ -106,7 +106,7 @@ final class RunningStages {
             stages().peers().publishSoon();
         }
         stages().planner().replan();
-        stages().certificates().orderer().changed();
+        stages().orderer().changed();
     }
 
     /** Reacts to a change of a file that the configuration or a template has. */

@@ -20,7 +20,6 @@ import org.bolabaden.outrider.support.systemd.SystemdNotify;
 @ApplicationScoped
 class Sidecar {
     private final RunningStages running;
-    private final PlanLoop planning;
     private final Stages stages;
     private final Vertx web;
     private final Vertx vertx;
@@ -32,14 +31,12 @@ class Sidecar {
 
     Sidecar(
             SidecarWiring wiring,
-            PlanLoop planning,
             Stages stages,
             Vertx web,
             @Identifier(StageLoop.NAME) Vertx vertx,
             MeterRegistry meters,
             Listener listener) {
         this.running = wiring.running();
-        this.planning = planning;
         this.stages = stages;
         this.web = web;
         this.vertx = vertx;
@@ -48,12 +45,12 @@ class Sidecar {
     }
 
     void start(@Observes StartupEvent event) throws IOException {
-        running.start(planning);
+        running.start();
         try {
             listener.open();
         } catch (IOException refused) {
             // Quarkus sends no shutdown event after a failed start, so the planner is stopped here.
-            planning.stop();
+            stages.planner().close();
             throw refused;
         }
         agentCheck = stages.settings().api().agentCheck().map(listen -> AgentCheck.start(vertx, listen, stages));
@@ -70,7 +67,7 @@ class Sidecar {
         watchdog.ifPresent(ThreadWatchdog::close);
         agentCheck.ifPresent(AgentCheck::close);
         listener.close();
-        planning.stop();
+        stages.planner().close();
         running.stop();
         vertx.close();
     }

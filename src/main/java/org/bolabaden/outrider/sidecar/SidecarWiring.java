@@ -42,6 +42,7 @@ import org.bolabaden.outrider.health.verdicts.BackendHealth;
 import org.bolabaden.outrider.plan.HealthEventReporter;
 import org.bolabaden.outrider.plan.LatestPlan;
 import org.bolabaden.outrider.plan.PlannerThread;
+import org.bolabaden.outrider.plan.ReplanRequest;
 import org.bolabaden.outrider.report.frontdoor.BackendCertificates;
 import org.bolabaden.outrider.report.frontdoor.FrontDoorStage;
 import org.bolabaden.outrider.report.frontdoor.NameLookups;
@@ -76,6 +77,7 @@ import org.eclipse.microprofile.reactive.messaging.spi.Connector;
 class SidecarWiring {
     private final Stages stages;
     private final CheckStages checks;
+    private final PlanLoop planning;
     private final RunningStages running;
 
     private volatile List<MetricsWriter.Source> series = List.of();
@@ -86,6 +88,7 @@ class SidecarWiring {
             SharedCollectors prometheus,
             @Identifier(StageLoop.NAME) Vertx vertx,
             Vertx readers,
+            PlanChannel plans,
             @Connector("redis-sentinel") SentinelConnector sentinels)
             throws ConfigurationException {
         Clock clock = Clock.systemUTC();
@@ -112,16 +115,14 @@ class SidecarWiring {
         StageContext context = new StageContext(settings, clock, events, meters, vertx, readers);
         LaterStages later = new LaterStages(this::stages, this::checks, running);
         ConfigurationStages configuration = ConfigurationStages.of(context, launch, read, later);
-        PlannerThread planner = new PlannerThread(events);
+        PlannerThread planner = new PlannerThread(this::plan, events);
 
-        checks = CheckStages.of(context, configuration, later::onVerdict);
+        checks = CheckStages.of(context, configuration, later);
         PrimaryStage primaries =
                 new PrimaryStage(sentinels, settings.stateDir(), checks.addresses(), planner::replan, events, clock);
-        ProxyStages proxies = ProxyStages.of(context, configuration, checks.engine(), primaries, otlp, this::stages);
-        if (upgraded) {
-            proxies.haproxy().ifPresent(stage -> stage.applier().upgraded());
-        }
-        CertificateStages certificates = CertificateStages.of(context, configuration, proxies.haproxy());
+        ProxyStages proxies =
+                ProxyStages.of(context, configuration, checks.engine(), primaries, upgraded, otlp, this::stages);
+        CertificateStages certificates = CertificateStages.of(context, configuration, proxies.haproxy(), later);
         stages = new Stages(
                 version,
                 clock.instant(),
@@ -144,6 +145,7 @@ class SidecarWiring {
                 primaries,
                 configuration.peers(),
                 certificates.shared(),
+                certificates.orders(),
                 certificates.served(),
                 configuration.drains(),
                 DnsWiring.records(context, configuration, certificates, () -> stages().deadEdge()),
@@ -172,6 +174,7 @@ class SidecarWiring {
                 this::series,
                 running::heartbeats);
 
+        planning = new PlanLoop(plans, stages);
         prometheus.sample(
                 StageMetrics.sampled(stages, proxies.traefikMetrics(), certificates.orders(), published, meters));
         StageMetrics.register(stages, checks.engine(), meters);
@@ -311,6 +314,10 @@ class SidecarWiring {
 
     RunningStages running() {
         return running;
+    }
+
+    private void plan(ReplanRequest request) {
+        planning.plan(request);
     }
 
     private CheckStages checks() {

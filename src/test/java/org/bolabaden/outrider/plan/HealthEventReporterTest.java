@@ -24,6 +24,7 @@ import org.bolabaden.outrider.health.drain.Drains;
 import org.bolabaden.outrider.health.probe.FailureReason;
 import org.bolabaden.outrider.health.probe.ProbeResult;
 import org.bolabaden.outrider.health.verdicts.CheckInterval;
+import org.bolabaden.outrider.health.verdicts.CheckPacing;
 import org.bolabaden.outrider.health.verdicts.HealthTracker;
 import org.bolabaden.outrider.health.verdicts.HealthTracker.Judgement;
 import org.bolabaden.outrider.health.verdicts.NobodyElsewhere;
@@ -54,7 +55,8 @@ class HealthEventReporterTest {
                             Event.warn("backend_" + change.after().status().word())
                                     .backend(change.backend().id().endpoint())
                                     .reason("seen")),
-            new NobodyElsewhere());
+            new NobodyElsewhere(),
+            CheckPacing.CLOSE);
     private final HealthEventReporter reports = new HealthEventReporter(
             events::add, () -> registry, () -> Drains.NONE, () -> GoneNames.NONE, board, () -> now);
 

@@ -27,15 +27,15 @@ class PlannerThreadTest {
     void whatComesWhileAPlanIsMadeNeedsOneMore() throws Exception {
         CountDownLatch begun = new CountDownLatch(1);
         CountDownLatch go = new CountDownLatch(1);
-        thread = new PlannerThread(events::add);
         Consumer<ReplanRequest> maker = cause -> {
             planned.add(cause);
             begun.countDown();
             awaitQuietly(go);
         };
+        thread = new PlannerThread(maker, events::add);
         ReplanRequest first = new ReplanRequest(0, false);
         thread.replan(first);
-        thread.start(maker);
+        thread.start();
         begun.await();
 
         for (int i = 1; i <= 1_000; i++) {
@@ -49,14 +49,14 @@ class PlannerThreadTest {
 
     @Test
     void aPlanThatFailsIsToldAndTheNextIsMade() {
-        thread = new PlannerThread(events::add);
         Consumer<ReplanRequest> maker = cause -> {
             if (cause.at() == 0) {
                 throw new IllegalStateException("a bug");
             }
             planned.add(cause);
         };
-        thread.start(maker);
+        thread = new PlannerThread(maker, events::add);
+        thread.start();
         thread.replan(new ReplanRequest(0, false));
         await().until(() -> !events.isEmpty());
         thread.replan(new ReplanRequest(1, false));
@@ -72,8 +72,8 @@ class PlannerThreadTest {
     @Test
     void aPlanIsMadeWhenTheTimeHasComeThatWasNamedLast() {
         List<Instant> made = new CopyOnWriteArrayList<>();
-        thread = new PlannerThread(events::add);
-        thread.start(cause -> made.add(Instant.now()));
+        thread = new PlannerThread(cause -> made.add(Instant.now()), events::add);
+        thread.start();
         thread.replanAt(Optional.of(Instant.now().plusSeconds(3_600)));
         thread.replanAt(Optional.empty());
         Instant wanted = Instant.now().plusMillis(50);
@@ -87,11 +87,13 @@ class PlannerThreadTest {
     @Test
     void howeverOftenTimeCallsForAPlanOneASecondIsMade() {
         List<Long> made = new CopyOnWriteArrayList<>();
-        thread = new PlannerThread(events::add);
-        thread.start(cause -> {
-            made.add(System.nanoTime());
-            thread.replanAt(Optional.of(Instant.now()));
-        });
+        thread = new PlannerThread(
+                cause -> {
+                    made.add(System.nanoTime());
+                    thread.replanAt(Optional.of(Instant.now()));
+                },
+                events::add);
+        thread.start();
         thread.replan(new ReplanRequest(0, false));
 
         await().until(() -> made.size() >= 4);

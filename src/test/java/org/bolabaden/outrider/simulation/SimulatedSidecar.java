@@ -48,6 +48,7 @@ import org.bolabaden.outrider.health.drain.DrainTarget;
 import org.bolabaden.outrider.health.outliers.Outliers;
 import org.bolabaden.outrider.health.sentinel.Primary;
 import org.bolabaden.outrider.health.verdicts.BackendVerdictChange;
+import org.bolabaden.outrider.health.verdicts.CheckPacing;
 import org.bolabaden.outrider.health.verdicts.HealthEvents;
 import org.bolabaden.outrider.health.verdicts.HealthTracker;
 import org.bolabaden.outrider.health.verdicts.HealthTracker.Judgement;
@@ -112,7 +113,8 @@ public final class SimulatedSidecar {
                 new RegistryStage.Start(settings, Optional.empty(), machine.has(Mistake.IGNORES_THE_SHRINK_GUARD)),
                 write -> machine.later(HISTORY, write));
         probes = new SimulatedProbes(machine, this::running);
-        board = new HealthTracker(judgement(settings), machine.clock(), machine::chance, this::changed, probes);
+        board = new HealthTracker(
+                judgement(settings), machine.clock(), machine::chance, this::changed, probes, CheckPacing.CLOSE);
         peers = new SimulatedPeers(machine, settings.stateDir(), this::planSoon);
         drains = new DrainStage(settings.stateDir(), settings.node(), () -> peers, machine, machine.clock());
         reports = new HealthEventReporter(

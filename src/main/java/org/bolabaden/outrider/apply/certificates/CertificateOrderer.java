@@ -5,24 +5,8 @@ import java.util.List;
 import java.util.Optional;
 import org.bolabaden.outrider.fleet.certificates.NameSet;
 
-/** The part that orders certificates, as {@link CertificateStage} uses it. No method may block. */
+/** The part that orders certificates, as the other stages use it. No method may block. */
 public interface CertificateOrderer {
-    /** The orderer of a node that orders no certificates. */
-    CertificateOrderer NONE = new CertificateOrderer() {
-        @Override
-        public void changed() {}
-
-        @Override
-        public List<Order> orders() {
-            return List.of();
-        }
-
-        @Override
-        public List<NameSet> renew(Optional<String> name) {
-            return List.of();
-        }
-    };
-
     /**
      * A set of names that the fleet orders, as it is shown to an operator.
      *

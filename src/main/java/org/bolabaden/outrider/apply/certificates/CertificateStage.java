@@ -32,9 +32,9 @@ import org.bolabaden.outrider.support.observe.Heartbeat;
 public final class CertificateStage implements Stage, FleetCertificates, CauseSource {
     private final CertificateKeeper.Surroundings context;
     private final Runnable reportListener;
+    private final Runnable orderer;
     private volatile Optional<Running> running = Optional.empty();
     private volatile Optional<Registry> registry = Optional.empty();
-    private volatile CertificateOrderer orderer = CertificateOrderer.NONE;
     private volatile String orders = CertificateReport.NO_ORDERS;
     private Optional<NodeSettings> settings = Optional.empty();
 
@@ -45,15 +45,18 @@ public final class CertificateStage implements Stage, FleetCertificates, CauseSo
      *
      * @param haproxyWorker the process id of HAProxy's worker; empty while it does not answer
      * @param reportListener is run when {@link #report} has changed
+     * @param orderer is run when {@link #held} or {@link #peers} has changed, and must not block
      */
     public CertificateStage(
             CertificatePeers peers,
             ProxyFiles files,
             Supplier<Optional<Long>> haproxyWorker,
             Runnable reportListener,
+            Runnable orderer,
             EventSink events,
             InstantSource clock) {
         this.reportListener = reportListener;
+        this.orderer = orderer;
         this.context = new CertificateKeeper.Surroundings(
                 peers,
                 files,
@@ -63,15 +66,6 @@ public final class CertificateStage implements Stage, FleetCertificates, CauseSo
                 new CertificateFaultLog(events),
                 events,
                 clock);
-    }
-
-    /** Sets the part that orders certificates. Call it before the start. */
-    public void orderBy(CertificateOrderer wanted) {
-        orderer = wanted;
-    }
-
-    public CertificateOrderer orderer() {
-        return orderer;
     }
 
     @Override
@@ -137,12 +131,12 @@ public final class CertificateStage implements Stage, FleetCertificates, CauseSo
     /** Called when a peer's report or reachability has changed. It never blocks. */
     public void heard() {
         running.ifPresent(now -> now.keeper().wake());
-        orderer.changed();
+        orderer.run();
     }
 
     private void changed() {
         reportListener.run();
-        orderer.changed();
+        orderer.run();
     }
 
     @Override

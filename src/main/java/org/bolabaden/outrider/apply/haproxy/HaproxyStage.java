@@ -43,7 +43,8 @@ public final class HaproxyStage implements Stage, CauseSource {
             RuntimeApplier.FirstMeeting meeting,
             BiConsumer<BackendId, PassiveCheckSignal> suspicions) {}
 
-    private HaproxyStage(String socket, NodeSettings settings, EventSink events, Listeners listeners) {
+    private HaproxyStage(
+            String socket, NodeSettings settings, boolean upgraded, EventSink events, Listeners listeners) {
         List<NodeSettings.Template> ours = settings.templates().stream()
                 .filter(template -> Proxy.of(template) == Proxy.HAPROXY)
                 .toList();
@@ -62,21 +63,28 @@ public final class HaproxyStage implements Stage, CauseSource {
                 new ConfigurationFiles(
                         settings.haproxy().config(),
                         ours.stream().map(NodeSettings.Template::output).toList()),
+                EarlierChanges.in(settings.stateDir(), upgraded, events),
                 events,
                 listeners.applier(),
                 listeners.meeting(),
                 sessionShutdown,
                 Ticker.SYSTEM);
-        applier.rememberIn(settings.stateDir());
         unrendered = Steering.unrendered(settings.templates());
         passiveChecks = new PassiveChecks(runtime, applier, listeners.suspicions(), events);
         sessions = new SessionCount(runtime, master, applier);
         requests = new HaproxyRequests(runtime, applier);
     }
 
-    /** Creates the stage, or returns empty if no HAProxy socket is configured. {@link #start()} begins the work. */
-    public static Optional<HaproxyStage> of(NodeSettings settings, EventSink events, Listeners listeners) {
-        return settings.haproxy().socket().map(socket -> new HaproxyStage(socket, settings, events, listeners));
+    /**
+     * Creates the stage, or returns empty if no HAProxy socket is configured. {@link #start()} begins the work.
+     *
+     * @param upgraded what {@link EarlierRelease#ranHere} returned
+     */
+    public static Optional<HaproxyStage> of(
+            NodeSettings settings, boolean upgraded, EventSink events, Listeners listeners) {
+        return settings.haproxy()
+                .socket()
+                .map(socket -> new HaproxyStage(socket, settings, upgraded, events, listeners));
     }
 
     /**

@@ -1,7 +1,6 @@
 package org.bolabaden.outrider.apply.haproxy;
 
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -80,6 +79,7 @@ public final class RuntimeApplier implements Stage {
     RuntimeApplier(
             RuntimeSocket socket,
             ConfigurationFiles configuration,
+            EarlierChanges earlier,
             EventSink events,
             ApplierListener listener,
             FirstMeeting meeting,
@@ -91,7 +91,7 @@ public final class RuntimeApplier implements Stage {
         this.listener = listener;
         this.meeting = meeting;
         this.primaryListener = primaryListener;
-        this.stateSync = new StateSync(socket, configuration, events, listener, primaryListener, ticks);
+        this.stateSync = new StateSync(socket, configuration, earlier, events, listener, primaryListener, ticks);
         this.access = new SocketAccess(socket);
         this.unreachable = new TrackedFault(events);
         this.worker = new Worker(
@@ -105,19 +105,6 @@ public final class RuntimeApplier implements Stage {
                 },
                 // The loop goes on after an exception, since HAProxy would otherwise keep its state for good.
                 bug -> events.emit(Event.error("haproxy_applier_fault").reason(bug.toString())));
-    }
-
-    /**
-     * Notes that the previous release put dead servers of users' own backends into maintenance, so that the maintenance
-     * found at the first reading may be ended. Call this before {@link #start()}.
-     */
-    public void upgraded() {
-        stateSync.upgraded();
-    }
-
-    /** Keeps the changes to hand-written servers in this directory. Call this before {@link #start()}. */
-    void rememberIn(Path stateDirectory) {
-        stateSync.rememberIn(new OwnChangesFile(stateDirectory, events), EarlierRelease.wentByNames(stateDirectory));
     }
 
     /** Returns the last plan with HAProxy's state after it; empty before the first plan, or if HAProxy is gone. */

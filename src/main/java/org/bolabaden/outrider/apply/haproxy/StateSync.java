@@ -39,20 +39,19 @@ final class StateSync {
     private final CommandSender sender;
     private final DriftDetector drift;
     private final ConfigurationFiles configuration;
+    private final EarlierChanges earlier;
     private final DeadMansSwitch atOurEnd;
     private final ListeningPorts ports;
     private final PlanTranslator translator = new PlanTranslator(checks);
     private @Nullable ActualState actual;
     private long delivered;
     private boolean refused;
-    private boolean upgraded;
-    private boolean inheritsByNames;
-    private Optional<OwnChangesFile> file = Optional.empty();
     private volatile @Nullable Comparison comparison;
 
     StateSync(
             RuntimeSocket socket,
             ConfigurationFiles configuration,
+            EarlierChanges earlier,
             EventSink events,
             ApplierListener listener,
             SinglePrimaryListener primaryListener,
@@ -61,6 +60,7 @@ final class StateSync {
         this.socket = socket;
         this.ticks = ticks;
         this.configuration = configuration;
+        this.earlier = earlier;
         this.atOurEnd = new DeadMansSwitch(socket, ticks);
         this.ports = new ListeningPorts(socket);
         this.listener = listener;
@@ -74,21 +74,10 @@ final class StateSync {
         this.drift = new DriftDetector(rejected, removed, holds);
     }
 
-    /** Notes that the previous release kept dead servers in maintenance, so the maintenance found first is ours. */
-    void upgraded() {
-        upgraded = true;
-    }
-
-    /** Keeps our changes in this file. Call it before the first reading. */
-    void rememberIn(OwnChangesFile changes, boolean earlierWentByNames) {
-        inheritsByNames = earlierWentByNames;
-        file = Optional.of(changes);
-    }
-
     /** Lets go of HAProxy, and waits until our changes are on the disk. */
     void close() {
         atOurEnd.close();
-        file.ifPresent(OwnChangesFile::close);
+        earlier.file().ifPresent(OwnChangesFile::close);
     }
 
     /** Returns the result of the last sync. Any thread may call it. */
@@ -139,12 +128,12 @@ final class StateSync {
 
     /** Finds the changes that the previous process has left in HAProxy. */
     private void inherit(ActualState found) {
-        file.ifPresent(saved -> changed.restore(saved.read(), found));
+        earlier.file().ifPresent(saved -> changed.restore(saved.read(), found));
         changed.observe(found);
-        if (upgraded) {
+        if (earlier.upgraded()) {
             changed.inheritAll(found);
         }
-        if (upgraded || inheritsByNames) {
+        if (earlier.upgraded() || earlier.byNames()) {
             changed.inheritByNames(found);
         }
     }
@@ -212,7 +201,7 @@ final class StateSync {
                     drift.forget();
                 }
                 holds.follow(desired, state, changed, ticks.nanos());
-                file.ifPresent(saved -> saved.save(changed.handWritten()));
+                earlier.file().ifPresent(saved -> saved.save(changed.handWritten()));
                 comparison = settled(plan, desired, state);
                 return new Outcome(sent, todo.isEmpty(), refused);
             }

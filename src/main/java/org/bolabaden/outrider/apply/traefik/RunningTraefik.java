@@ -92,15 +92,13 @@ public final class RunningTraefik implements TraefikBeside {
     }
 
     /**
-     * Follows a poller that has not started yet.
+     * Creates the sidecar's planner, which waits for a poller to call {@link #take}.
      *
      * @param changed is run on the poller's thread when Traefik's routers or middlewares have changed
      */
     public static RunningTraefik following(
-            TraefikPoller poller, Supplier<NodeSettings> settings, Runnable changed, EventSink events) {
-        RunningTraefik traefik = new RunningTraefik(settings, poller.health(), changed, events, true);
-        poller.planWith(traefik::take);
-        return traefik;
+            ApiHealth health, Supplier<NodeSettings> settings, Runnable changed, EventSink events) {
+        return new RunningTraefik(settings, health, changed, events, true);
     }
 
     /**
@@ -115,7 +113,8 @@ public final class RunningTraefik implements TraefikBeside {
         return traefik;
     }
 
-    private void take(TraefikSnapshot snapshot, boolean pending) {
+    /** Takes a reading of Traefik, as {@link TraefikPoller.Planning} does. Only the poller's thread may call it. */
+    public void take(TraefikSnapshot snapshot, boolean pending) {
         ForeignConfiguration before = around;
         Taken now = new Taken(snapshot, settings.get().traefik());
         if (!taken.equals(Optional.of(now))) {

@@ -22,6 +22,7 @@ import org.bolabaden.outrider.fleet.discovery.hops.ChallengeRelay;
 import org.bolabaden.outrider.fleet.discovery.hops.FleetLinks;
 import org.bolabaden.outrider.fleet.discovery.hops.NodeAuthorities;
 import org.bolabaden.outrider.fleet.discovery.hops.SharedChallenges;
+import org.bolabaden.outrider.fleet.discovery.links.EdgeWatcher;
 import org.bolabaden.outrider.fleet.discovery.own.DrainedContainers;
 import org.bolabaden.outrider.fleet.discovery.passthrough.PassThrough;
 import org.bolabaden.outrider.fleet.docker.DockerStage;
@@ -82,6 +83,7 @@ final class FactSources implements AutoCloseable {
                 stateDirectory,
                 new FleetLinks.Restored(
                         saved.links(inputs.files().get()), saved.owners().dead(), rendered.hopKey()),
+                new EdgeWatcher(inputs.engine()),
                 changed,
                 events,
                 clock);
@@ -91,6 +93,7 @@ final class FactSources implements AutoCloseable {
         this.poller = new TraefikPoller(
                 inputs.files(),
                 inputs.routers(),
+                inputs.snapshots(),
                 new Readings(changed),
                 links.edges().budgets().own(),
                 events);

@@ -30,6 +30,7 @@ import org.bolabaden.outrider.fleet.holder.HolderLedger;
 import org.bolabaden.outrider.fleet.traefik.RouterWriter;
 import org.bolabaden.outrider.fleet.traefik.TraefikPoller;
 import org.bolabaden.outrider.health.drain.Drains;
+import org.bolabaden.outrider.health.probe.ProbeEngine;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.cause.CauseSource;
 import org.bolabaden.outrider.support.cause.NameFault;
@@ -76,6 +77,8 @@ public final class RoutingStage implements Stage, CauseSource {
      * @param checked gives the state of a decision's copies; it is not called for the first decision
      * @param authoritiesFault supplies why HAProxy's copy of {@code discovery.ca_file} cannot be written
      * @param routers takes Outrider's own router to Traefik's API
+     * @param snapshots takes each reading of Traefik before this stage does
+     * @param engine checks the nodes' edges; it is not called before the stage has started
      * @param visitors the event loop that answers public requests
      */
     public record Inputs(
@@ -86,6 +89,8 @@ public final class RoutingStage implements Stage, CauseSource {
             Function<Routing, Map<CopyState.Of, CopyState>> checked,
             Supplier<Optional<String>> authoritiesFault,
             RouterWriter routers,
+            TraefikPoller.Planning snapshots,
+            Supplier<ProbeEngine> engine,
             Path stateDirectory,
             Vertx visitors) {}
 

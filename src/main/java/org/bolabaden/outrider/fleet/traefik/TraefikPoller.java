@@ -55,6 +55,7 @@ public final class TraefikPoller implements Stage {
     private static final Duration OVERDUE = Duration.ofSeconds(6);
 
     private final Supplier<Configuration> files;
+    private final Planning planner;
     private final Discovering discovery;
     private final EdgeBudget budget;
     private final ApiHealth health;
@@ -64,7 +65,6 @@ public final class TraefikPoller implements Stage {
     private final Worker worker;
     private final AllRouters allRouters = new AllRouters(this::wakeUp);
     private final LoadedServices loadedServices = new LoadedServices(this::wakeUp);
-    private volatile Planning planner = (snapshot, pending) -> {};
     private volatile Deadline changeExpected = Deadline.now();
     private volatile Optional<Deadline> answerDue = Optional.empty();
     private Optional<Configuration> readBy = Optional.empty();
@@ -117,6 +117,7 @@ public final class TraefikPoller implements Stage {
     public TraefikPoller(
             Supplier<Configuration> files,
             RouterWriter writer,
+            Planning planner,
             Discovering discovery,
             EdgeBudget budget,
             EventSink events) {
@@ -125,6 +126,7 @@ public final class TraefikPoller implements Stage {
         this.health = new ApiHealth(events, budget::answersLate);
         this.reader = new TraefikReader(health, writer);
         this.httpsSearch = new HttpsEntryPointSearch(writer);
+        this.planner = planner;
         this.discovery = discovery;
         this.worker = new Worker(
                 "traefik-poller",
@@ -136,10 +138,6 @@ public final class TraefikPoller implements Stage {
                                 ? Event.error("discovery_fault")
                                 : Event.warn("traefik_api_failed"))
                         .reason(bug.toString())));
-    }
-
-    public void planWith(Planning listener) {
-        planner = listener;
     }
 
     /** Returns the budget to which all requests to this node's Traefik are charged. */

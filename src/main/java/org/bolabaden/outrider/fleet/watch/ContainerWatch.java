@@ -50,6 +50,7 @@ public final class ContainerWatch implements ProbeListener, Stage {
     private static final int RESTING_INTERVALS = 5;
 
     private final RoutingStage discovery;
+    private final Supplier<ProbeEngine> engine;
     private final HealthTracker health;
     private final ProbeListener judge;
     private final ProbeMetrics counts;
@@ -66,13 +67,13 @@ public final class ContainerWatch implements ProbeListener, Stage {
     private final CopyGate gate;
     private final ContainerAdviser adviser;
     private List<WatchedBackend> copies = List.of();
-    private @Nullable ProbeEngine engine;
     private @Nullable Looks looks;
     private Map<BackendId, WatchedBackend> names = Map.of();
 
     /**
      * Creates the watcher of discovered containers, which watches none yet.
      *
+     * @param engine supplies the engine whose listener this is, from the first configuration on
      * @param judge receives the backends' check results, both real and inferred
      * @param counts counts the checks that were really made
      * @param peers for each other node, the routes whose containers it reports as healthy
@@ -80,6 +81,7 @@ public final class ContainerWatch implements ProbeListener, Stage {
      */
     public ContainerWatch(
             RoutingStage discovery,
+            Supplier<ProbeEngine> engine,
             HealthTracker health,
             ProbeListener judge,
             ProbeMetrics counts,
@@ -87,6 +89,7 @@ public final class ContainerWatch implements ProbeListener, Stage {
             Runnable publisher) {
         this.discovery = discovery;
         this.edges = discovery.links().edges();
+        this.engine = engine;
         this.health = health;
         this.judge = judge;
         this.counts = counts;
@@ -100,19 +103,13 @@ public final class ContainerWatch implements ProbeListener, Stage {
                 own::streaks);
     }
 
-    /** Takes the probe engine, which is made with this watcher as its listener; call it before the start. */
-    public synchronized void connect(ProbeEngine checks) {
-        engine = checks;
-        edges.start(checks);
-    }
-
     /**
      * Applies a new configuration, and schedules early checks of the discovered backends that have had none. The probe
      * engine must be configured first, so that it knows these backends.
      */
     @Override
     public synchronized void configure(Configuration running) {
-        looks = new Looks(Objects.requireNonNull(engine), running.settings().healthChecks());
+        looks = new Looks(engine.get(), running.settings().healthChecks());
         edges.budgets().follow(running.registry().nameOf(running.settings().node()), edgesOf(running));
         follow();
         looks.soon(adviser.followed().stream()

@@ -49,6 +49,7 @@ public final class HealthTracker implements ProbeListener, Stage {
     private final DoubleSupplier random;
     private final Consumer<BackendVerdictChange> listener;
     private final ReachabilityCheck reachability;
+    private final CheckPacing pacing;
     private final IsolationWatch watch;
     private final Map<BackendId, BackendHealth> health = new ConcurrentHashMap<>();
     // The count rises after each write that may have changed a status.
@@ -59,7 +60,6 @@ public final class HealthTracker implements ProbeListener, Stage {
     private final Set<Asked> passed = new HashSet<>();
     private final Set<BackendId> passing = new HashSet<>();
     private volatile Judgement judgement;
-    private volatile CheckPacing pacing = CheckPacing.CLOSE;
 
     /**
      * The settings by which verdicts are made and checks are paced.
@@ -105,12 +105,14 @@ public final class HealthTracker implements ProbeListener, Stage {
             InstantSource clock,
             DoubleSupplier random,
             Consumer<BackendVerdictChange> listener,
-            ReachabilityCheck reachability) {
+            ReachabilityCheck reachability,
+            CheckPacing pacing) {
         this.judgement = judgement;
         this.clock = clock;
         this.random = random;
         this.listener = listener;
         this.reachability = reachability;
+        this.pacing = pacing;
         this.watch = new IsolationWatch(reachability);
     }
 
@@ -257,11 +259,6 @@ public final class HealthTracker implements ProbeListener, Stage {
                 .flatMap(known -> failed.failure())
                 .filter(FailureReason::isTimeout)
                 .map(any -> after);
-    }
-
-    /** Sets the pacing of checks, from each backend's next check on. */
-    public void setCheckPacing(CheckPacing next) {
-        pacing = next;
     }
 
     /** Records that another host answered, a backend or a witness. Any thread may call it. */

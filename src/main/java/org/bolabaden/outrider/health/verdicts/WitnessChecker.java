@@ -19,7 +19,6 @@ import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
 import org.bolabaden.outrider.support.observe.Worker;
 import org.bolabaden.outrider.support.time.Deadline;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Probes {@link Witnesses} and other backends to find out whether this node is cut off, and knows this machine's own
@@ -36,17 +35,23 @@ public final class WitnessChecker implements ReachabilityCheck, Stage {
 
     private final EventSink events;
     private final Supplier<Configuration> running;
+    private final Supplier<HealthTracker> health;
+    private final Supplier<ProbeEngine> engine;
     private final AtomicBoolean wanted = new AtomicBoolean();
     private final Worker worker;
     private Deadline nextLook = Deadline.after(LOOK);
     private volatile LocalNetwork network = LocalNetwork.UNKNOWN.readAgain();
-    private volatile @Nullable Asked asked;
 
-    private record Asked(HealthTracker board, ProbeEngine engine) {}
-
-    public WitnessChecker(EventSink events, Supplier<Configuration> running) {
+    /** Creates the checker, which calls no supplier before the first check has failed. */
+    public WitnessChecker(
+            EventSink events,
+            Supplier<Configuration> running,
+            Supplier<HealthTracker> health,
+            Supplier<ProbeEngine> engine) {
         this.events = events;
         this.running = running;
+        this.health = health;
+        this.engine = engine;
         this.worker = new Worker(
                 "isolation",
                 LONGEST_TURN,
@@ -54,11 +59,6 @@ public final class WitnessChecker implements ReachabilityCheck, Stage {
                 Duration.ZERO,
                 this::turn,
                 bug -> events.emit(Event.error("isolation_fault").reason(bug.toString())));
-    }
-
-    /** Wires the checker to the health tracker and the probe engine. Call this before it starts. */
-    public void connect(HealthTracker board, ProbeEngine engine) {
-        asked = new Asked(board, engine);
     }
 
     private Duration turn() throws InterruptedException {
@@ -95,25 +95,21 @@ public final class WitnessChecker implements ReachabilityCheck, Stage {
     }
 
     private void askNow() {
-        Asked with = asked;
-        if (with == null) {
-            return;
-        }
-        with.board().others().forEach(with.engine()::probeSoon);
+        health.get().others().forEach(engine.get()::probeSoon);
         // A future that fails counts as no answer: the engine is closing, or too many checks are waiting.
         endpoints()
-                .forEach(witness -> with.engine()
+                .forEach(witness -> engine.get()
                         .probeOnce(Witnesses.asked(witness))
-                        .thenAccept(result -> answered(with.board(), witness, result)));
+                        .thenAccept(result -> answered(witness, result)));
     }
 
-    private void answered(HealthTracker board, Endpoint witness, ProbeResult result) {
+    private void answered(Endpoint witness, ProbeResult result) {
         boolean elsewhere = result.address()
                 .map(InetSocketAddress::getAddress)
                 .filter(network::isRemote)
                 .isPresent();
         if (elsewhere) {
-            ReachabilityEvidence.of(witness.toString(), result, Instant.now()).ifPresent(board::onReachable);
+            ReachabilityEvidence.of(witness.toString(), result, Instant.now()).ifPresent(health.get()::onReachable);
         }
     }
 

@@ -83,7 +83,7 @@ public final class CertificatesJson {
         });
         return new Listing(
                 stage.report().isPresent(),
-                sets(byNode, stage.orderer().orders(), now),
+                sets(byNode, stages.orderer().orders(), now),
                 stages.edgeCertificates().shown().entrySet().stream()
                         .map(shown -> new AtEdge(
                                 shown.getKey().names().names(),

@@ -72,7 +72,7 @@ public class CertificatesResource {
         Optional<String> wanted = Optional.ofNullable(name)
                 .filter(text -> !text.isEmpty())
                 .map(text -> HostPattern.parse(text).orElse(text).toLowerCase(Locale.ROOT));
-        List<NameSet> renewing = stages.certificates().orderer().renew(wanted);
+        List<NameSet> renewing = stages.orderer().renew(wanted);
         if (renewing.isEmpty()) {
             throw new ClientErrorException(whyNot(wanted), Response.Status.CONFLICT);
         }

@@ -120,7 +120,7 @@ final class NameFaults {
             }
         });
         List<NameFault> ordered = new MissingCertificates(
-                        stages.certificates().orderer().orders(),
+                        stages.orderer().orders(),
                         stages.edgeCertificates()::lacks,
                         () -> servicesByHost().keySet(),
                         stages.frontDoor().lookups()::strayAddresses)

@@ -11,6 +11,7 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.bolabaden.outrider.apply.certificates.CertificateOrderer;
 import org.bolabaden.outrider.apply.certificates.CertificateStage;
 import org.bolabaden.outrider.apply.dns.update.PublicRecords;
 import org.bolabaden.outrider.apply.haproxy.ActualState;
@@ -85,6 +86,7 @@ public record Stages(
         PrimaryStage primaries,
         PeerStage peers,
         CertificateStage certificates,
+        CertificateOrderer orderer,
         EdgeCertificates edgeCertificates,
         DrainStage drains,
         PublicRecords records,

@@ -44,7 +44,8 @@ final class DrivenHaproxy implements AutoCloseable {
                 drifts.addAndGet(settings);
             }
         };
-        applier = applier(haproxy.runtime(), events::add, listener, meeting, new Ticker() {
+        EarlierChanges earlier = new EarlierChanges(Optional.empty(), upgraded, false);
+        applier = applier(haproxy.runtime(), earlier, events::add, listener, meeting, new Ticker() {
             @Override
             public long nanos() {
                 return System.nanoTime() + skipped.get();
@@ -55,20 +56,18 @@ final class DrivenHaproxy implements AutoCloseable {
                 Ticker.SYSTEM.rest(nanos);
             }
         });
-        if (upgraded) {
-            applier.upgraded();
-        }
         applier.start();
     }
 
     /** Returns an applier that reads no haproxy.cfg, and does not follow up on sessions after a switch. */
     static RuntimeApplier applier(
             RuntimeSocket socket, EventSink events, ApplierListener listener, RuntimeApplier.FirstMeeting meeting) {
-        return applier(socket, events, listener, meeting, Ticker.SYSTEM);
+        return applier(socket, EarlierChanges.NONE, events, listener, meeting, Ticker.SYSTEM);
     }
 
-    private static RuntimeApplier applier(
+    static RuntimeApplier applier(
             RuntimeSocket socket,
+            EarlierChanges earlier,
             EventSink events,
             ApplierListener listener,
             RuntimeApplier.FirstMeeting meeting,
@@ -76,6 +75,7 @@ final class DrivenHaproxy implements AutoCloseable {
         return new RuntimeApplier(
                 socket,
                 new ConfigurationFiles(Optional.empty(), List.of()),
+                earlier,
                 events,
                 listener,
                 meeting,

@@ -60,8 +60,13 @@ class OwnChangesHaproxyTest {
     }
 
     private void startApplier() {
-        applier = DrivenHaproxy.applier(haproxy.runtime(), event -> {}, listener, found -> 0);
-        applier.rememberIn(state);
+        applier = DrivenHaproxy.applier(
+                haproxy.runtime(),
+                EarlierChanges.in(state, false, event -> {}),
+                event -> {},
+                listener,
+                found -> 0,
+                Ticker.SYSTEM);
         applier.start();
     }
 

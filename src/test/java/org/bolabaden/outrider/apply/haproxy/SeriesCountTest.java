@@ -16,6 +16,7 @@ import java.util.Optional;
 import org.bolabaden.outrider.config.registry.BackendId;
 import org.bolabaden.outrider.config.registry.NodeSettings;
 import org.bolabaden.outrider.config.registry.ServiceName;
+import org.bolabaden.outrider.health.verdicts.CheckPacing;
 import org.bolabaden.outrider.health.verdicts.HealthTracker;
 import org.bolabaden.outrider.health.verdicts.HealthTracker.Judgement;
 import org.bolabaden.outrider.health.verdicts.NobodyElsewhere;
@@ -69,7 +70,8 @@ class SeriesCountTest {
                 InstantSource.system(),
                 () -> 0.5,
                 change -> {},
-                new NobodyElsewhere());
+                new NobodyElsewhere(),
+                CheckPacing.CLOSE);
         board.replace(plan.services().values().stream()
                 .flatMap(service -> service.servers().stream().map(ServerPlan::backend))
                 .toList());

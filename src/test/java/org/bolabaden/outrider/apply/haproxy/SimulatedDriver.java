@@ -73,6 +73,7 @@ public final class SimulatedDriver {
         applier = new RuntimeApplier(
                 socket,
                 new ConfigurationFiles(Optional.of(around.configuration()), List.of(around.configuration())),
+                EarlierChanges.NONE,
                 around.events(),
                 ApplierListener.NONE,
                 meeting,

@@ -51,6 +51,7 @@ final class SwitchedHaproxy implements AutoCloseable {
         applier = new RuntimeApplier(
                 new RuntimeSocket(relay.address()),
                 new ConfigurationFiles(Optional.empty(), List.of()),
+                EarlierChanges.NONE,
                 events::add,
                 listener,
                 found -> 0,

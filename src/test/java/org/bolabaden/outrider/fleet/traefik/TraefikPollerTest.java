@@ -60,13 +60,15 @@ class TraefikPollerTest {
             NodeSettings settings = new ConfigurationDirectory(directory, Map.of()).settings();
             Configuration configuration = new Configuration(settings, Registry.EMPTY, Instant.EPOCH);
             List<TraefikConfig> discovered = new CopyOnWriteArrayList<>();
+            RunningTraefik planner =
+                    RunningTraefik.following(new ApiHealth(event -> {}), () -> settings, () -> {}, event -> {});
             try (TraefikPoller poller = new TraefikPoller(
                     () -> configuration,
                     RouterWriter.NONE,
+                    planner::take,
                     (config, version, edge, now, challenge) -> discovered.add(config),
                     new EdgeBudget(System::nanoTime),
                     event -> {})) {
-                RunningTraefik planner = RunningTraefik.following(poller, () -> settings, () -> {}, event -> {});
                 poller.start();
 
                 await().atMost(PATIENCE)

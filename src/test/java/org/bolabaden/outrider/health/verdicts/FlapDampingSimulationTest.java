@@ -47,7 +47,8 @@ class FlapDampingSimulationTest {
                     () -> START.plusNanos((long) (now * 1e9)),
                     random::nextDouble,
                     tally::count,
-                    new NobodyElsewhere());
+                    new NobodyElsewhere(),
+                    CheckPacing.CLOSE);
             board.replace(List.of(backend));
         }
 

@@ -31,7 +31,8 @@ class HealthEventsTest {
             () -> now,
             () -> 0.5,
             change -> events.of(change).ifPresent(told::add),
-            new NobodyElsewhere());
+            new NobodyElsewhere(),
+            CheckPacing.CLOSE);
 
     HealthEventsTest() {
         board.replace(List.of(BACKEND));

@@ -36,8 +36,9 @@ class HealthTrackerTest {
     private static final Map<BackendId, InetAddress> SERVING = Map.of(BACKEND.id(), InetAddress.ofLiteral("10.0.0.2"));
 
     private final List<BackendVerdictChange> changes = new ArrayList<>();
-    private final HealthTracker board =
-            new HealthTracker(JUDGEMENT, InstantSource.fixed(NOW), () -> 0.5, changes::add, new NobodyElsewhere());
+    private Optional<Duration> pace = Optional.empty();
+    private final HealthTracker board = new HealthTracker(
+            JUDGEMENT, InstantSource.fixed(NOW), () -> 0.5, changes::add, new NobodyElsewhere(), (_, _) -> pace);
 
     private static ProbeResult result(Optional<FailureReason> failure, String address) {
         InetSocketAddress where = new InetSocketAddress(
@@ -223,7 +224,7 @@ class HealthTrackerTest {
     void whatOthersObserveIsCheckedSeldomWhileNothingSpeaksAgainstTheVerdict() {
         Duration seldom = Duration.ofSeconds(30);
         board.replace(List.of(BACKEND));
-        board.setCheckPacing((backend, settled) -> Optional.of(seldom));
+        pace = Optional.of(seldom);
 
         assertThat(passed()).as("up").isEqualTo(seldom);
         assertThat(refused()).as("one failure").isLessThan(Duration.ofSeconds(1));
@@ -231,7 +232,7 @@ class HealthTrackerTest {
         assertThat(refused()).as("down").isEqualTo(seldom);
         assertThat(passed()).as("one pass").isLessThan(Duration.ofSeconds(1));
 
-        board.setCheckPacing(CheckPacing.CLOSE);
+        pace = Optional.empty();
         assertThat(passed()).as("up, watched closely").isLessThan(seldom);
     }
 

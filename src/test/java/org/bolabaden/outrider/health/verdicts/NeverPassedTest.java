@@ -39,8 +39,8 @@ class NeverPassedTest {
     private static final Backend TWO = asked(peer("site", "node2", 80), "/");
 
     private final List<BackendVerdictChange> changes = new ArrayList<>();
-    private final HealthTracker board =
-            new HealthTracker(JUDGEMENT, InstantSource.fixed(NOW), () -> 0.5, changes::add, new NobodyElsewhere());
+    private final HealthTracker board = new HealthTracker(
+            JUDGEMENT, InstantSource.fixed(NOW), () -> 0.5, changes::add, new NobodyElsewhere(), CheckPacing.CLOSE);
 
     private static Backend asked(Backend backend, String path) {
         Check check = new Check.Http(

@@ -69,7 +69,8 @@ final class SimulatedNetwork implements ReachabilityCheck {
 
     SimulatedNetwork(long seed, Judgement judgement, List<Backend> backends) {
         random = new Random(seed);
-        board = new HealthTracker(judgement, () -> time(now), random::nextDouble, this::changed, this);
+        board = new HealthTracker(
+                judgement, () -> time(now), random::nextDouble, this::changed, this, CheckPacing.CLOSE);
         board.replace(backends);
         backends.forEach(backend -> {
             Target target = new Target(backend);

@@ -25,7 +25,7 @@ import org.bolabaden.outrider.support.observe.Worker;
  * dead nodes. No method blocks. Any thread may read the results, and one thread calls {@link #follow}.
  */
 public final class FleetLinks implements AutoCloseable {
-    private final EdgeWatcher edges = new EdgeWatcher();
+    private final EdgeWatcher edges;
     private final HopTester hops;
     private final LinkWatch watch;
     private final DeadNodes dead;
@@ -52,9 +52,11 @@ public final class FleetLinks implements AutoCloseable {
             Supplier<Map<NodeName, NodeOffers>> offers,
             Path stateDirectory,
             Restored restored,
+            EdgeWatcher edges,
             Runnable changed,
             EventSink events,
             InstantSource clock) {
+        this.edges = edges;
         this.events = events;
         this.hops = new HopTester(files, offers, stateDirectory, restored.key(), edges, changed, events);
         this.watch = new LinkWatch(restored.links(), edges, changed);

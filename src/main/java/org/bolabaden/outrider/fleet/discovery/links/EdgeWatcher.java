@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.Supplier;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.BackendId;
 import org.bolabaden.outrider.config.registry.Check;
@@ -24,7 +25,6 @@ import org.bolabaden.outrider.health.probe.ProbeEngine;
 import org.bolabaden.outrider.health.probe.ProbeResult;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.time.Deadline;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The one watcher of the nodes' edges. Its followers say which edges they need, the probe engine checks each edge once
@@ -55,6 +55,7 @@ public final class EdgeWatcher {
     private static final Duration AFTER_GREETING = Duration.ofMillis(100);
     private static final Duration STANDS_IN_FOR = AFTER_GREETING.multipliedBy(2);
 
+    private final Supplier<ProbeEngine> engine;
     private final Beat beat = new Beat(ThreadLocalRandom.current().nextInt(1 << 20));
     private final Map<EdgeFollower, Set<Endpoint>> connecting = new LinkedHashMap<>();
     private final Map<EdgeFollower, Map<Endpoint, EdgeGreeting>> greeting = new LinkedHashMap<>();
@@ -63,17 +64,19 @@ public final class EdgeWatcher {
     private final EdgeBudgets budgets = new EdgeBudgets();
     private final Set<Endpoint> awaited = ConcurrentHashMap.newKeySet();
     private Map<Endpoint, EdgeGreeting> greeted = Map.of();
-    private @Nullable ProbeEngine engine;
+
+    /**
+     * Creates a watcher, which checks nothing before a follower asks for an edge.
+     *
+     * @param engine its listener must pass on the checks that this watcher {@linkplain #owns owns}
+     */
+    public EdgeWatcher(Supplier<ProbeEngine> engine) {
+        this.engine = engine;
+    }
 
     /** Returns the budgets to which all other requests to the edges are charged. */
     public EdgeBudgets budgets() {
         return budgets;
-    }
-
-    /** Begins to check. The engine's listener must pass on the checks that this watcher {@linkplain #owns owns}. */
-    public synchronized void start(ProbeEngine checks) {
-        engine = checks;
-        reschedule();
     }
 
     /** Replaces the edges to which the follower needs connections. Those that are new to it are checked at once. */
@@ -104,19 +107,21 @@ public final class EdgeWatcher {
         states.replaceAll((edge, state) -> state.keeping(connected.contains(edge), greeted.containsKey(edge)));
         states.values().removeIf(EdgeState.UNKNOWN::equals);
         justGreeted.keySet().retainAll(greeted.keySet());
-        if (engine != null) {
-            engine.beside(
-                    CONNECTIONS,
-                    connected.stream()
-                            .map(edge -> UnlistedBackend.of(CONNECTIONS, edge, CONNECTION))
-                            .toList());
-            engine.beside(
-                    GREETINGS,
-                    greeted.entrySet().stream()
-                            .map(edge -> UnlistedBackend.of(
-                                    GREETINGS, edge.getKey(), edge.getValue().check(INTERVAL)))
-                            .toList());
-        }
+        engine.get()
+                .beside(
+                        CONNECTIONS,
+                        connected.stream()
+                                .map(edge -> UnlistedBackend.of(CONNECTIONS, edge, CONNECTION))
+                                .toList());
+        engine.get()
+                .beside(
+                        GREETINGS,
+                        greeted.entrySet().stream()
+                                .map(edge -> UnlistedBackend.of(
+                                        GREETINGS,
+                                        edge.getKey(),
+                                        edge.getValue().check(INTERVAL)))
+                                .toList());
     }
 
     /**
@@ -124,14 +129,13 @@ public final class EdgeWatcher {
      * check at once by itself, and a second one right after would count one failure twice.
      */
     private void hasten(ServiceName kind, Set<Endpoint> before, Set<Endpoint> now) {
-        if (engine != null) {
-            engine.within(
-                    now.stream()
-                            .filter(edge -> !before.contains(edge))
-                            .map(edge -> new BackendId(kind, edge))
-                            .toList(),
-                    Duration.ZERO);
-        }
+        engine.get()
+                .within(
+                        now.stream()
+                                .filter(edge -> !before.contains(edge))
+                                .map(edge -> new BackendId(kind, edge))
+                                .toList(),
+                        Duration.ZERO);
     }
 
     /** Returns what is known of an edge, which is nothing unless a follower has asked for it. */
@@ -198,11 +202,12 @@ public final class EdgeWatcher {
     /** Finds out whether an edge that has missed the user's timeout answers later. */
     private synchronized void greetPatiently(Endpoint edge, EdgeBudget budget) {
         EdgeGreeting usual = greeted.get(edge);
-        if (engine == null || usual == null || !awaited.add(edge)) {
+        if (usual == null || !awaited.add(edge)) {
             return;
         }
         Check patient = new EdgeGreeting(usual.serverName(), usual.connectTimeout(), LONGEST_ANSWER).check(INTERVAL);
-        var _ = engine.probeOnce(UnlistedBackend.of(PATIENT_GREETINGS, edge, patient))
+        var _ = engine.get()
+                .probeOnce(UnlistedBackend.of(PATIENT_GREETINGS, edge, patient))
                 .whenComplete((result, _) -> {
                     awaited.remove(edge);
                     if (result != null && result.passed()) {

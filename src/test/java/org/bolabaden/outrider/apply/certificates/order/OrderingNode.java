@@ -99,8 +99,14 @@ final class OrderingNode implements AutoCloseable, CertificatePeers {
         Configuration running = configuration();
         NodeSettings settings = running.settings();
         AuthorityClock clock = new AuthorityClock(Clock.offset(Clock.systemUTC(), clockError));
-        CertificateStage held =
-                new CertificateStage(this, StartedFiles.WRITER, Optional::empty, this::tellPeers, events::add, clock);
+        CertificateStage held = new CertificateStage(
+                this,
+                StartedFiles.WRITER,
+                Optional::empty,
+                this::tellPeers,
+                () -> orders.changed(),
+                events::add,
+                clock);
         orders = new OrderStage(
                 held,
                 AccountProofsTest.under("the token"),
@@ -112,7 +118,6 @@ final class OrderingNode implements AutoCloseable, CertificatePeers {
                 events::add,
                 clock,
                 this::challengeTypes);
-        held.orderBy(orders);
         held.configure(running);
         certificates = held;
         orders.configure(running);

@@ -14,7 +14,7 @@ import org.bolabaden.outrider.health.probe.ProbeSettings;
 
 /** An edge watcher on a real probe engine, which counts the plain connections that were really made. */
 public final class RunningEdgeWatcher implements AutoCloseable {
-    public final EdgeWatcher edges = new EdgeWatcher();
+    public final EdgeWatcher edges = new EdgeWatcher(this::engine);
     final AtomicInteger connections = new AtomicInteger();
     private final ProbeEngine engine;
 
@@ -36,7 +36,10 @@ public final class RunningEdgeWatcher implements AutoCloseable {
         ProbeSettings settings =
                 new ProbeSettings(16, "outrider/test", () -> null, _ -> false, new NodeName("here"), AddressRule.ANY);
         engine = ProbeEngine.start(settings, listener, _ -> {});
-        edges.start(engine);
+    }
+
+    private ProbeEngine engine() {
+        return engine;
     }
 
     /** Stops the checks. The watcher keeps what it knows. */
