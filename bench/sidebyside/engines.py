@@ -58,5 +58,5 @@ def _native(scratch: str, say) -> str | None:
         return None
     say("native-image of the rivals")
     made = os.path.join(scratch, "rivals")
-    hotpath.run([tool, "-Os", "-march=compatibility", "-cp", hotpath.CLASSES, MAIN, "-o", made])
+    hotpath.run([tool, "-O2", "-march=compatibility", "-cp", hotpath.CLASSES, MAIN, "-o", made])
     return made
