@@ -74,17 +74,15 @@ record RoutingResults(FleetFacts facts, Configuration files, Members members, St
             GoneLedger gone) {
         OwnersFile owners =
                 new OwnersFile(Optional.of(members.self()), facts.links().dead(), pools.told());
-        return steps.of(SavedRouting.class, List.of(holders, files, offers, report, labelled, owners, gone), () -> {
-            Map<NodeName, NodeOffers> routes = new TreeMap<>(offers.routes());
-            report.offers().ifPresent(own -> routes.put(members.self(), own));
-            return new SavedRouting(
-                    routes,
-                    labelled.known(),
-                    owners,
-                    gone,
-                    files.registry().discovery().labelled(),
-                    holders);
-        });
+        Map<NodeName, NodeOffers> routes = new TreeMap<>(offers.routes());
+        report.offers().ifPresent(own -> routes.put(members.self(), own));
+        return new SavedRouting(
+                routes,
+                labelled.known(),
+                owners,
+                gone,
+                files.registry().discovery().labelled(),
+                holders);
     }
 
     NameTable names(

@@ -19,7 +19,6 @@ import org.bolabaden.outrider.health.budget.EdgeBudget;
 import org.bolabaden.outrider.report.frontdoor.RouterTable.Fate;
 import org.bolabaden.outrider.support.cause.StepFault;
 import org.bolabaden.outrider.support.files.FileContent;
-import org.bolabaden.outrider.support.observe.LastResult;
 import org.bolabaden.outrider.support.time.Deadline;
 import org.jspecify.annotations.Nullable;
 
@@ -39,10 +38,10 @@ final class RoutingWatch {
 
     private final AllRouters source;
     private final EdgeBudget budget;
-    private final LastResult<Set<String>> routedServices = new LastResult<>();
     private List<ServedName> names = List.of();
     private @Nullable TraefikConfig traefik;
-    private volatile Map<ServedName, Fate> fates = Map.of();
+    private Map<ServedName, Fate> fates = Map.of();
+    private volatile Set<String> routed = Set.of();
     private Map<ServedName, Deadline> faultFrom = Map.of();
     private Map<ServedName, StepFault> faults = Map.of();
     private Set<String> toPass = Set.of();
@@ -100,6 +99,10 @@ final class RoutingWatch {
         reading.map(one -> new RouterTable(one.routers(), now))
                 .ifPresent(table -> wanted.forEach(name -> found.put(name, table.fate(name))));
         fates = found;
+        routed = found.entrySet().stream()
+                .filter(one -> one.getValue() instanceof Fate.Routed)
+                .map(one -> one.getKey().service())
+                .collect(Collectors.toUnmodifiableSet());
         passed = reading.map(one -> PassedRouters.passingOn(one.tcp()))
                 .map(had -> toPass.stream().collect(Collectors.toMap(name -> name, had::contains)))
                 .orElse(Map.of());
@@ -150,13 +153,7 @@ final class RoutingWatch {
 
     /** Returns the services whose requests Traefik gave to their routers at the last reading. Any thread may call this. */
     Set<String> routed() {
-        Map<ServedName, Fate> now = fates;
-        return routedServices.of(
-                List.of(now),
-                () -> now.entrySet().stream()
-                        .filter(one -> one.getValue() instanceof Fate.Routed)
-                        .map(one -> one.getKey().service())
-                        .collect(Collectors.toUnmodifiableSet()));
+        return routed;
     }
 
     /** Returns the entry point at which Traefik serves the host name over HTTPS; empty if it does not. */

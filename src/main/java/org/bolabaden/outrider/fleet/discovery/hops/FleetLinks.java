@@ -3,7 +3,6 @@ package org.bolabaden.outrider.fleet.discovery.hops;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -17,8 +16,8 @@ import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
 import org.bolabaden.outrider.support.observe.FaultTracker;
-import org.bolabaden.outrider.support.observe.LastResult;
 import org.bolabaden.outrider.support.observe.Worker;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What this node's own connections show of the other nodes: the results of the hop tests, the missing links, and the
@@ -32,7 +31,7 @@ public final class FleetLinks implements AutoCloseable {
     private final EventSink events;
     private final FaultTracker<NodeName> slow = new FaultTracker<>();
 
-    private final LastResult<Map<NodeName, LinkWatch.Other>> peers = new LastResult<>();
+    private @Nullable HopChoices followed;
 
     /**
      * The missing links and the dead nodes that an earlier process knew.
@@ -88,10 +87,11 @@ public final class FleetLinks implements AutoCloseable {
      */
     public void follow(HopChoices fleet, NodeContact contact, Map<NodeName, LivenessTarget> targets) {
         dead.follow(contact, targets);
-        watch.follow(peers.of(List.of(fleet), () -> {
+        if (!fleet.equals(followed)) {
             hops.worker().wake();
-            return new HopQuestions(fleet).linked();
-        }));
+            watch.follow(new HopQuestions(fleet).linked());
+        }
+        followed = fleet;
         reportSlowEdges();
     }
 
