@@ -49,7 +49,7 @@ final class CertificateKeeper implements AutoCloseable {
             Supplier<Set<String>> hosts,
             Supplier<Optional<Long>> haproxyWorker,
             Runnable changed,
-            CertificateFaultLog problems,
+            CertificateFaultLog faults,
             EventSink events,
             InstantSource clock) {}
 
@@ -86,24 +86,24 @@ final class CertificateKeeper implements AutoCloseable {
                 .forEach(one -> held.take(one, now)));
         fetches.fetch(worthKeeping, now);
         held.retain(worthKeeping);
-        List<CertificateFault> problems = new ArrayList<>(deliver(now));
-        problems.addAll(fetches.problems());
-        imports.ifPresent(directory -> problems.addAll(directory.problems()));
-        context.problems().set(problems);
+        List<CertificateFault> faults = new ArrayList<>(deliver(now));
+        faults.addAll(fetches.faults());
+        imports.ifPresent(directory -> faults.addAll(directory.faults()));
+        context.faults().set(faults);
         return imports.filter(ImportDirectory::isChanging).isPresent() ? UNTIL_FILES_REST : PAUSE;
     }
 
     private List<CertificateFault> deliver(Instant now) {
         List<KeyedCertificate> all = held.all();
         List<CertificateFacts> facts = all.stream().map(KeyedCertificate::facts).toList();
-        List<CertificateFault> problems = delivery.deliver(all.stream()
+        List<CertificateFault> faults = delivery.deliver(all.stream()
                 .filter(one -> CertificateChoice.isServed(one.facts(), facts, now))
                 .toList());
         if (!facts.equals(announced)) {
             announced = facts;
             context.changed().run();
         }
-        return problems;
+        return faults;
     }
 
     void wake() {

@@ -79,7 +79,7 @@ public final class CertificateStage implements Stage, FleetCertificates, CauseSo
         close();
         if (now.certificates().isEmpty()) {
             running = Optional.empty();
-            context.problems().set(removeTraefikFile(now));
+            context.faults().set(removeTraefikFile(now));
             return;
         }
         HeldCertificates held = running.map(Running::held).orElseGet(() -> load(now));
@@ -166,13 +166,13 @@ public final class CertificateStage implements Stage, FleetCertificates, CauseSo
         }
     }
 
-    public List<CertificateFault> problems() {
-        return context.problems().present();
+    public List<CertificateFault> faults() {
+        return context.faults().present();
     }
 
     @Override
     public List<Cause> causes(Instant now) {
-        return context.problems().causes(now);
+        return context.faults().causes(now);
     }
 
     @Override

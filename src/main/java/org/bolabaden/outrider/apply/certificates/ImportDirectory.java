@@ -74,7 +74,7 @@ final class ImportDirectory {
         return !seen.equals(read);
     }
 
-    List<CertificateFault> problems() {
+    List<CertificateFault> faults() {
         return Stream.concat(faults.stream(), early.stream()).toList();
     }
 

@@ -95,8 +95,8 @@ final class PeerFetches {
         failed.put(offer, new Failed(times, Deadline.after(pause), why));
     }
 
-    /** Returns one problem for each peer from which fetching keeps failing. */
-    List<CertificateFault> problems() {
+    /** Returns one fault for each peer from which fetching keeps failing. */
+    List<CertificateFault> faults() {
         Map<NodeName, CertificateFault> byPeer = new TreeMap<>();
         failed.forEach((offer, last) -> {
             if (last.times() >= FAILURES_TO_REPORT) {

@@ -91,7 +91,7 @@ public final class CertificatesJson {
                                 !shown.getKey().isExpired(now),
                                 shown.getValue()))
                         .toList(),
-                Stream.concat(stage.problems().stream(), stages.edgeCertificates().problems().stream())
+                Stream.concat(stage.faults().stream(), stages.edgeCertificates().faults().stream())
                         .map(one -> new Trouble(one.title(), one.why(), one.next()))
                         .toList());
     }

@@ -183,7 +183,7 @@ public final class EdgeCertificates {
         return found.view().answers().get(host) instanceof EdgeAnswer.HasNone;
     }
 
-    public List<CertificateFault> problems() {
+    public List<CertificateFault> faults() {
         return faults.present();
     }
 

@@ -52,19 +52,19 @@ public final class NoticeTracker {
     /**
      * An event or brief fault with the number of times that it occurred.
      *
-     * @param problem the last occurrence
+     * @param notice the last occurrence
      */
-    private record Counted(Notice problem, int times) {
+    private record Counted(Notice notice, int times) {
         static Counted again(Counted before, Counted one) {
-            return new Counted(one.problem(), before.times() + 1);
+            return new Counted(one.notice(), before.times() + 1);
         }
 
         boolean isForgotten(Instant now) {
-            return times < BRIEF_TIMES_TO_TELL && !problem.since().isAfter(now.minus(BRIEF_KEPT));
+            return times < BRIEF_TIMES_TO_TELL && !notice.since().isAfter(now.minus(BRIEF_KEPT));
         }
 
         MessageLine item(MessageLine.Kind kind) {
-            return problem.item(kind, times);
+            return notice.item(kind, times);
         }
     }
 
@@ -113,7 +113,7 @@ public final class NoticeTracker {
      */
     public Optional<Instant> judged(Alarms alarms, Instant now) {
         waiting.lasting(alarms, now).forEach(this::raise);
-        ofUpdates.lasting(alarms.grace(), now).forEach(problem -> opens(problem.event(), problem.since()));
+        ofUpdates.lasting(alarms.grace(), now).forEach(notice -> opens(notice.event(), notice.since()));
         waiting
                 .notFoundAgain(
                         key -> notices.containsKey(key)
@@ -126,12 +126,12 @@ public final class NoticeTracker {
                         Notice.open(alarm.asEvent(), alarm.cause().since())
                                 .of(alarm)
                                 .toldAt(now)));
-        for (Notice problem : List.copyOf(notices.values())) {
-            problem.alarm().ifPresent(alarm -> {
+        for (Notice notice : List.copyOf(notices.values())) {
+            notice.alarm().ifPresent(alarm -> {
                 if (!alarms.raised().containsKey(alarm.key())) {
-                    ends(alarm, problem, alarms.endOf(alarm, now));
-                } else if (problem.isOver()) {
-                    notices.put(alarm.key(), problem.goesOn(problem.event()));
+                    ends(alarm, notice, alarms.endOf(alarm, now));
+                } else if (notice.isOver()) {
+                    notices.put(alarm.key(), notice.goesOn(notice.event()));
                 }
             });
         }
@@ -158,17 +158,17 @@ public final class NoticeTracker {
         }
     }
 
-    private void ends(Alarm alarm, Notice problem, Optional<Notice.End> end) {
-        if (problem.told().isEmpty()) {
+    private void ends(Alarm alarm, Notice notice, Optional<Notice.End> end) {
+        if (notice.told().isEmpty()) {
             notices.remove(alarm.key());
             end.filter(how -> alarm.isOutage() && !how.forgotten())
-                    .ifPresent(how -> brief(alarm.key(), problem.over(how.at(), Optional.empty()), how.at()));
+                    .ifPresent(how -> brief(alarm.key(), notice.over(how.at(), Optional.empty()), how.at()));
         } else if (end.isPresent()
-                && (!problem.isOver() || problem.isForgotten() != end.get().forgotten())) {
+                && (!notice.isOver() || notice.isForgotten() != end.get().forgotten())) {
             Notice.End how = end.get();
             notices.put(
                     alarm.key(),
-                    how.forgotten() ? problem.forgotten(how.at(), how.reason()) : problem.over(how.at(), how.reason()));
+                    how.forgotten() ? notice.forgotten(how.at(), how.reason()) : notice.over(how.at(), how.reason()));
         }
     }
 
@@ -178,8 +178,8 @@ public final class NoticeTracker {
         return outage != null && !outage.isOver();
     }
 
-    private boolean endsLater(NoticeKey subject, Notice problem) {
-        return problem.isOver() && isDown(subject);
+    private boolean endsLater(NoticeKey subject, Notice notice) {
+        return notice.isOver() && isDown(subject);
     }
 
     /** Returns true if a site or node is down, and the receiver has not been told. */
@@ -257,7 +257,7 @@ public final class NoticeTracker {
                 .removeIf(one ->
                         ofService.test(one.getKey()) && one.getValue().told().isEmpty());
         notices.replaceAll(
-                (subject, problem) -> ofService.test(subject) ? problem.forgotten(at, event.reason()) : problem);
+                (subject, notice) -> ofService.test(subject) ? notice.forgotten(at, event.reason()) : notice);
     }
 
     private void news(Event event, Instant at) {
@@ -312,8 +312,8 @@ public final class NoticeTracker {
         return after.isZero()
                 ? Optional.empty()
                 : notices.values().stream()
-                        .filter(problem -> !problem.isOver())
-                        .flatMap(problem -> problem.told().stream())
+                        .filter(notice -> !notice.isOver())
+                        .flatMap(notice -> notice.told().stream())
                         .min(Instant::compareTo)
                         .map(told -> told.plus(after));
     }
@@ -325,18 +325,18 @@ public final class NoticeTracker {
     /** Returns the message to send now. It counts as delivered only once {@link #told} is called. */
     public Message message(Instant now) {
         int open = (int)
-                notices.values().stream().filter(problem -> !problem.isOver()).count();
+                notices.values().stream().filter(notice -> !notice.isOver()).count();
         if (takesOnlyOutages(now)) {
             List<MessageLine> outages = notices.values().stream()
                     .filter(Notice::isNewOutage)
-                    .map(problem -> problem.item(MessageLine.Kind.BAD, 1))
+                    .map(notice -> notice.item(MessageLine.Kind.BAD, 1))
                     .toList();
             return new Message(node, now, outages, open, 0, Optional.empty(), false);
         }
         List<MessageLine> items = new ArrayList<>();
-        notices.forEach((subject, problem) -> {
-            if (!endsLater(subject, problem)) {
-                item(problem, now).ifPresent(items::add);
+        notices.forEach((subject, notice) -> {
+            if (!endsLater(subject, notice)) {
+                item(notice, now).ifPresent(items::add);
             }
         });
         news.values().forEach(counted -> items.add(counted.item(MessageLine.Kind.NEWS)));
@@ -346,18 +346,18 @@ public final class NoticeTracker {
         return new Message(node, now, items, open, missed, heldBack(now), false);
     }
 
-    private Optional<MessageLine> item(Notice problem, Instant now) {
-        if (problem.isOver()) {
+    private Optional<MessageLine> item(Notice notice, Instant now) {
+        if (notice.isOver()) {
             return Optional.of(
-                    problem.item(problem.isForgotten() ? MessageLine.Kind.FORGOTTEN : MessageLine.Kind.OVER, 1));
+                    notice.item(notice.isForgotten() ? MessageLine.Kind.FORGOTTEN : MessageLine.Kind.OVER, 1));
         }
-        if (problem.isUntold()) {
-            return Optional.of(problem.item(MessageLine.Kind.BAD, 1));
+        if (notice.isUntold()) {
+            return Optional.of(notice.item(MessageLine.Kind.BAD, 1));
         }
         Duration after = rules.pace().repeatAfter();
-        return problem.told()
+        return notice.told()
                 .filter(told -> !after.isZero() && !now.isBefore(told.plus(after)))
-                .map(told -> problem.item(MessageLine.Kind.STILL, 1));
+                .map(told -> notice.item(MessageLine.Kind.STILL, 1));
     }
 
     private Optional<Duration> heldBack(Instant now) {
@@ -371,12 +371,12 @@ public final class NoticeTracker {
     public void told(Message message) {
         Instant now = message.at();
         if (takesOnlyOutages(now)) {
-            notices.replaceAll((_, problem) -> problem.isNewOutage() ? problem.toldAt(now) : problem);
+            notices.replaceAll((_, notice) -> notice.isNewOutage() ? notice.toldAt(now) : notice);
             waitFrom(now);
             return;
         }
         notices.entrySet().removeIf(one -> one.getValue().isOver() && !isDown(one.getKey()));
-        notices.replaceAll((subject, problem) -> item(problem, now).isPresent() ? problem.toldAt(now) : problem);
+        notices.replaceAll((subject, notice) -> item(notice, now).isPresent() ? notice.toldAt(now) : notice);
         news.clear();
         briefs.clear();
         missed = 0;

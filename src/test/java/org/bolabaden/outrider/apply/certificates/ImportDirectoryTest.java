@@ -57,7 +57,7 @@ class ImportDirectoryTest {
 
     private void assertFinds(TestAuthority.Issued... all) {
         List<KeyedCertificate> found = found();
-        assertThat(imports.problems()).isEmpty();
+        assertThat(imports.faults()).isEmpty();
         assertThat(found.stream().map(one -> one.facts().fingerprint()))
                 .containsExactlyInAnyOrderElementsOf(
                         Stream.of(all).map(TestAuthority.Issued::fingerprint).toList());
@@ -66,7 +66,7 @@ class ImportDirectoryTest {
 
     private void assertRefuses(String file, String why) {
         assertThat(found()).isEmpty();
-        assertThat(imports.problems()).anySatisfy(problem -> {
+        assertThat(imports.faults()).anySatisfy(problem -> {
             assertThat(problem.subject()).endsWith(file);
             assertThat(problem.why()).contains(why);
         });
@@ -151,7 +151,7 @@ class ImportDirectoryTest {
         write("shop.crt", authority.issue(SHOP).fullChain());
 
         assertThat(imports.look(Instant.now())).isEmpty();
-        assertThat(imports.problems()).isEmpty();
+        assertThat(imports.faults()).isEmpty();
     }
 
     @Test
@@ -160,7 +160,7 @@ class ImportDirectoryTest {
 
         assertRefuses("shop.pem", "its validity begins at");
         assertThat(imports.look(Instant.now().plus(Duration.ofDays(2)))).hasSize(1);
-        assertThat(imports.problems()).isEmpty();
+        assertThat(imports.faults()).isEmpty();
     }
 
     private void openssl(String arguments) {
@@ -231,7 +231,7 @@ class ImportDirectoryTest {
         Files.setLastModifiedTime(
                 directory.resolve("shop.pem"), FileTime.from(Instant.now().minus(Duration.ofDays(80))));
         assertThat(found()).hasSize(1);
-        assertThat(imports.problems())
+        assertThat(imports.faults())
                 .singleElement()
                 .matches(problem -> problem.subject().endsWith("shop.pfx"));
     }
@@ -242,7 +242,7 @@ class ImportDirectoryTest {
         write("shop.pem", one.leaf() + one.key());
 
         assertThat(found()).hasSize(1);
-        assertThat(imports.problems()).singleElement().satisfies(problem -> {
+        assertThat(imports.faults()).singleElement().satisfies(problem -> {
             assertThat(problem.title()).endsWith("shop.pem is served without its chain");
             assertThat(problem.why()).contains("'CN=middle'");
             assertThat(problem.next()).contains("ca-bundle");
@@ -261,7 +261,7 @@ class ImportDirectoryTest {
                 + authority.root().resolveSibling("ca.key"));
 
         assertThat(found()).hasSize(2);
-        assertThat(imports.problems()).isEmpty();
+        assertThat(imports.faults()).isEmpty();
     }
 
     @Test

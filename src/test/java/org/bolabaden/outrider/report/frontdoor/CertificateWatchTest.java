@@ -179,7 +179,7 @@ class CertificateWatchTest {
             assertThat(asked).hasSize(1);
             assertThat(edge.unservedRecords(List.of(SHOP)))
                     .contains(Map.of(SHOP, "this node shows an expired certificate for " + SHOP));
-            assertThat(edge.problems()).hasSize(1);
+            assertThat(edge.faults()).hasSize(1);
             assertThat(rechecked).containsExactly(container);
 
             now += Duration.ofSeconds(2).toNanos();

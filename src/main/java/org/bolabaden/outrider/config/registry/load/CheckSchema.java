@@ -70,7 +70,7 @@ final class CheckSchema {
 
     private static RawCheck one(Fields fields, Optional<RawCheck.Parts> parts) {
         RawCheck check = new RawCheck(fields.get(TYPE), fields, parts);
-        check.kind().ifPresent(kind -> check.refuseUnfit(kind, fields.where().problems()));
+        check.kind().ifPresent(kind -> check.refuseUnfit(kind, fields.where().mistakes()));
         return check;
     }
 

@@ -185,7 +185,7 @@ final class DnsSchema {
 
     /** Returns the record names, and reports any that is repeated or lies outside the zone. */
     private static List<String> names(Fields fields) {
-        Mistakes mistakes = fields.where().problems();
+        Mistakes mistakes = fields.where().mistakes();
         Optional<String> zone = fields.get(ZONE);
         Set<String> known = new LinkedHashSet<>();
         for (Located<String> name : fields.list(NAMES)) {

@@ -138,7 +138,7 @@ final class NotifySchema {
         String remedy = NearestName.of(name.value(), known)
                 .map(near -> "did you mean '" + near + "'?")
                 .orElse("expected one of those in docs/reference/events.md, such as backend_down");
-        where.problems().add(name, "there is no event " + QuotableText.name(name.value()) + ", " + remedy);
+        where.mistakes().add(name, "there is no event " + QuotableText.name(name.value()) + ", " + remedy);
         return Optional.empty();
     }
 
@@ -147,7 +147,7 @@ final class NotifySchema {
         Set<String> names = new HashSet<>();
         written.value().stream()
                 .filter(receiver -> !names.add(receiver.value().name()))
-                .forEach(second -> where.problems()
+                .forEach(second -> where.mistakes()
                         .add(
                                 second,
                                 "another receiver is called "

@@ -23,13 +23,13 @@ import org.bolabaden.outrider.support.tls.CheckTls;
  * Resolves the keys about a service's primary, once its backends and checks are known.
  *
  * @param nodes resolves hosts to the addresses of nodes
- * @param problems collects the mistakes
+ * @param mistakes collects what is wrong in the files
  */
-record PrimaryAssembly(NodeLookup nodes, Mistakes problems) {
+record PrimaryAssembly(NodeLookup nodes, Mistakes mistakes) {
     /** Returns how the service's primary is determined, or empty if it has no primary. */
     Optional<PrimarySource> source(Values written, Check check, List<Backend> backends) {
         Optional<PrimarySource> sentinels = written.get(PrimarySchema.SENTINEL)
-                .map(sentinel -> new PrimarySource.Sentinels(SentinelSchema.resolve(sentinel, nodes, problems)));
+                .map(sentinel -> new PrimarySource.Sentinels(SentinelSchema.resolve(sentinel, nodes, mistakes)));
         return sentinels.or(() -> written.located(PrimarySchema.PRIMARY)
                 .flatMap(choice ->
                         choice.value().equals(Choice.ROLE) ? Optional.of(byRole(check)) : named(choice, backends)));
@@ -51,7 +51,7 @@ record PrimaryAssembly(NodeLookup nodes, Mistakes problems) {
             String all = backends.stream()
                     .map(backend -> QuotableText.part(backend.id().endpoint().toString()))
                     .collect(Collectors.joining(", "));
-            problems.add(
+            mistakes.add(
                     choice,
                     QuotableText.name(choice.value().toString()) + " is " + (meant.isEmpty() ? "none" : "more than one")
                             + " of its backends, expected role or one of " + all);

@@ -124,7 +124,7 @@ public final class RegistrySchema {
             services.add(service);
             row.value()
                     .located(PrimarySchema.READ_POOL)
-                    .flatMap(pool -> readPool(service, pool, fields.where().problems()))
+                    .flatMap(pool -> readPool(service, pool, fields.where().mistakes()))
                     .ifPresent(services::add);
         });
         return Optional.of(new RawRegistry(fields, List.copyOf(services)));

@@ -8,10 +8,10 @@ import org.bolabaden.outrider.support.observe.QuotableText;
  * A decoder's position in a file.
  *
  * @param path the keys from the root, such as {@code http.bolabaden.org.backends[1]}; empty at the root
- * @param problems collects the mistakes
+ * @param mistakes collects what is wrong in the files
  * @param file the settings that apply to the whole file
  */
-public record DecodeContext(String path, Mistakes problems, FileContext file) {
+public record DecodeContext(String path, Mistakes mistakes, FileContext file) {
     // BEGIN and END, which no key contains, mark a user-chosen key in a path. Whether the key is safe to show is
     // decided only when a mistake is reported, because most registries are valid, and large.
     private static final char BEGIN = '\u0002';
@@ -19,12 +19,12 @@ public record DecodeContext(String path, Mistakes problems, FileContext file) {
     private static final Pattern CHOSEN = Pattern.compile(BEGIN + "([^" + END + "]*)" + END);
 
     /** Creates the context for the root of a file. */
-    public DecodeContext(Mistakes problems, FileContext file) {
-        this("", problems, file);
+    public DecodeContext(Mistakes mistakes, FileContext file) {
+        this("", mistakes, file);
     }
 
     public DecodeContext key(String name) {
-        return new DecodeContext(path.isEmpty() ? name : path + "." + name, problems, file);
+        return new DecodeContext(path.isEmpty() ? name : path + "." + name, mistakes, file);
     }
 
     /**
@@ -43,11 +43,11 @@ public record DecodeContext(String path, Mistakes problems, FileContext file) {
     }
 
     DecodeContext index(int index) {
-        return new DecodeContext(path + "[" + index + "]", problems, file);
+        return new DecodeContext(path + "[" + index + "]", mistakes, file);
     }
 
     public void error(SourcePosition place, String message) {
-        problems.add(place, path.isEmpty() ? message : path + ": " + message);
+        mistakes.add(place, path.isEmpty() ? message : path + ": " + message);
     }
 
     /** Reports that a value is of another kind than expected. */

@@ -13,7 +13,7 @@ import org.snakeyaml.engine.v2.exceptions.Mark;
 import org.snakeyaml.engine.v2.nodes.Tag;
 
 /** Builds the nodes of a {@link Yaml} tree, and refuses YAML features that Outrider's files may not use. */
-record TreeBuilder(Path file, Mistakes problems) implements YamlComposer.Builder<Yaml> {
+record TreeBuilder(Path file, Mistakes mistakes) implements YamlComposer.Builder<Yaml> {
     private static final Map<Tag, Scalar.Type> TYPES = Map.of(
             Tag.STR, Scalar.Type.TEXT,
             Tag.INT, Scalar.Type.WHOLE_NUMBER,
@@ -33,7 +33,7 @@ record TreeBuilder(Path file, Mistakes problems) implements YamlComposer.Builder
         for (int i = 0; i < text.length(); i = text.offsetByCodePoints(i, 1)) {
             int c = text.codePointAt(i);
             if (PrintableText.isHidden(c)) {
-                problems.add(
+                mistakes.add(
                         place,
                         "the value has the invisible character U+%04X, expected visible text on one line".formatted(c));
                 return new Yaml.Refused(place);
@@ -57,7 +57,7 @@ record TreeBuilder(Path file, Mistakes problems) implements YamlComposer.Builder
             switch (pair.key()) {
                 case Scalar key when key.type() == Scalar.Type.TEXT -> add(new Yaml.Entry(key, pair.value()), entries);
                 case Scalar other ->
-                    problems.add(
+                    mistakes.add(
                             other.place(),
                             "the key"
                                     + (QuotableText.isAmount(other.text())
@@ -65,7 +65,7 @@ record TreeBuilder(Path file, Mistakes problems) implements YamlComposer.Builder
                                             : "")
                                     + " is not text, expected a name (in quotes)");
                 case Yaml.Refused told -> {}
-                default -> problems.add(pair.key().place(), "the key is not text, expected a name");
+                default -> mistakes.add(pair.key().place(), "the key is not text, expected a name");
             }
         }
         merged.forEach(value -> merge(value, entries));
@@ -76,7 +76,7 @@ record TreeBuilder(Path file, Mistakes problems) implements YamlComposer.Builder
         String name = entry.key().text();
         Yaml.Entry first = entries.putIfAbsent(name, entry);
         if (first != null) {
-            problems.add(
+            mistakes.add(
                     entry.key().place(),
                     "duplicate key" + (QuotableText.isName(name) ? " '" + name + "'" : "") + ", already at "
                             + first.key().place());
@@ -86,7 +86,7 @@ record TreeBuilder(Path file, Mistakes problems) implements YamlComposer.Builder
     private Yaml refused(Tag tag, SourcePosition place) {
         // Only YAML's own tags are quoted. Any other word that begins with an exclamation mark might be a secret.
         Matcher own = OWN_TAG.matcher(tag.getValue());
-        problems.add(
+        mistakes.add(
                 place,
                 (own.matches() ? "the tag !!" + own.group(1) : YamlReader.FOREIGN_TAG)
                         + " is not supported, expected a plain value");
@@ -107,7 +107,7 @@ record TreeBuilder(Path file, Mistakes problems) implements YamlComposer.Builder
                 several.items().forEach(one -> merge(one, entries));
             case Yaml.Refused told -> {}
             default ->
-                problems.add(
+                mistakes.add(
                         value.place(), "'<<' merges " + value.shown() + ", expected a mapping or a list of mappings");
         }
     }

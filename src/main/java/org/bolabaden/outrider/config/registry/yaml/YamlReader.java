@@ -14,7 +14,7 @@ import org.snakeyaml.engine.v2.schema.JsonSchema;
  *
  * @param keys tests whether a word is a key of Outrider's files, which a message may quote
  */
-public record YamlReader(Mistakes problems, Predicate<String> keys) {
+public record YamlReader(Mistakes mistakes, Predicate<String> keys) {
     /** Begins the message about a tag that is not YAML's own, such as Compose's {@code !reset}. */
     public static final String FOREIGN_TAG = "a tag, which begins with !,";
 
@@ -23,7 +23,7 @@ public record YamlReader(Mistakes problems, Predicate<String> keys) {
 
     /** Parses the file. Returns empty after reporting why it cannot be parsed, or that it has no value at all. */
     public Optional<Yaml> read(SourceFile file) {
-        return file.text(problems).flatMap(text -> parse(file, text));
+        return file.text(mistakes).flatMap(text -> parse(file, text));
     }
 
     /** Whether the file holds nothing at all, not even a comment. */
@@ -49,12 +49,12 @@ public record YamlReader(Mistakes problems, Predicate<String> keys) {
                             text, new JsonSchema(), MOST_VALUES, new TreeBuilder(file.path(), inValues))
                     .document();
             if (root.isEmpty()) {
-                problems.add(SourcePosition.startOf(file.path()), "the file is empty, expected a mapping");
+                mistakes.add(SourcePosition.startOf(file.path()), "the file is empty, expected a mapping");
             }
-            problems.addAll(inValues);
+            mistakes.addAll(inValues);
             return root.filter(tree -> !(tree instanceof Yaml.Refused));
         } catch (YamlComposer.RefusedException refused) {
-            problems.add(place(file, refused.getProblemMark()), refused.getProblem());
+            mistakes.add(place(file, refused.getProblemMark()), refused.getProblem());
         } catch (MarkedYamlEngineException malformed) {
             SourcePosition where = place(file, malformed.getProblemMark().or(malformed::getContextMark));
             String remedy = new BrokenYaml(
@@ -65,9 +65,9 @@ public record YamlReader(Mistakes problems, Predicate<String> keys) {
                             String.valueOf(malformed.getContext()),
                             keys)
                     .remedy();
-            problems.add(where, "not valid YAML: " + (remedy.isEmpty() ? sentence(malformed) : remedy));
+            mistakes.add(where, "not valid YAML: " + (remedy.isEmpty() ? sentence(malformed) : remedy));
         } catch (YamlEngineException malformed) {
-            problems.add(
+            mistakes.add(
                     SourcePosition.startOf(file.path()),
                     "not valid YAML: " + ParserMessages.of(String.valueOf(malformed.getMessage())));
         }
