@@ -42,8 +42,13 @@ public record ActualState(
      * @throws IOException if HAProxy does not answer within the socket's deadline, or another program answers
      */
     public static ActualState read(RuntimeSocket socket) throws IOException {
+        return of(ask(socket));
+    }
+
+    /** Returns the unparsed answers of a full reading: the worker, the servers' states, and the statistics. */
+    static List<List<String>> ask(RuntimeSocket socket) throws IOException {
         // In "show stat", type 6 selects backends (2) and servers (4).
-        return of(socket.tables("show info", "show servers state", "show stat -1 6 -1"));
+        return socket.tables("show info", "show servers state", "show stat -1 6 -1");
     }
 
     /**
@@ -70,7 +75,7 @@ public record ActualState(
     }
 
     /** Parses the answer to {@code show info}, followed by pairs of a table of states and a table of statistics. */
-    private static ActualState of(List<List<String>> answers) throws UnreadableReplyException {
+    static ActualState of(List<List<String>> answers) throws UnreadableReplyException {
         Map<ServerRef, ServerState> states = new LinkedHashMap<>();
         Map<ServerRef, ProxyStats> servers = new HashMap<>();
         Map<String, ProxyStats> backends = new HashMap<>();

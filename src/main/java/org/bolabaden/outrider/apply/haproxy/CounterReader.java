@@ -59,13 +59,26 @@ final class CounterReader {
         return last;
     }
 
+    /** Returns the counters of a full reading, which also fills the applier's order. */
+    Map<String, ServerCounters> readFor(SharedReading.Order order) throws IOException {
+        backends = Map.of();
+        long askedAt = System.nanoTime();
+        List<List<String>> answers = ActualState.ask(socket);
+        last = ServerCounters.parse(statistics(answers));
+        order.deliver(new SharedReading.Answers(answers, askedAt));
+        return last;
+    }
+
     /** Returns the worker that answered the last reading. */
     Optional<WorkerInfo> worker() {
         return worker;
     }
 
     private List<String> table(String question) throws IOException {
-        List<List<String>> answers = socket.tables("show info", question);
+        return statistics(socket.tables("show info", question));
+    }
+
+    private List<String> statistics(List<List<String>> answers) throws UnreadableReplyException {
         worker = Optional.of(WorkerInfo.parse(String.join("\n", answers.getFirst())));
         return answers.getLast();
     }

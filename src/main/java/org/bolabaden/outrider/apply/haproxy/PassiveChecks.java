@@ -24,7 +24,8 @@ import org.bolabaden.outrider.support.observe.Worker;
  * as the quicker of the last two readings took, and at least 100 ms. Once no counter has moved for ten readings, it is
  * at least half a second.
  *
- * <p>Each reading also tells which worker answers, which spares the {@link RuntimeApplier} its own question.
+ * <p>Each reading also tells which worker answers, which spares the {@link RuntimeApplier} its own question. The reading that is nearest
+ * to the applier's periodic pass is a {@link SharedReading}.
  */
 public final class PassiveChecks implements Stage {
     private static final long SHORTEST_PAUSE = Duration.ofMillis(100).toNanos();
@@ -42,6 +43,7 @@ public final class PassiveChecks implements Stage {
     private final Worker worker;
     private final Published<Map<String, ServerCounters>> before = new Published<>(Map.of());
     private int unmoved;
+    private long pause = SHORTEST_PAUSE;
     private long tookBefore = Long.MAX_VALUE;
 
     /**
@@ -83,7 +85,7 @@ public final class PassiveChecks implements Stage {
         // One reading that meets a garbage collection would otherwise make the applier ask for the worker itself.
         long quicker = Math.min(took, tookBefore);
         tookBefore = took;
-        long pause = Math.clamp(quicker * SHARE, unmoved < IDLE_READINGS ? SHORTEST_PAUSE : IDLE_PAUSE, LONGEST_PAUSE);
+        pause = Math.clamp(quicker * SHARE, unmoved < IDLE_READINGS ? SHORTEST_PAUSE : IDLE_PAUSE, LONGEST_PAUSE);
         applier.workerWatch().saw(pause <= IDLE_PAUSE ? answering : Optional.empty());
         return pause == IDLE_PAUSE ? Cadence.pause(Duration.ofNanos(pause)) : Duration.ofNanos(pause);
     }
@@ -95,7 +97,8 @@ public final class PassiveChecks implements Stage {
             return Optional.empty();
         }
         Map<String, ServerCounters> earlier = before.get();
-        before.set(reader.read(bound.keySet()));
+        Optional<SharedReading.Order> order = applier.sharedReading().dueBy(now + pause / 2);
+        before.set(order.isPresent() ? reader.readFor(order.get()) : reader.read(bound.keySet()));
         before.get().forEach((server, counters) -> {
             ServerCounters then = earlier.get(server);
             BackendId backend = bound.get(server);

@@ -33,7 +33,7 @@ public record ProxyStats(
         boolean tracks,
         long weight,
         TrafficTotals traffic) {
-    private static final int BACKEND_ROW = 1;
+    static final int BACKEND_ROW = 1;
     private static final int SERVER_ROW = 2;
     private static final int LONGEST_REASON = 200;
 

@@ -36,6 +36,11 @@ final class ReadingSchedule {
         return fullPassAt - ticks.nanos();
     }
 
+    /** Returns the time after which the applier no longer waits for a {@link SharedReading}. */
+    long nanosToOwnReading() {
+        return nanosToFullPass() + LONGEST_DEFERRAL;
+    }
+
     boolean isFullPassDue(long now) {
         return now - fullPassAt >= 0;
     }

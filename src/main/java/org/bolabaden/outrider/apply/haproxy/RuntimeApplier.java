@@ -38,6 +38,7 @@ public final class RuntimeApplier implements Stage {
     private final Worker worker;
     private final LastReading reading = new LastReading();
     private final WorkerWatch workerWatch = new WorkerWatch(this::wake);
+    private final SharedReading sharedReading = new SharedReading(this::wake);
     private final AtomicReference<@Nullable PendingPlan> waiting = new AtomicReference<>();
     private final AtomicBoolean looking = new AtomicBoolean();
     // The worker that a reload waits for; a reading is not repeated for one that follows the plan already.
@@ -145,6 +146,10 @@ public final class RuntimeApplier implements Stage {
         return workerWatch;
     }
 
+    SharedReading sharedReading() {
+        return sharedReading;
+    }
+
     Optional<SocketFault> socketFault() {
         return access.fault();
     }
@@ -183,11 +188,15 @@ public final class RuntimeApplier implements Stage {
 
     /** Runs one turn of the applier: the work that is due, or was requested since the last turn. */
     void turn() {
+        Optional<SharedReading.Answers> shared = sharedReading.collect();
         try {
             workerWatch.throwTimeout();
-            step(ticks.nanos());
+            step(ticks.nanos(), shared);
             if (!stateSync.renewHolds()) {
                 fullPass();
+            }
+            if (sharesReadings()) {
+                sharedReading.order(ticks.nanos() + schedule.nanosToFullPass());
             }
         } catch (IOException gone) {
             lost(gone);
@@ -199,9 +208,19 @@ public final class RuntimeApplier implements Stage {
         if (!up) {
             return ReadingSchedule.RETRY;
         }
-        return workerWatch.covers(workerPid) && !stateSync.holdsServers()
-                ? schedule.nanosToFullPass()
-                : schedule.nanosToNext();
+        if (sharesReadings()) {
+            return schedule.nanosToOwnReading();
+        }
+        return isWatched() ? schedule.nanosToFullPass() : schedule.nanosToNext();
+    }
+
+    private boolean isWatched() {
+        return workerWatch.covers(workerPid) && !stateSync.holdsServers();
+    }
+
+    /** A full reading of many servers would hold up the passive checks. */
+    private boolean sharesReadings() {
+        return isWatched() && !schedule.isReplaying() && reading.bound().size() <= CounterReader.FEW_SERVERS;
     }
 
     /** Returns true if a plan or a reading is waiting. While HAProxy is silent, neither is a reason to retry sooner. */
@@ -209,7 +228,7 @@ public final class RuntimeApplier implements Stage {
         return up && (waiting.get() != null || looking.get());
     }
 
-    private void step(long now) throws IOException {
+    private void step(long now, Optional<SharedReading.Answers> shared) throws IOException {
         PendingPlan next = upToDate(waiting.getAndSet(null));
         if (next != null) {
             current = current == null || tried ? next : PendingPlan.newest(current, next);
@@ -219,6 +238,11 @@ public final class RuntimeApplier implements Stage {
         }
         if (next != null && up && !looking.get() && schedule.mayDefer(now)) {
             apply();
+        } else if (shared.isPresent() && next == null && !looking.get() && isWatched()) {
+            ActualState found = stateSync.take(ActualState.of(shared.get().tables()));
+            readAt = shared.get().askedAt();
+            fullPass(found, now);
+            primaryListener.read(found);
         } else if (isAskedToLook() || !up || schedule.isFullPassDue(now)) {
             fullPass();
         } else if (schedule.isPidCheckDue(now) && anotherWorker()) {
@@ -245,6 +269,10 @@ public final class RuntimeApplier implements Stage {
         long began = ticks.nanos();
         ActualState found = stateSync.refresh();
         readAt = ticks.nanos();
+        fullPass(found, began);
+    }
+
+    private void fullPass(ActualState found, long began) throws IOException {
         if (!met) {
             met = true;
             outdated = meeting.met(found);

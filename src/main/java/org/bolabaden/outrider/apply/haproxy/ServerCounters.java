@@ -31,13 +31,13 @@ record ServerCounters(
     /** The command that asks for the statistics of the servers (type 4) of all proxies. */
     static final String QUESTION = "show stat -1 4 -1";
 
-    /** Reads the answer to {@link #QUESTION}, by {@code backend/server}. */
+    /** Reads the servers' rows of a table of statistics, by {@code backend/server}. */
     static Map<String, ServerCounters> parse(List<String> answer) throws UnreadableReplyException {
         TableRow row = TableRow.before(
                 answer, ',', "pxname", "svname", "scur", "stot", "bin", "bout", "econ", "eresp", "wretr");
         Map<String, ServerCounters> counters = new HashMap<>();
         while (row.next()) {
-            if (row.has("wretr")) {
+            if (row.has("wretr") && row.number("type") != ProxyStats.BACKEND_ROW) {
                 counters.put(row.text("pxname") + "/" + row.text("svname"), of(row));
             }
         }

@@ -8,6 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import org.bolabaden.outrider.config.registry.ServiceName;
 import org.bolabaden.outrider.config.registry.Stage;
@@ -137,6 +138,15 @@ public final class SessionShutdown implements SinglePrimaryListener, Stage {
         worker.wake();
     }
 
+    @Override
+    public void read(ActualState found) {
+        synchronized (lock) {
+            if (schedule.read(found, ticks.nanos())) {
+                worker.wake();
+            }
+        }
+    }
+
     /** Cuts stale sessions if a pass is due, and returns the nanoseconds to wait before the next turn. */
     long turn() {
         SinglePrimaryBackends pools;
@@ -170,6 +180,12 @@ public final class SessionShutdown implements SinglePrimaryListener, Stage {
     }
 
     private CurrentWorker.@Nullable Found inCurrent(SinglePrimaryBackends pools) {
+        synchronized (lock) {
+            OptionalLong clean = schedule.cleanWorker(ticks.nanos());
+            if (clean.isPresent()) {
+                return new CurrentWorker.Found(clean.getAsLong(), Map.of());
+            }
+        }
         try {
             return current.cut(Set.copyOf(pools.pools().keySet()), this::stale);
         } catch (IOException gone) {

@@ -7,6 +7,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.Set;
 import org.bolabaden.outrider.config.registry.ServiceName;
 import org.jspecify.annotations.Nullable;
@@ -53,6 +54,8 @@ final class SessionShutdownSchedule {
     private boolean lively;
     private long disturbedAt;
     private long nextAt;
+    private OptionalLong cleanWorker = OptionalLong.empty();
+    private long readAt;
 
     /**
      * The sessions to non-primary servers that one search of all HAProxy workers found and closed.
@@ -144,6 +147,22 @@ final class SessionShutdownSchedule {
         lively = true;
         disturbedAt = now;
         nextAt = now;
+    }
+
+    /** Takes another thread's reading of the current worker. Returns true if it shows stray sessions, which makes a look due. */
+    boolean read(ActualState found, long now) {
+        boolean stray = found.serverStats().keySet().stream()
+                .anyMatch(server -> found.sessions(server) > 0 && pools.stale(server));
+        cleanWorker =
+                stray ? OptionalLong.empty() : OptionalLong.of(found.worker().pid());
+        readAt = now;
+        nextAt = stray ? now : nextAt;
+        return stray;
+    }
+
+    /** Returns the current worker if a sweep need not ask it, since a recent reading has shown no stray session there. */
+    OptionalLong cleanWorker(long now) {
+        return isAtRest() && now - readAt <= SWEEP.toNanos() ? cleanWorker : OptionalLong.empty();
     }
 
     /** Returns true if no switch or reload is recent, and the last look found no session to cut. */

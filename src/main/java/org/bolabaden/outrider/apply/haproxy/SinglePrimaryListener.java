@@ -19,4 +19,7 @@ interface SinglePrimaryListener {
 
     /** Called when a new worker answers without an outage in between, so that the previous one is now an old worker. */
     default void reloaded() {}
+
+    /** Called with each {@link SharedReading}, after it was compared with the plan. */
+    default void read(ActualState found) {}
 }

@@ -97,7 +97,11 @@ final class StateSync {
 
     /** Reads HAProxy's whole state again. */
     ActualState refresh() throws IOException {
-        ActualState now = ActualState.read(socket);
+        return take(ActualState.read(socket));
+    }
+
+    /** Takes a full reading that began after the last command. */
+    ActualState take(ActualState now) {
         ActualState before = actual;
         if (before != null && before.worker().pid() != now.worker().pid()) {
             anotherWorker();

@@ -139,6 +139,13 @@ class PassiveChecksTest {
         Awaitility.await().untilAsserted(() -> assertThat(reader.read(servers)).isEqualTo(counters()));
         assertThat(reader.read(servers).get(WEB + "/echo").sessionsTotal()).isOne();
         assertThat(reader.read(servers).get("quiet/s0")).isSameAs(first);
+
+        SharedReading shared = new SharedReading(() -> {});
+        shared.order(0);
+        SharedReading.Order order = shared.dueBy(0).orElseThrow();
+        Awaitility.await().untilAsserted(() -> assertThat(reader.readFor(order)).isEqualTo(counters()));
+        assertThat(ActualState.of(shared.collect().orElseThrow().tables()).servers())
+                .hasSize(servers.size());
     }
 
     private Map<String, ServerCounters> counters() throws IOException {

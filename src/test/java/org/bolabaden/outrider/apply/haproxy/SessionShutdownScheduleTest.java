@@ -61,6 +61,34 @@ class SessionShutdownScheduleTest {
         return cuts.dueIn(at(ended)) / 1e6;
     }
 
+    private static ActualState withASessionAt(ServerRef server) {
+        TrafficTotals one = new TrafficTotals(false, 1, 1, 1, 0, 0, 0, 0, 0, 0, 0, 0, 0);
+        ProxyStats row = new ProxyStats(server.backend(), server.server(), false, "", "", "", false, false, 1, one);
+        return new ActualState(new WorkerInfo(7, "3.2.0", 1), Map.of(), Map.of(server, row), Map.of());
+    }
+
+    @Test
+    void aRecentReadingWithoutStraySessionsSparesOnlyTheSweepItsQuestion() {
+        switched();
+        cuts.read(withASessionAt(B), at(1));
+        assertThat(cuts.cleanWorker(at(2))).isEmpty();
+
+        looked(NOTHING, 5_000, 5_001);
+        assertThat(cuts.read(withASessionAt(B), at(6_000))).isFalse();
+        assertThat(cuts.cleanWorker(at(7_001))).hasValue(7);
+        assertThat(cuts.cleanWorker(at(8_001))).isEmpty();
+    }
+
+    @Test
+    void aReadingWithAStraySessionMakesALookDueAtOnce() {
+        switched();
+        looked(NOTHING, 5_000, 5_001);
+
+        assertThat(cuts.read(withASessionAt(A), at(6_000))).isTrue();
+        assertThat(cuts.dueIn(at(6_000))).isZero();
+        assertThat(cuts.cleanWorker(at(6_000))).isEmpty();
+    }
+
     @Test
     void thereIsNothingToLookForWithoutAnExclusivePool() {
         assertThat(cuts.idle()).isTrue();
