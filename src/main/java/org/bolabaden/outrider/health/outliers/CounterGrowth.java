@@ -63,6 +63,9 @@ final class CounterGrowth<K> {
         }
 
         Outcomes next(ResponseCounts counts, Instant now) {
+            if (counts.waiting() == 0 && overdue == 0 && counts.equals(last)) {
+                return Outcomes.NONE;
+            }
             waiting.add(new Waiting(now, counts.waiting()));
             while (waiting.size() > 1 && !waiting.get(1).at().plus(PATIENCE).isAfter(now)) {
                 waiting.removeFirst();

@@ -127,7 +127,7 @@ public final class OutlierStage implements Stage, CauseSource {
             inputs.readTraefikSoon().run();
             return PACE.dividedBy(2);
         }
-        if (watches.isEmpty()) {
+        if (watches.values().stream().allMatch(watch -> watch.isCalm(now))) {
             worker.mayRest();
         }
         return Cadence.pause(PACE);

@@ -256,7 +256,12 @@ final class ServiceWatch {
 
     /** Returns true if outlier detection remembers nothing about this service, so that this object can be dropped. */
     boolean isIdle(Instant now) {
-        return recent.isEmpty()
+        return recent.isEmpty() && isCalm(now);
+    }
+
+    /** Returns true if only good outcomes are remembered, so that nothing is to be decided until a counter moves. */
+    boolean isCalm(Instant now) {
+        return !recent.hasFailures()
                 && suspicions.isEmpty()
                 && lastDown.isEmpty()
                 && !isCountedApart(now)
