@@ -3,14 +3,17 @@ package org.bolabaden.outrider.fleet.peers.proof;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.time.Instant;
 import java.util.Base64;
 import java.util.Optional;
+import org.bolabaden.outrider.support.files.FileVersion;
+import org.bolabaden.outrider.support.observe.SecretsInUse;
 import org.bolabaden.outrider.support.secret.SecretDoubts;
 import org.bolabaden.outrider.support.secret.SecretFile;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The token that all sidecars share. Its file is read at each request, so that it can be replaced; its key is derived
+ * The token that all sidecars share. Its file is checked at each request, so that it can be replaced; its key is derived
  * once for each token. Thread-safe.
  */
 public final class PeerToken {
@@ -20,6 +23,7 @@ public final class PeerToken {
     private final SecureRandom random = new SecureRandom();
     private final TokenCallers callers = new TokenCallers(System::nanoTime);
     private @Nullable Loaded last;
+    private Optional<FileVersion> lastVersion = Optional.empty();
 
     /**
      * The token from the file, and the key that is derived from it.
@@ -39,6 +43,15 @@ public final class PeerToken {
      * @throws IOException when the file cannot be read; the message names the file and not its content
      */
     public Loaded read(Path file) throws IOException {
+        Instant now = Instant.now();
+        FileVersion version = FileVersion.of(file);
+        synchronized (this) {
+            if (last != null && lastVersion.equals(Optional.of(version))) {
+                // The list of secrets is bounded, and may have dropped this one.
+                SecretsInUse.ALL.add(last.text());
+                return last;
+            }
+        }
         String text = SecretFile.line(file, LONGEST).strip();
         synchronized (this) {
             Loaded known = last;
@@ -46,6 +59,7 @@ public final class PeerToken {
                 known = new Loaded(text, PeerKey.of(text));
                 last = known;
             }
+            lastVersion = version.isSettled(now) ? Optional.of(version) : Optional.empty();
             return known;
         }
     }
