@@ -108,7 +108,7 @@ final class ApiConnection implements AutoCloseable {
                     "Connection",
                     "keep-alive");
             int status = open.ask(HttpMethod.GET, path, headers, new byte[0]);
-            return TraefikHttp.answer(status, () -> open, open::header);
+            return TraefikHttp.answer(status, () -> open, open::header, TraefikHttp.Answer.NONE);
         } catch (IOException | RuntimeException failed) {
             close();
             throw failed;

@@ -52,7 +52,7 @@ final class PrometheusText {
     }
 
     /** Returns the lines of a Prometheus metrics page that begin with one of the given metric names. */
-    static List<String> lines(String text, Set<String> names) {
+    private static List<String> lines(String text, Set<String> names) {
         List<String> lines = new ArrayList<>();
         String[] wanted = names.toArray(String[]::new);
         int line = 0;

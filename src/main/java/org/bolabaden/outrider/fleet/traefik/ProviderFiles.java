@@ -1,13 +1,16 @@
 package org.bolabaden.outrider.fleet.traefik;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.DirectoryIteratorException;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.NotDirectoryException;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -122,17 +125,23 @@ public final class ProviderFiles {
 
     /** A directory that cannot be listed is returned like a file, and so counts as unreadable. */
     private static Stream<Path> files(Path directory, int depth) {
-        try (Stream<Path> entries = Files.list(directory)) {
-            return entries.sorted().toList().stream().flatMap(entry -> {
-                if (Files.isDirectory(entry, LinkOption.NOFOLLOW_LINKS)) {
-                    return depth < DEEPEST ? files(entry, depth + 1) : Stream.empty();
-                }
-                return Stream.of(entry).filter(ProviderFiles::isProvided).filter(Files::isRegularFile);
-            });
+        List<Path> entries = new ArrayList<>();
+        try (DirectoryStream<Path> listing = Files.newDirectoryStream(directory)) {
+            listing.forEach(entries::add);
         } catch (NoSuchFileException | NotDirectoryException absent) {
             return Stream.empty();
-        } catch (IOException | UncheckedIOException unreadable) {
+        } catch (IOException | DirectoryIteratorException unreadable) {
             return Stream.of(directory);
         }
+        Collections.sort(entries);
+        List<Path> found = new ArrayList<>();
+        for (Path entry : entries) {
+            if (isProvided(entry) && Files.isRegularFile(entry)) {
+                found.add(entry);
+            } else if (depth < DEEPEST && Files.isDirectory(entry, LinkOption.NOFOLLOW_LINKS)) {
+                files(entry, depth + 1).forEach(found::add);
+            }
+        }
+        return found.stream();
     }
 }

@@ -116,8 +116,8 @@ public final class TraefikApi {
      * @throws IOException when Traefik does not answer it; the message says why
      */
     public JsonNode overview() throws IOException {
-        TraefikHttp.Answer answer = fetch("overview");
         Overview last = overview;
+        TraefikHttp.Answer answer = fetch("overview", last == null ? TraefikHttp.Answer.NONE : last.answer());
         Overview now =
                 last != null && last.answer().equals(answer) ? last : new Overview(answer, json("overview", answer));
         overview = now;
@@ -170,11 +170,17 @@ public final class TraefikApi {
 
     /** Returns the unparsed pages of a list, with the entries whose name or rule contains the search word. */
     List<TraefikHttp.Answer> pages(String path, String search) throws IOException {
+        return pages(path, search, List.of());
+    }
+
+    /** Returns the pages of a list that was read before. An unchanged page takes no new memory. */
+    List<TraefikHttp.Answer> pages(String path, String search, List<TraefikHttp.Answer> last) throws IOException {
         List<TraefikHttp.Answer> all = new ArrayList<>();
         String filter = search.isEmpty() ? "" : "&search=" + URLEncoder.encode(search, StandardCharsets.UTF_8);
         int page = 1;
         while (all.size() < MOST_PAGES) {
-            all.add(fetch(path + "?per_page=" + PER_PAGE + "&page=" + page + filter));
+            TraefikHttp.Answer known = all.size() < last.size() ? last.get(all.size()) : TraefikHttp.Answer.NONE;
+            all.add(fetch(path + "?per_page=" + PER_PAGE + "&page=" + page + filter, known));
             int next = all.getLast()
                     .nextPage()
                     .filter(number -> number.matches("[0-9]{1,6}"))
@@ -206,9 +212,13 @@ public final class TraefikApi {
     }
 
     private TraefikHttp.Answer fetch(String path) throws IOException {
+        return fetch(path, TraefikHttp.Answer.NONE);
+    }
+
+    private TraefikHttp.Answer fetch(String path, TraefikHttp.Answer last) throws IOException {
         return own.isPresent()
                 ? own.get().fetch("/api/" + path)
-                : TraefikHttp.fetch(URI.create(base + "/api/" + path), "application/json", headers);
+                : TraefikHttp.json(URI.create(base + "/api/" + path), headers, last);
     }
 
     private JsonNode json(String path, TraefikHttp.Answer answer) throws IOException {

@@ -21,7 +21,9 @@ record TraefikCounters(Map<String, OfService> services, Map<String, ResponseCoun
     private static final String SECONDS = "traefik_service_request_duration_seconds_sum";
     private static final String RESPONSES = "traefik_service_request_duration_seconds_count";
     private static final Set<String> WANTED = Set.of(REQUESTS, SECONDS, RESPONSES);
-    private static final Set<String> RELEVANT =
+
+    /** The metrics that this class and {@link TraefikRequests} use. They stay the same while no visitor comes. */
+    static final Set<String> RELEVANT =
             Stream.concat(WANTED.stream(), TraefikRequests.METRICS.stream()).collect(Collectors.toUnmodifiableSet());
 
     // Rendered files reach Traefik through its file provider.
@@ -77,11 +79,6 @@ record TraefikCounters(Map<String, OfService> services, Map<String, ResponseCoun
             }
         });
         return new TraefikCounters(counted, responses);
-    }
-
-    /** Returns the lines of Traefik's metrics that this class and {@link TraefikRequests} use. They stay the same while no visitor comes. */
-    static String relevant(String text) {
-        return String.join("\n", PrometheusText.lines(text, RELEVANT));
     }
 
     /** Traefik counts a request when it ends, with the code 499 if the visitor has left, and with 0 after an upgrade. */

@@ -3,6 +3,7 @@ package org.bolabaden.outrider.fleet.traefik;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.net.HttpURLConnection;
 import java.net.URI;
 import java.nio.ByteBuffer;
@@ -10,11 +11,12 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
 import java.util.zip.GZIPInputStream;
 import javax.net.ssl.HttpsURLConnection;
-import org.bolabaden.outrider.support.http.ReceivedBytes;
+import org.bolabaden.outrider.support.files.RepeatedBytes;
 import org.bolabaden.outrider.support.time.Deadline;
 import org.bolabaden.outrider.support.tls.HostRoots;
 
@@ -29,6 +31,8 @@ final class TraefikHttp {
     // Traefik sends its metrics in pieces of 4 KiB while it prints them, and each would wake the reader.
     private static final Duration PRINTS_METRICS = Duration.ofMillis(5);
 
+    private static final int PIECE = 4 << 10;
+
     private TraefikHttp() {}
 
     /**
@@ -38,6 +42,14 @@ final class TraefikHttp {
      * @param nextPage the number of the next page, as the API names it; empty if it names none
      */
     record Answer(ByteBuffer body, boolean packed, Optional<String> nextPage) {
+        static final Answer NONE = new Answer(ByteBuffer.allocate(0), false, Optional.empty());
+
+        /** Returns the collector for the next answer to the same request. Each body wraps a whole array. */
+        @SuppressWarnings("ByteBufferBackingArray")
+        private RepeatedBytes next() {
+            return new RepeatedBytes(body.array());
+        }
+
         String text() throws IOException {
             return packed
                     ? new String(bytes(), StandardCharsets.UTF_8)
@@ -51,26 +63,48 @@ final class TraefikHttp {
                 return bytes;
             }
             try (InputStream in = new GZIPInputStream(new ByteArrayInputStream(bytes))) {
-                return read(in);
+                return read(in, NONE);
             }
         }
     }
 
     /**
-     * Fetches the text of a metrics page. Blocks for some seconds at most.
+     * Fetches the lines of a metrics page that begin with these names. Blocks for some seconds at most.
      *
      * @throws IOException when the page cannot be read; the message says why
      */
-    static String fetch(URI url) throws IOException {
-        return fetch(url, "text/plain;version=0.0.4", Map.of(), PRINTS_METRICS).text();
+    static Answer metrics(URI url, Set<String> names, Answer last) throws IOException {
+        return exchange(url, "text/plain;version=0.0.4", Map.of(), connection -> {
+            requireOk(connection.getResponseCode());
+            LockSupport.parkNanos(PRINTS_METRICS.toNanos());
+            RepeatedBytes page = last.next();
+            InputStream body = connection.getInputStream();
+            try (OutputStream lines = new WantedLines(names, page)) {
+                copy("gzip".equals(connection.getContentEncoding()) ? new GZIPInputStream(body) : body, lines);
+            }
+            return new Answer(ByteBuffer.wrap(page.bytes()), false, Optional.empty());
+        });
     }
 
-    /** Fetches a page in the given media type. The JDK keeps the connection for the next request. */
-    static Answer fetch(URI url, String accept, Map<String, String> headers) throws IOException {
-        return fetch(url, accept, headers, Duration.ZERO);
+    /** Fetches an answer of the API. If its body is that of the last answer, the two share their bytes. */
+    static Answer json(URI url, Map<String, String> headers, Answer last) throws IOException {
+        return exchange(
+                url,
+                "application/json",
+                headers,
+                connection -> answer(
+                        connection.getResponseCode(),
+                        connection::getInputStream,
+                        name -> Optional.ofNullable(connection.getHeaderField(name)),
+                        last));
     }
 
-    private static Answer fetch(URI url, String accept, Map<String, String> headers, Duration beforeBody)
+    private interface AnswerReader {
+        Answer read(HttpURLConnection connection) throws IOException;
+    }
+
+    /** The JDK keeps the connection for the next request. */
+    private static Answer exchange(URI url, String accept, Map<String, String> headers, AnswerReader reader)
             throws IOException {
         HttpURLConnection connection = (HttpURLConnection) url.toURL().openConnection();
         if (connection instanceof HttpsURLConnection secure) {
@@ -82,10 +116,7 @@ final class TraefikHttp {
         headers.forEach(connection::setRequestProperty);
         connection.setRequestProperty("Accept", accept);
         try {
-            int status = connection.getResponseCode();
-            LockSupport.parkNanos(beforeBody.toNanos());
-            Answer answer = answer(
-                    status, connection::getInputStream, name -> Optional.ofNullable(connection.getHeaderField(name)));
+            Answer answer = reader.read(connection);
             connection.getInputStream().close();
             return answer;
         } catch (IOException | RuntimeException failed) {
@@ -115,34 +146,40 @@ final class TraefikHttp {
     }
 
     /** Reads a body to its end, and leaves it open. */
-    static Answer answer(int status, Body body, Function<String, Optional<String>> header) throws IOException {
-        if (status != HttpURLConnection.HTTP_OK) {
-            throw new StatusException(status);
-        }
+    static Answer answer(int status, Body body, Function<String, Optional<String>> header, Answer last)
+            throws IOException {
+        requireOk(status);
         return new Answer(
-                ByteBuffer.wrap(read(body.open())),
+                ByteBuffer.wrap(read(body.open(), last)),
                 header.apply("Content-Encoding").equals(Optional.of("gzip")),
                 header.apply("X-Next-Page"));
     }
 
-    private static byte[] read(InputStream in) throws IOException {
+    private static void requireOk(int status) throws StatusException {
+        if (status != HttpURLConnection.HTTP_OK) {
+            throw new StatusException(status);
+        }
+    }
+
+    private static byte[] read(InputStream in, Answer last) throws IOException {
+        RepeatedBytes page = last.next();
+        copy(in, page);
+        return page.bytes();
+    }
+
+    private static void copy(InputStream in, OutputStream out) throws IOException {
         Deadline end = Deadline.after(WHOLE);
-        ReceivedBytes page = new ReceivedBytes();
-        while (readSome(in, page.room())) {
-            if (page.size() > MOST) {
+        byte[] piece = new byte[PIECE];
+        int size = 0;
+        for (int read = in.read(piece); read >= 0; read = in.read(piece)) {
+            size += read;
+            if (size > MOST) {
                 throw new IOException("the answer is larger than " + MOST + " bytes");
             }
             if (end.hasPassed()) {
                 throw new IOException("the answer takes too long");
             }
+            out.write(piece, 0, read);
         }
-        return page.bytes();
-    }
-
-    /** Returns false at the end of the stream. */
-    private static boolean readSome(InputStream in, ByteBuffer room) throws IOException {
-        int read = in.read(room.array(), room.arrayOffset() + room.position(), room.remaining());
-        room.position(room.position() + Math.max(0, read));
-        return read >= 0;
     }
 }

@@ -168,7 +168,7 @@ public final class TraefikLists {
         try {
             for (String search : searches.orElse(Set.of())) {
                 Parsed last = parsed.get(ROUTERS + search);
-                if (last == null || !last.pages().equals(api.pages(ROUTERS, search))) {
+                if (last == null || !last.pages().equals(api.pages(ROUTERS, search, last.pages()))) {
                     return true;
                 }
             }
@@ -250,8 +250,8 @@ public final class TraefikLists {
     }
 
     private List<JsonNode> list(TraefikApi api, String path, String search) throws IOException {
-        List<TraefikHttp.Answer> pages = api.pages(path, search);
         Parsed last = parsed.get(path + search);
+        List<TraefikHttp.Answer> pages = api.pages(path, search, last == null ? List.of() : last.pages());
         if (last == null || !last.pages().equals(pages)) {
             last = new Parsed(pages, api.entries(path, pages));
             parsed.put(path + search, last);

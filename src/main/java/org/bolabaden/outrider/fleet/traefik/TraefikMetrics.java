@@ -58,7 +58,7 @@ public final class TraefikMetrics implements MetricsWriter.Source, Stage {
     private final Supplier<Set<ServiceName>> services;
     private final EventSink events;
     private final Worker worker;
-    private final LastResult<TraefikCounters> parsed = new LastResult<>();
+
     private final long startMillis = System.currentTimeMillis();
 
     // The next two fields are guarded by this object's lock.
@@ -66,6 +66,8 @@ public final class TraefikMetrics implements MetricsWriter.Source, Stage {
     private boolean readSinceTaken;
 
     private int failures;
+    private TraefikHttp.Answer lastPage = TraefikHttp.Answer.NONE;
+    private @Nullable TraefikCounters parsed;
     private volatile CountDownLatch nextReading = new CountDownLatch(1);
     private volatile long changedAt = System.nanoTime();
     private volatile Deadline refreshFrom = Deadline.now();
@@ -154,8 +156,12 @@ public final class TraefikMetrics implements MetricsWriter.Source, Stage {
             return;
         }
         try {
-            String page = TraefikCounters.relevant(TraefikHttp.fetch(from.get()));
-            keep(new Reading(parsed.of(List.of(page), () -> read(page)), Deadline.after(OLDEST)));
+            TraefikHttp.Answer page = TraefikHttp.metrics(from.get(), TraefikCounters.RELEVANT, lastPage);
+            if (parsed == null || !page.equals(lastPage)) {
+                parsed = read(page.text());
+                lastPage = page;
+            }
+            keep(new Reading(parsed, Deadline.after(OLDEST)));
             noteReading();
             if (failures >= REPORTED_AT) {
                 events.emit(Event.info("traefik_metrics_recovered").reason(from.get() + " answers"));

@@ -2,6 +2,10 @@ package org.bolabaden.outrider.fleet.traefik;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -14,6 +18,32 @@ import org.junit.jupiter.api.Test;
 class TraefikCountersTest {
     private static Map<String, OfService> read(String... lines) {
         return TraefikCounters.read(String.join("\n", lines)).services();
+    }
+
+    private static String relevant(String page) {
+        return wanted(page, TraefikCounters.RELEVANT, 100);
+    }
+
+    private static String wanted(String page, Set<String> names, int piece) {
+        byte[] bytes = page.getBytes(StandardCharsets.UTF_8);
+        ByteArrayOutputStream kept = new ByteArrayOutputStream();
+        try (WantedLines lines = new WantedLines(names, kept)) {
+            for (int at = 0; at < bytes.length; at += piece) {
+                lines.write(bytes, at, Math.min(piece, bytes.length - at));
+            }
+        } catch (IOException failed) {
+            throw new UncheckedIOException(failed);
+        }
+        return kept.toString(StandardCharsets.UTF_8);
+    }
+
+    @Test
+    void theWantedLinesAreFoundHoweverThePageIsCutIntoPieces() {
+        String wide = "sum{a=\"" + "ä".repeat(300) + "\"} 1\n";
+        for (int piece = 1; piece < 700; piece++) {
+            assertThat(wanted("# sum\n" + wide + "su\n\nother 2\nsum 3", Set.of("sum"), piece))
+                    .isEqualTo(wide + "sum 3");
+        }
     }
 
     private static List<Sample> samples(String text) {
@@ -66,12 +96,11 @@ class TraefikCountersTest {
                 traefik_router_request_duration_seconds_count{code="0",protocol="websocket",router="r@file",service="a@file"} 2
                 """;
 
-        assertThat(TraefikRequests.read(TraefikCounters.relevant(services)))
+        assertThat(TraefikRequests.read(relevant(services)))
                 .isEqualTo(new TraefikRequests(
                         1_798_561_012_370L,
                         Map.of(new TraefikSeries("", "a@file", true), RequestCounts.timed(8, 0.5, true))));
-        assertThat(TraefikRequests.read(TraefikCounters.relevant(services + routers))
-                        .counters())
+        assertThat(TraefikRequests.read(relevant(services + routers)).counters())
                 .isEqualTo(Map.of(
                         new TraefikSeries("r@file", "a@file", true),
                         RequestCounts.timed(1, 0.75, true),
