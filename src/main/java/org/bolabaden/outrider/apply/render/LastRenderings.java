@@ -40,10 +40,11 @@ final class LastRenderings {
 
     /** Reads the template's output. An unchanged file keeps its object, so that its hash is not computed again. */
     Optional<FileContent> onDisk(Template template) throws IOException {
-        return files.merge(
-                template,
-                FileContent.read(template.output()),
-                (before, now) -> FileContent.areSame(before, now) ? before : now);
+        Optional<FileContent> same =
+                files.getOrDefault(template, Optional.empty()).filter(known -> known.isIn(template.output()));
+        Optional<FileContent> now = same.isPresent() ? same : FileContent.read(template.output());
+        files.put(template, now);
+        return now;
     }
 
     /**

@@ -1,6 +1,7 @@
 package org.bolabaden.outrider.support.files;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
@@ -11,6 +12,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.Arrays;
 import java.util.HexFormat;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -20,7 +22,11 @@ public final class FileContent {
     // This is twice the size of the largest file that a template may render.
     private static final int LARGEST_MIB = 32;
 
+    // Up to this size the text is kept, since rendered files are compared every few seconds.
+    private static final int LARGEST_KEPT_TEXT = 256 << 10;
+
     private final byte[] bytes;
+    private @Nullable String keptText;
     // The hash is computed when first needed. A race is harmless, since two threads compute the same value.
     private @Nullable String sha256;
 
@@ -51,6 +57,23 @@ public final class FileContent {
         }
     }
 
+    /** Returns true if the file has this content now. An unchanged file is not copied into memory. */
+    public boolean isIn(Path file) {
+        try {
+            BasicFileAttributes found = Files.readAttributes(file, BasicFileAttributes.class);
+            if (!found.isRegularFile() || found.size() != bytes.length) {
+                return false;
+            }
+            RepeatedBytes now = new RepeatedBytes(bytes);
+            try (InputStream in = Files.newInputStream(file)) {
+                in.transferTo(now);
+            }
+            return now.areSame();
+        } catch (IOException unreadable) {
+            return false;
+        }
+    }
+
     /** Returns true if both contents have the same bytes, or both are missing. */
     public static boolean areSame(Optional<FileContent> one, Optional<FileContent> other) {
         return Arrays.equals(
@@ -77,6 +100,12 @@ public final class FileContent {
      * letter.
      */
     public String text() {
+        String text = Objects.requireNonNullElseGet(keptText, this::decode);
+        keptText = bytes.length <= LARGEST_KEPT_TEXT ? text : null;
+        return text;
+    }
+
+    private String decode() {
         // The String constructor is tried first, because a strict decoder takes three times the memory.
         String text = new String(bytes, StandardCharsets.UTF_8);
         if (text.indexOf(REPLACEMENT) < 0) {
