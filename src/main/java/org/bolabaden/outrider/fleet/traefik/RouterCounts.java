@@ -24,14 +24,14 @@ public final class RouterCounts implements Supplier<Optional<Map<String, Respons
     /** Returns the latest counters; empty while Traefik's metrics or its API cannot be read. */
     @Override
     public Optional<Map<String, ResponseCounts>> get() {
-        return metrics.routerResponses()
+        return metrics.presentResults()
                 .flatMap(counts ->
                         poller.running().map(config -> summed.of(List.of(counts, config), () -> sum(counts, config))));
     }
 
-    private static Map<String, ResponseCounts> sum(Map<TraefikSeries, ResponseCounts> counts, TraefikConfig config) {
+    private static Map<String, ResponseCounts> sum(RouterResults counts, TraefikConfig config) {
         Map<String, ResponseCounts> sums = new HashMap<>();
-        counts.forEach((series, counted) -> {
+        counts.ofRouters().forEach((series, counted) -> {
             Router router = config.http().routers().get(series.router());
             if (router != null) {
                 sums.merge(router.shortName(), counted, ResponseCounts::plus);

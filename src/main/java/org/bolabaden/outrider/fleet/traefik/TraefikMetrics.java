@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -16,7 +15,6 @@ import org.bolabaden.outrider.config.registry.Stage;
 import org.bolabaden.outrider.fleet.traefik.TraefikCounters.OfService;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
-import org.bolabaden.outrider.support.observe.LastResult;
 import org.bolabaden.outrider.support.observe.MetricsWriter;
 import org.bolabaden.outrider.support.observe.MetricsWriter.MetricType;
 import org.bolabaden.outrider.support.observe.ProxyGrowth;
@@ -76,7 +74,6 @@ public final class TraefikMetrics implements MetricsWriter.Source, Stage {
     private volatile @Nullable Reading last;
     private final Published<Optional<Map<String, ResponseCounts>>> responses = new Published<>(Optional.empty());
     private final Published<RouterResults> results = new Published<>(RouterResults.NONE);
-    private final LastResult<Map<TraefikSeries, ResponseCounts>> ofRouters = new LastResult<>();
 
     /**
      * One reading of Traefik's counters.
@@ -256,10 +253,10 @@ public final class TraefikMetrics implements MetricsWriter.Source, Stage {
         return results.get();
     }
 
-    /** Returns the response counts of each router; empty while the metrics cannot be read. */
-    public Optional<Map<TraefikSeries, ResponseCounts>> routerResponses() {
+    /** Returns the {@link #results}, or empty while the metrics cannot be read. */
+    Optional<RouterResults> presentResults() {
         RouterResults now = results.get();
-        return Optional.ofNullable(last).map(_ -> ofRouters.of(List.of(now), now::ofRouters));
+        return Optional.ofNullable(last).map(_ -> now);
     }
 
     /** Returns true while the metrics can be read. */
