@@ -83,11 +83,10 @@ public final class FleetSimulation {
                     () -> EPOCH.plusNanos(now),
                     random::nextDouble,
                     change -> changed(change.after().status()),
-                    new NobodyElsewhere());
+                    new NobodyElsewhere(),
+                    (id, settled) ->
+                            byStore ? duties[number].seldom(id).filter(seldom -> agree(settled)) : Optional.empty());
             board.replace(List.of(backend));
-            if (byStore) {
-                board.setCheckPacing((id, settled) -> duties[number].seldom(id).filter(seldom -> agree(settled)));
-            }
         }
 
         private boolean agree(BackendVerdict.Status settled) {

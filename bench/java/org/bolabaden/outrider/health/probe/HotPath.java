@@ -22,6 +22,7 @@ import org.bolabaden.outrider.config.registry.StatusRanges;
 import org.bolabaden.outrider.config.registry.UpstreamTls;
 import org.bolabaden.outrider.config.registry.Weight;
 import org.bolabaden.outrider.health.verdicts.CheckInterval;
+import org.bolabaden.outrider.health.verdicts.CheckPacing;
 import org.bolabaden.outrider.health.verdicts.HealthTracker;
 import org.bolabaden.outrider.health.verdicts.NobodyElsewhere;
 import org.bolabaden.outrider.health.verdicts.Thresholds;
@@ -98,7 +99,12 @@ public class HotPath {
                 Optional.empty(),
                 true);
         board = new HealthTracker(
-                judgement, InstantSource.system(), random::nextDouble, change -> {}, new NobodyElsewhere());
+                judgement,
+                InstantSource.system(),
+                random::nextDouble,
+                change -> {},
+                new NobodyElsewhere(),
+                CheckPacing.CLOSE);
         board.replace(List.of(backend));
         passed = new ProbeResult(
                 Instant.now(),
