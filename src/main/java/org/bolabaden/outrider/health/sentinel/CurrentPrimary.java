@@ -70,7 +70,7 @@ record CurrentPrimary(
 
     /** Returns a copy that no longer lists the former primaries that have caught up as replicas. */
     CurrentPrimary withoutStale(Predicate<Endpoint> caughtUp) {
-        if (stale.keySet().stream().noneMatch(caughtUp)) {
+        if (stale.isEmpty() || stale.keySet().stream().noneMatch(caughtUp)) {
             return this;
         }
         Map<Endpoint, Epoch> left = new HashMap<>(stale);

@@ -55,7 +55,13 @@ public record Failover(
 
     /** Returns when the step of this kind was seen, or empty if it was not. */
     public Optional<Instant> at(Kind kind) {
-        return steps.stream().filter(step -> step.kind() == kind).map(Step::at).findFirst();
+        // Each signal asks several times, so this uses no stream.
+        for (Step step : steps) {
+            if (step.kind() == kind) {
+                return Optional.of(step.at());
+            }
+        }
+        return Optional.empty();
     }
 
     /** Returns this failover with one more step. A kind of step that is already recorded keeps its first time. */

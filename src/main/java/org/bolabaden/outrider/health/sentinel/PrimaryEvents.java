@@ -23,7 +23,7 @@ public final class PrimaryEvents {
         Optional<Failover> was = step.before().timeline().current();
         Optional<Failover> is = after.timeline().current();
         List<Event> events = new ArrayList<>();
-        if (is.isPresent() && !sameBeginning(was, is)) {
+        if (is.isPresent() && !is.equals(was) && !sameBeginning(was, is)) {
             first(is)
                     .filter(one -> one.kind() != Kind.OFFERED)
                     .ifPresent(first -> events.add(about(
@@ -60,7 +60,7 @@ public final class PrimaryEvents {
     }
 
     private static Optional<String> abandoned(Optional<Failover> was, Optional<Failover> is) {
-        if (was.isEmpty() || was.get().at(Kind.ABANDONED).isPresent()) {
+        if (was.isEmpty() || was.equals(is) || was.get().at(Kind.ABANDONED).isPresent()) {
             return Optional.empty();
         }
         if (is.isEmpty()) {

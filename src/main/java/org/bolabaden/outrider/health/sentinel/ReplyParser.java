@@ -115,8 +115,8 @@ final class ReplyParser {
     static Optional<RedisRole> role(Reply answer) {
         List<String> words = answer.words();
         Optional<RedisRole> role = role(words);
-        OptionalLong written = role.orElse(null) instanceof RedisRole.Master ? offset(words) : OptionalLong.empty();
-        if (written.isEmpty()
+        boolean hasOffset = role.orElse(null) instanceof RedisRole.Master && words.size() > 1 && isNumber(words.get(1));
+        if (!hasOffset
                 || !(answer instanceof Reply.Several parts
                         && parts.values().getLast() instanceof Reply.Several replicas)) {
             return role;
@@ -127,7 +127,17 @@ final class ReplyParser {
                 acknowledged = Math.max(acknowledged, Long.parseLong(replica.getLast()));
             }
         }
-        return Optional.of(new RedisRole.Master(Optional.of(new RedisRole.Offsets(written.getAsLong(), acknowledged))));
+        return Optional.of(
+                new RedisRole.Master(Optional.of(new RedisRole.Offsets(Long.parseLong(words.get(1)), acknowledged))));
+    }
+
+    /** Returns how many replicas an answer to {@code ROLE} lists. */
+    static int replicas(Reply answer) {
+        return answer instanceof Reply.Several(List<Reply> parts)
+                        && !parts.isEmpty()
+                        && parts.getLast() instanceof Reply.Several(List<Reply> replicas)
+                ? replicas.size()
+                : 0;
     }
 
     /** Returns the replication offset in an answer to {@code ROLE}; empty for a replica that is not connected. */

@@ -3,7 +3,6 @@ package org.bolabaden.outrider.health.sentinel;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
 import org.bolabaden.outrider.support.observe.Cadence;
@@ -30,6 +29,8 @@ final class RoleSession {
     // The interval of ROLE requests to the primary in use. It adds to the time that CutOffWatch needs to notice a
     // network cut, during which the primary still takes writes.
     private static final Duration OFFERED = Duration.ofMillis(200);
+    // The shortest pause by which those requests stay in step with the other timers.
+    private static final Duration IN_STEP = Duration.ofMillis(180);
     private static final Duration URGENT = Duration.ofMillis(25);
     private static final Duration INFO_EVERY = Duration.ofMillis(4_500);
     // After a refusal INFO is asked less often, because Redis logs each refusal of its ACL.
@@ -54,6 +55,7 @@ final class RoleSession {
     private int generation;
     private Deadline steadyFrom = Deadline.now();
     private boolean replica;
+    private int replicas;
     private Deadline infoDue = Deadline.now();
     private boolean closed;
     private @Nullable PrimaryQuestions questions;
@@ -153,10 +155,10 @@ final class RoleSession {
     }
 
     private void answered(int attempt, Reply answer, Instant asked) {
-        List<String> words = answer.words();
+        replicas = ReplyParser.replicas(answer);
         Optional<RedisRole> role = ReplyParser.role(answer);
         // A replica whose primary has no address still counts as a valid answer.
-        if (role.isEmpty() && (words.isEmpty() || !words.getFirst().equals("slave"))) {
+        if (role.isEmpty() && answer.words().indexOf("slave") != 0) {
             lost(attempt, new RedisProtocolException("its answer to ROLE is not understood"));
             return;
         }
@@ -172,9 +174,20 @@ final class RoleSession {
         }
         role.ifPresent(said -> listener.answered(this, said, asked));
         askForFacts();
-        // Requests to the primary are not aligned with the other timers, because ReplicaAcks relies on at least 200 ms
-        // between them.
-        wake(urgent ? URGENT : watchedClosely ? OFFERED : Duration.ofMillis(Cadence.millisToNext(CALM)));
+        wake(urgent ? URGENT : watchedClosely ? closePause(replicas, untilShared(OFFERED)) : untilShared(CALM));
+    }
+
+    private static Duration untilShared(Duration period) {
+        return Duration.ofMillis(Cadence.millisToNext(period));
+    }
+
+    /**
+     * Returns the pause between two questions to a closely watched primary. Each answer takes a moment, so the questions drift until
+     * they meet the other timers, and then stay with them. With a single replica they go on drifting: it acknowledges a little less
+     * than once a second, and {@link ReplicaAcks} expects that within five questions.
+     */
+    static Duration closePause(int replicas, Duration untilShared) {
+        return replicas > 1 && untilShared.compareTo(IN_STEP) >= 0 ? untilShared : OFFERED;
     }
 
     private void askForFacts() {

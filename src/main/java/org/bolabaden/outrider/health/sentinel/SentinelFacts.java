@@ -39,7 +39,7 @@ record SentinelFacts(MasterView view, int quorum, int replicas, Optional<List<Pe
 
     private static int number(Map<String, String> fields, String name) {
         String value = fields.getOrDefault(name, "");
-        return value.matches("[0-9]{1,9}") ? Integer.parseInt(value) : 0;
+        return ReplyParser.isNumber(value) && value.length() <= 9 ? Integer.parseInt(value) : 0;
     }
 
     private static List<Peer> peers(List<Map<String, String>> others) {

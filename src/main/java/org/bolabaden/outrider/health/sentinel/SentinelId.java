@@ -1,5 +1,7 @@
 package org.bolabaden.outrider.health.sentinel;
 
+import java.util.regex.Pattern;
+
 /**
  * The id that a Sentinel keeps for life ({@code SENTINEL MYID}), so that a Sentinel reached at two addresses counts
  * once.
@@ -7,6 +9,8 @@ package org.bolabaden.outrider.health.sentinel;
  * @param value 40 hexadecimal digits
  */
 public record SentinelId(String value) implements Comparable<SentinelId> {
+    private static final Pattern VALID = Pattern.compile("[0-9a-f]{40}");
+
     public SentinelId {
         if (!isValid(value)) {
             throw new IllegalArgumentException("not the id of a sentinel (40 hexadecimal digits)");
@@ -14,7 +18,7 @@ public record SentinelId(String value) implements Comparable<SentinelId> {
     }
 
     static boolean isValid(String value) {
-        return value.matches("[0-9a-f]{40}");
+        return VALID.matcher(value).matches();
     }
 
     @Override

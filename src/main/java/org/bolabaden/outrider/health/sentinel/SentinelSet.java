@@ -319,11 +319,14 @@ final class SentinelSet {
     }
 
     private List<ServiceName> concerned(Member member, String master) {
-        return member.relays.keySet().stream()
-                .filter(service -> Optional.ofNullable(followed.get(service))
-                        .filter(about -> about.master().equals(master))
-                        .isPresent())
-                .toList();
+        List<ServiceName> services = new ArrayList<>(1);
+        for (ServiceName service : member.relays.keySet()) {
+            TrackedMaster about = followed.get(service);
+            if (about != null && about.master().equals(master)) {
+                services.add(service);
+            }
+        }
+        return services;
     }
 
     private void publishStatus() {

@@ -90,7 +90,9 @@ public final class RedisConnection {
         for (int i = 1; i < command.length; i++) {
             request.arg(command[i]);
         }
-        Future<Reply> sent = Responses.reply(whileOpen(connection.send(request)));
+        Future<Reply> sent = connection
+                .send(request)
+                .transform(done -> closedBy == null ? Responses.outcome(done) : Future.failedFuture(closedBy));
         Future<Reply> answer = subscription == null ? sent : subscription.nextAnswer();
         if (subscription != null) {
             // On a subscribed connection, the client may take a published message for the reply, so Subscription tells

@@ -29,6 +29,18 @@ final class ReplyGuard extends ByteToMessageDecoder {
     ReplyGuard(int largest, Consumer<Throwable> end) {
         this.limits = new ReplyLimits(largest);
         this.end = end;
+        setCumulator((_, earlier, piece) -> onHeap(earlier, piece));
+    }
+
+    /** Collects the pieces in a heap buffer, whose array {@link ReplyLimits} reads. */
+    private static ByteBuf onHeap(ByteBuf earlier, ByteBuf piece) {
+        try {
+            ByteBuf all =
+                    earlier.capacity() == 0 ? Unpooled.buffer(piece.readableBytes()) : earlier.discardSomeReadBytes();
+            return all.writeBytes(piece);
+        } finally {
+            piece.release();
+        }
     }
 
     @Override

@@ -2,8 +2,6 @@ package org.bolabaden.outrider.support.redis;
 
 import io.netty.buffer.ByteBuf;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayDeque;
-import java.util.Deque;
 
 /**
  * Finds where an answer (RESP2) ends, and refuses one that is malformed, too large or nested too deeply. It only counts
@@ -16,22 +14,32 @@ final class ReplyLimits {
     private static final int DEEPEST = 4;
 
     private final int largest;
-    // How many values each open list still lacks, the innermost first.
-    private final Deque<Integer> lacking = new ArrayDeque<>();
+    // How many values each open list still lacks, the outermost first.
+    private final int[] lacking = new int[DEEPEST];
+    private int depth;
     private int checked;
     private int searched;
     private int values;
+
+    /** The readable part of a heap buffer. The buffer's own getByte makes a dozen calls for each byte. */
+    @SuppressWarnings("ArrayRecordComponent")
+    private record Bytes(byte[] array, int start, int length) {
+        byte get(int at) {
+            return array[start + at];
+        }
+    }
 
     ReplyLimits(int largest) {
         this.largest = largest;
     }
 
-    /** Returns the length of the answer that the readable bytes begin with, or 0 while it is incomplete. */
+    /** Returns the length of the answer that the heap buffer begins with, or 0 while it is incomplete. */
     int wholeAnswer(ByteBuf received) throws RedisProtocolException {
-        ByteBuf bytes = received.slice();
-        while (checked < bytes.capacity() && checkValue(bytes)) {
+        Bytes bytes =
+                new Bytes(received.array(), received.arrayOffset() + received.readerIndex(), received.readableBytes());
+        while (checked < bytes.length() && checkValue(bytes)) {
             require(checked <= largest && ++values <= MOST_VALUES);
-            if (lacking.isEmpty()) {
+            if (depth == 0) {
                 int length = checked;
                 checked = searched = values = 0;
                 return length;
@@ -44,8 +52,8 @@ final class ReplyLimits {
      * Checks the syntax and size of the next value or list header in a Redis answer. Returns false if its bytes have
      * not all arrived yet.
      */
-    private boolean checkValue(ByteBuf bytes) throws RedisProtocolException {
-        byte type = bytes.getByte(checked);
+    private boolean checkValue(Bytes bytes) throws RedisProtocolException {
+        byte type = bytes.get(checked);
         require("+-:$*".indexOf(type) >= 0, "it does not speak Redis' protocol");
         int next = afterLine(bytes);
         if (next < 0) {
@@ -55,15 +63,15 @@ final class ReplyLimits {
         if (type == '$' && number >= 0) {
             require(number <= largest - next);
             next += (int) number + 2;
-            if (next > bytes.capacity()) {
+            if (next > bytes.length()) {
                 return false;
             }
             require(endsLine(bytes, next - 2), "a text in its answer is not as long as it says");
         }
         checked = next;
         if (type == '*' && number > 0) {
-            require(number <= MOST_VALUES && lacking.size() < DEEPEST);
-            lacking.push((int) number);
+            require(number <= MOST_VALUES && depth < DEEPEST);
+            lacking[depth++] = (int) number;
         } else {
             closeLists();
         }
@@ -71,10 +79,10 @@ final class ReplyLimits {
     }
 
     /** Returns where the next line begins, or -1 while this one is incomplete. */
-    private int afterLine(ByteBuf bytes) throws RedisProtocolException {
-        for (searched = Math.max(searched, checked); searched < bytes.capacity() - 1; searched++) {
+    private int afterLine(Bytes bytes) throws RedisProtocolException {
+        for (searched = Math.max(searched, checked); searched < bytes.length() - 1; searched++) {
             require(searched - checked <= LONGEST_LINE && searched <= largest);
-            if (bytes.getByte(searched) == '\r' || bytes.getByte(searched) == '\n') {
+            if (bytes.get(searched) == '\r' || bytes.get(searched) == '\n') {
                 require(endsLine(bytes, searched), "a line of its answer ends in a way that none does");
                 return searched + 2;
             }
@@ -82,15 +90,15 @@ final class ReplyLimits {
         return -1;
     }
 
-    private long number(ByteBuf bytes, int next, long least) throws RedisProtocolException {
+    private long number(Bytes bytes, int next, long least) throws RedisProtocolException {
         // A Sentinel's answer has dozens of short lengths, which are read without a string.
         int width = next - checked - 3;
-        int first = bytes.getByte(checked + 1) - '0';
-        int last = bytes.getByte(next - 3) - '0';
+        int first = bytes.get(checked + 1) - '0';
+        int last = bytes.get(next - 3) - '0';
         if (last >= 0 && last <= 9 && (width == 1 || (width == 2 && first >= 1 && first <= 9))) {
             return width == 1 ? last : 10L * first + last;
         }
-        String digits = bytes.toString(checked + 1, width, StandardCharsets.ISO_8859_1);
+        String digits = new String(bytes.array(), bytes.start() + checked + 1, width, StandardCharsets.ISO_8859_1);
         String wrong = "a length or a number in its answer is none";
         try {
             long number = Long.parseLong(digits);
@@ -102,17 +110,13 @@ final class ReplyLimits {
     }
 
     private void closeLists() {
-        while (!lacking.isEmpty()) {
-            int rest = lacking.pop() - 1;
-            if (rest > 0) {
-                lacking.push(rest);
-                return;
-            }
+        while (depth > 0 && --lacking[depth - 1] == 0) {
+            depth--;
         }
     }
 
-    private static boolean endsLine(ByteBuf bytes, int at) {
-        return bytes.getByte(at) == '\r' && bytes.getByte(at + 1) == '\n';
+    private static boolean endsLine(Bytes bytes, int at) {
+        return bytes.get(at) == '\r' && bytes.get(at + 1) == '\n';
     }
 
     private static void require(boolean withinLimit) throws RedisProtocolException {

@@ -1,5 +1,6 @@
 package org.bolabaden.outrider.support.redis;
 
+import io.vertx.core.AsyncResult;
 import io.vertx.core.Future;
 import io.vertx.redis.client.Response;
 import io.vertx.redis.client.ResponseType;
@@ -12,11 +13,13 @@ final class Responses {
     private Responses() {}
 
     /** A refusal by the server is a reply too; the result fails only when the client or the connection does. */
-    static Future<Reply> reply(Future<Response> response) {
-        return response.map(Responses::reply)
-                .recover(failure -> failure instanceof Response refusal
-                        ? Future.succeededFuture(reply(refusal))
-                        : Future.failedFuture(failure));
+    static Future<Reply> outcome(AsyncResult<Response> done) {
+        if (done.succeeded()) {
+            return Future.succeededFuture(reply(done.result()));
+        }
+        return done.cause() instanceof Response refusal
+                ? Future.succeededFuture(reply(refusal))
+                : Future.failedFuture(done.cause());
     }
 
     static Reply reply(@Nullable Response response) {

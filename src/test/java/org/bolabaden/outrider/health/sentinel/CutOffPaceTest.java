@@ -3,6 +3,7 @@ package org.bolabaden.outrider.health.sentinel;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.bolabaden.outrider.health.sentinel.FailoverFixture.OLD;
 
+import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -119,5 +120,22 @@ class CutOffPaceTest {
                 }
             }
         }
+    }
+
+    @Test
+    void questionsToThePrimaryFallIntoStepWithoutALongerPause() {
+        long asked = 70;
+        for (int question = 0; question < 100; question++) {
+            long answered = asked + 2;
+            Duration untilShared = Duration.ofMillis(200 - answered % 200);
+            long pause = RoleSession.closePause(2, untilShared).toMillis();
+            assertThat(pause).isBetween(180L, 200L);
+            assertThat(RoleSession.closePause(1, untilShared))
+                    .as("with one replica")
+                    .hasMillis(200);
+            asked = answered + pause;
+        }
+
+        assertThat(asked % 200).isZero();
     }
 }
