@@ -122,7 +122,8 @@ final class CopyGate {
         Map<BackendId, Finding> found = new HashMap<>();
         all.forEach(copy ->
                 (copy.backend().local() ? ofOwn(copy, now) : ofPeer(copy)).ifPresent(one -> found.put(id(copy), one)));
-        if (!takingTurns.contains(service)
+        if (!found.isEmpty()
+                && !takingTurns.contains(service)
                 && all.stream().anyMatch(copy -> !found.containsKey(id(copy)) && isUp.test(id(copy)))) {
             found.replaceAll((_, one) -> one.withSpare());
         }
@@ -143,6 +144,10 @@ final class CopyGate {
 
     private Optional<Finding> ofOwn(WatchedBackend copy, Instant now) {
         OwnRoute route = route(copy, now);
+        // Each check of a port asks, and nearly always about one container that has not changed.
+        if (route.changes.isEmpty() && OwnContainers.ports(copy).size() < 2) {
+            return Optional.empty();
+        }
         List<ContainerChange> open = route.changes.stream()
                 .filter(change -> !route.answered.contains(change))
                 .toList();

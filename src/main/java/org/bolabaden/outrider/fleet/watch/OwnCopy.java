@@ -31,7 +31,6 @@ record OwnCopy(
     private static final Duration TRAEFIK_FOLLOWS = Duration.ofSeconds(4);
 
     Optional<CopyCondition> condition() {
-        // Each check of a port asks, and nearly always about one container that has not changed.
         if (changes.isEmpty() && ports.size() < 2) {
             return Optional.empty();
         }

@@ -4,7 +4,7 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A queue of entries by due time. It is a binary heap whose entries know their own place, so that moving or taking one
+ * A queue of entries by due time. It is a binary heap that knows each entry's place, so that moving or taking one
  * out costs as little as adding it (a check's deadline is nearly always taken out before it strikes).
  *
  * <p>Times are {@link System#nanoTime()} values and are compared by difference, as these may wrap around. Pure: it has
@@ -15,15 +15,20 @@ final class DueQueue<E extends DueQueue.Entry> {
 
     private static final int LEAST_CAPACITY = 64;
 
-    // The times have their own array, so comparisons touch no entry objects, which is the main cost in a large heap.
-    private long[] times = new long[LEAST_CAPACITY];
-    private Entry[] heap = new Entry[LEAST_CAPACITY];
+    // An entry keeps one slot while it is queued, and the heap moves only numbers. Touching the entries would be the
+    // main cost
+    // of a large heap.
+    private Entry[] entryBySlot = new Entry[0];
+    private int[] placeBySlot = new int[0];
+    private long[] times = new long[0];
+    // The places from the size on hold the free slots.
+    private int[] slots = new int[0];
     private int size;
 
     /** An entry with a due time. It is in at most one queue at once. */
     abstract static class Entry {
         private long at;
-        private int place = ABSENT;
+        private int slot = ABSENT;
 
         /** Returns when the entry is due; meaningless before it was scheduled. */
         final long at() {
@@ -32,7 +37,7 @@ final class DueQueue<E extends DueQueue.Entry> {
 
         /** Returns true if the entry is in a queue. */
         final boolean scheduled() {
-            return place != ABSENT;
+            return slot != ABSENT;
         }
     }
 
@@ -50,33 +55,41 @@ final class DueQueue<E extends DueQueue.Entry> {
     void schedule(E entry, long at) {
         Entry timed = entry;
         timed.at = at;
-        if (timed.place == ABSENT) {
-            if (size == heap.length) {
-                heap = Arrays.copyOf(heap, 2 * size);
-                times = Arrays.copyOf(times, 2 * size);
+        if (timed.slot == ABSENT) {
+            if (size == slots.length) {
+                grow();
             }
-            timed.place = size++;
+            timed.slot = slots[size];
+            entryBySlot[timed.slot] = timed;
+            placeBySlot[timed.slot] = size++;
         }
-        put(timed.place, timed);
-        up(timed.place);
-        down(timed.place);
+        settle(placeBySlot[timed.slot], timed.slot, at);
+    }
+
+    private void grow() {
+        int capacity = Math.max(LEAST_CAPACITY, 2 * size);
+        entryBySlot = Arrays.copyOf(entryBySlot, capacity);
+        placeBySlot = Arrays.copyOf(placeBySlot, capacity);
+        times = Arrays.copyOf(times, capacity);
+        slots = Arrays.copyOf(slots, capacity);
+        for (int free = size; free < capacity; free++) {
+            slots[free] = free;
+        }
     }
 
     /** Takes the entry out; nothing happens when it is not in. */
     void remove(E entry) {
         Entry timed = entry;
-        int place = timed.place;
-        if (place == ABSENT) {
+        int slot = timed.slot;
+        if (slot == ABSENT) {
             return;
         }
-        timed.place = ABSENT;
+        timed.slot = ABSENT;
+        entryBySlot[slot] = null;
         size--;
-        Entry last = heap[size];
-        heap[size] = null;
-        if (last != timed) {
-            put(place, last);
-            up(place);
-            down(last.place);
+        if (slots[size] != slot) {
+            settle(placeBySlot[slot], slots[size], times[size]);
+            slots[size] = slot;
         }
     }
 
@@ -95,51 +108,48 @@ final class DueQueue<E extends DueQueue.Entry> {
     void postpone(long nanos) {
         for (int place = 0; place < size; place++) {
             times[place] += nanos;
-            heap[place].at = times[place];
+            entryBySlot[slots[place]].at = times[place];
         }
     }
 
-    private void up(int from) {
-        int place = from;
-        while (place > 0 && before(place, (place - 1) / 2)) {
-            swap(place, (place - 1) / 2);
-            place = (place - 1) / 2;
-        }
+    /** Fills a vacant place, after moving it up or down to where that time belongs. */
+    private void settle(int vacant, int slot, long at) {
+        put(down(up(vacant, at), at), slot, at);
     }
 
-    private void down(int from) {
-        int place = from;
+    private int up(int vacant, long at) {
+        int place = vacant;
+        for (int parent = (place - 1) / 2; place > 0 && at - times[parent] < 0; parent = (place - 1) / 2) {
+            put(place, slots[parent], times[parent]);
+            place = parent;
+        }
+        return place;
+    }
+
+    private int down(int vacant, long at) {
+        int place = vacant;
         for (int child = 2 * place + 1; child < size; child = 2 * place + 1) {
-            if (child + 1 < size && before(child + 1, child)) {
+            if (child + 1 < size && times[child + 1] - times[child] < 0) {
                 child++;
             }
-            if (!before(child, place)) {
-                return;
+            if (times[child] - at >= 0) {
+                break;
             }
-            swap(place, child);
+            put(place, slots[child], times[child]);
             place = child;
         }
+        return place;
     }
 
-    private boolean before(int left, int right) {
-        return times[left] - times[right] < 0;
-    }
-
-    private void swap(int left, int right) {
-        Entry moved = heap[left];
-        put(left, heap[right]);
-        put(right, moved);
-    }
-
-    private void put(int place, Entry entry) {
-        heap[place] = entry;
-        times[place] = entry.at;
-        entry.place = place;
+    private void put(int place, int slot, long at) {
+        slots[place] = slot;
+        times[place] = at;
+        placeBySlot[slot] = place;
     }
 
     /** Returns the entry at a place of the heap. The cast is safe, since only entries of type E are added. */
     @SuppressWarnings("unchecked")
     private E entry(int place) {
-        return (E) heap[place];
+        return (E) entryBySlot[slots[place]];
     }
 }

@@ -30,6 +30,9 @@ final class EdgeQueues {
 
     /** Starts the checks whose turn has come. */
     void admit(long now, Consumer<ScheduledCheck> start) {
+        if (queues.isEmpty()) {
+            return;
+        }
         for (EdgeQueue queue : queues.values()) {
             for (ScheduledCheck next = queue.next(now); next != null; next = queue.next(now)) {
                 start.accept(next);

@@ -31,6 +31,9 @@ final class PreparedCheck {
     final Optional<InetSocketAddress> literal;
     /** Where the check connects: to the backend's own address, unless the check names another. */
     final Endpoint address;
+
+    /** Whether the check names a host of its own. */
+    final boolean asksAnotherHost;
     /** Creates the prober for each run; null if the check only connects. */
     final Prober.@Nullable Source conversations;
     /** The identity that the backend must prove over TLS; null without TLS. */
@@ -58,6 +61,7 @@ final class PreparedCheck {
         this.patienceNanos =
                 backend.check().schedule().patience().map(Duration::toNanos).orElse(-1L);
         this.address = backend.check().common().of(backend.address());
+        this.asksAnotherHost = backend.check().common().address().isPresent();
         this.literal = literal(address);
         this.conversations = conversations;
         this.tls = tls;
@@ -164,11 +168,10 @@ final class PreparedCheck {
 
     /** Returns the host name that a proxy resolves for itself, if this check does not resolve that same name. */
     Optional<String> proxied() {
-        boolean elsewhere = backend.check().common().address().isPresent();
         String host = backend.url().isPresent()
                 ? backend.id().endpoint().host()
                 : backend.address().host();
-        return (backend.url().isPresent() || elsewhere) && !HostName.isAddress(host)
+        return (backend.url().isPresent() || asksAnotherHost) && !HostName.isAddress(host)
                 ? Optional.of(host)
                 : Optional.empty();
     }

@@ -70,6 +70,9 @@ final class ScheduledCheck extends DueQueue.Entry {
      */
     private @Nullable Map<InetSocketAddress, HangUpWatch> hangUps;
 
+    /** The same record for a check of one IP address, which needs no map. */
+    private @Nullable HangUpWatch hangUpsAtLiteral;
+
     ScheduledCheck(PreparedCheck plan, boolean regular) {
         this(plan, regular, null, null, plan.literal);
     }
@@ -119,6 +122,12 @@ final class ScheduledCheck extends DueQueue.Entry {
 
     /** Returns the record of whether the peer at that address hangs up after accepting. */
     HangUpWatch hangUpsAt(InetSocketAddress peer) {
+        if (partOf == null && plan.literal.isPresent()) {
+            if (hangUpsAtLiteral == null) {
+                hangUpsAtLiteral = new HangUpWatch();
+            }
+            return hangUpsAtLiteral;
+        }
         ScheduledCheck whole = whole();
         Map<InetSocketAddress, HangUpWatch> known = whole.hangUps;
         if (known == null || known.size() > MOST_ADDRESSES) {
@@ -144,7 +153,7 @@ final class ScheduledCheck extends DueQueue.Entry {
      * Returns the address for the check's result. Sessions are sent there, so it is empty if another host was checked.
      */
     Optional<InetSocketAddress> reported(Optional<InetSocketAddress> asked) {
-        return plan.backend.check().common().address().isPresent() ? Optional.empty() : asked;
+        return plan.asksAnotherHost ? Optional.empty() : asked;
     }
 
     /** Sets the resolved address. An unchanged address keeps its object, since it goes into every result. */
@@ -159,6 +168,9 @@ final class ScheduledCheck extends DueQueue.Entry {
      */
     void change(PreparedCheck other) {
         boolean stays = other.literal.isEmpty() && other.address.equals(plan.address);
+        if (!other.literal.equals(plan.literal)) {
+            hangUpsAtLiteral = null;
+        }
         plan = other;
         address = stays ? address : other.literal;
     }

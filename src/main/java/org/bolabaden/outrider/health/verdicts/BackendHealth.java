@@ -211,6 +211,18 @@ public record BackendHealth(
 
     /** Returns the backend's health after one more check, judged by the given rules. */
     BackendHealth after(ProbeResult result, Instant finished, Rules rules) {
+        if (staysUpAfter(result)) {
+            FlapPenalty flapped = flap.after(FlapPenalty.Step.NONE, finished, rules.flap());
+            return new BackendHealth(
+                    state,
+                    verdict,
+                    Optional.of(result),
+                    transitions,
+                    latency.after(result),
+                    flapped,
+                    Optional.empty(),
+                    true);
+        }
         if (result.failure().filter(FailureReason::isForbidden).isPresent()) {
             // A forbidden address is this node's own rule and cannot be a false alarm, so the backend is down at once.
             return moved(new State.Down(), Optional.empty(), result, finished, rules);
@@ -260,6 +272,18 @@ public record BackendHealth(
                 yield new BackendHealth(new State.Up(), as, last, transitions, latency, flap, Optional.empty(), served);
             }
         };
+    }
+
+    /** Returns true if the result leaves a healthy backend's verdict as it is, as nearly all results do. */
+    private boolean staysUpAfter(ProbeResult result) {
+        return result.passed()
+                && state instanceof State.Up
+                && verdict.up()
+                && !verdict.adopted()
+                && !flap.heldDown()
+                && verdict.address().isPresent()
+                && result.address().isPresent()
+                && verdict.address().get().equals(result.address().get().getAddress());
     }
 
     private BackendHealth moved(

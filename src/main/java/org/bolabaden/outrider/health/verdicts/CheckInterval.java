@@ -1,6 +1,7 @@
 package org.bolabaden.outrider.health.verdicts;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Optional;
 import org.bolabaden.outrider.config.registry.HealthRules.SlowPace;
 import org.bolabaden.outrider.health.verdicts.BackendHealth.State;
@@ -28,6 +29,11 @@ import org.bolabaden.outrider.health.verdicts.BackendHealth.State;
 public record CheckInterval(Duration fast, double jitter, Optional<SlowPace> slow) {
     // A container that has been absent for less than this time may only be being recreated, so it is checked fast.
     private static final Duration RESTART = Duration.ofSeconds(10);
+
+    // The checks of fewer backends seldom meet. Those of more would wait for each other, which would show in their
+    // latency.
+    private static final int FEWEST_SHARING = 8;
+    private static final int MOST_SHARING = 100;
 
     /**
      * Returns the delay until the backend's next check.
@@ -60,6 +66,31 @@ public record CheckInterval(Duration fast, double jitter, Optional<SlowPace> slo
      */
     Duration seldom(Duration pace, Duration usual, double random) {
         return longer(usual, vary(pace, random));
+    }
+
+    /**
+     * Moves a healthy backend's next check to the nearest instant that it shares with others, as far as the jitter allows. Waking up
+     * for a check costs more than the check. The default settings leave seven or eight such instants in an interval.
+     *
+     * @param delay the backend's own delay
+     * @param began when its last check started
+     * @param backends how many backends this node checks
+     */
+    Duration shared(Duration delay, Instant began, Duration interval, int backends) {
+        if (backends < FEWEST_SHARING || backends > MOST_SHARING) {
+            return delay;
+        }
+        long longest = interval.toMillis();
+        long leeway = (long) (longest * jitter);
+        long step = Math.ceilDiv(2 * leeway, 3);
+        if (step == 0) {
+            return delay;
+        }
+        long start = began.toEpochMilli();
+        long nearest = Math.floorDiv(start + delay.toMillis() + step / 2, step);
+        long allowed =
+                Math.clamp(nearest, Math.ceilDiv(start + longest - leeway, step), Math.floorDiv(start + longest, step));
+        return Duration.ofMillis(allowed * step - start);
     }
 
     private Duration half(Duration interval, Duration shortest, double random) {

@@ -204,8 +204,8 @@ public final class HealthTracker implements ProbeListener, Stage {
             ReachabilityEvidence.of(id.endpoint().host(), result, now).ifPresent(this::onReachable);
         }
         // The evidence just recorded may have changed this very backend's health, so it is read again.
-        BackendHealth before = health.getOrDefault(id, known);
-        if (result.passed() && passing.add(id)) {
+        BackendHealth before = elsewhere ? health.getOrDefault(id, known) : known;
+        if (result.passed() && passing.size() < listed.size() && passing.add(id)) {
             passed.add(Asked.of(backend));
         }
         FailureWeight weight = result.passed() ? FailureWeight.FULL : failureWeight(backend);
@@ -214,9 +214,11 @@ public final class HealthTracker implements ProbeListener, Stage {
         if (elsewhere && (after.failedWithoutEvidence() || before.failedWithoutEvidence())) {
             watch.judged(id, after, now, this::hosts);
         }
-        Duration lasting = Duration.between(after.verdict().since(), now);
+        boolean up = after.state() instanceof State.Up;
+        Duration lasting = up ? Duration.ZERO : Duration.between(after.verdict().since(), now);
         double chance = random.getAsDouble();
-        Duration usual = judgement.cadence().delay(after.state(), lasting, interval, chance);
+        Duration own = judgement.cadence().delay(after.state(), lasting, interval, chance);
+        Duration usual = up ? judgement.cadence().shared(own, result.at(), interval, listed.size()) : own;
         if (after.state() instanceof State.Falling
                 && result.failure()
                         .filter(why -> why.kind().equals(FailureReason.Kind.REFUSED))

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Random;
+import java.util.stream.Stream;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.constraints.IntRange;
@@ -123,5 +125,25 @@ class DueQueueTest {
             order.add(item.at());
         }
         assertThat(order).containsExactly(0L, 1L, 2L, 3L, 100L, 120L);
+    }
+
+    @Test
+    void entriesThatComeAndGoInTurnsKeepTheirOrder() {
+        Random random = new Random(1);
+        DueQueue<Item> queue = new DueQueue<>();
+        List<Item> items = Stream.generate(Item::new).limit(200).toList();
+        for (int step = 0; step < 5_000; step++) {
+            queue.remove(items.get(random.nextInt(items.size())));
+            queue.poll(random.nextInt(100));
+            queue.schedule(items.get(random.nextInt(items.size())), random.nextInt(1_000));
+
+            List<Long> queued = items.stream()
+                    .filter(Item::scheduled)
+                    .map(Item::at)
+                    .sorted()
+                    .toList();
+            assertThat(queue.size()).isEqualTo(queued.size());
+            assertThat(queue.first()).extracting(Item::at).isEqualTo(queued.getFirst());
+        }
     }
 }

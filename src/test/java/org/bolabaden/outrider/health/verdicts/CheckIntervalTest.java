@@ -3,7 +3,11 @@ package org.bolabaden.outrider.health.verdicts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
+import java.util.Random;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.constraints.DoubleRange;
@@ -86,5 +90,32 @@ class CheckIntervalTest {
                 .isEqualTo(Duration.ofMillis(250));
         assertThat(CADENCE.delay(new State.Absent(), Duration.ofSeconds(10), INTERVAL, 0))
                 .isEqualTo(INTERVAL);
+    }
+
+    @Property
+    void aSharedStartStaysWithinTheJitter(@ForAll @DoubleRange(max = 1) double random, @ForAll int began) {
+        Duration own = CADENCE.delay(new State.Up(), LASTING, INTERVAL, random);
+
+        assertThat(CADENCE.shared(own, Instant.ofEpochMilli(began), INTERVAL, 20))
+                .isBetween(Duration.ofMillis(1_800), INTERVAL);
+    }
+
+    @Test
+    void twentyBackendsShareFourWakeUpsASecondAndAreCheckedAsOftenAsAlone() {
+        CheckInterval usual = new CheckInterval(Duration.ofMillis(250), 0.2, Optional.empty());
+        Random random = new Random(1);
+        List<Instant> starts = new ArrayList<>();
+        for (int backend = 0; backend < 20; backend++) {
+            for (Instant due = Instant.ofEpochMilli(100L * backend); due.getEpochSecond() < 1_800; ) {
+                starts.add(due);
+                // The engine starts a check up to 17 ms early, or a moment late.
+                Instant began = due.plusMillis(random.nextInt(-16, 2));
+                Duration own = usual.delay(new State.Up(), LASTING, INTERVAL, random.nextDouble());
+                due = began.plus(usual.shared(own, began, INTERVAL, 20));
+            }
+        }
+
+        assertThat(starts.stream().distinct().count()).isLessThan(4 * 1_800);
+        assertThat(starts.size()).isBetween(20_000, 20_600);
     }
 }
