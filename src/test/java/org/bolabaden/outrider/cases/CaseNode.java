@@ -130,6 +130,7 @@ final class CaseNode {
                 false,
                 peers.portTests(),
                 Set.of(),
+                Set.of(),
                 List.of());
     }
 

@@ -105,6 +105,13 @@ record SinglePrimaryBackends(Map<String, Pool> pools) {
                 .collect(Collectors.toCollection(HashSet::new));
     }
 
+    /** Returns these pools together with those. */
+    SinglePrimaryBackends and(Map<String, Pool> more) {
+        Map<String, Pool> all = new HashMap<>(pools);
+        all.putAll(more);
+        return new SinglePrimaryBackends(all);
+    }
+
     boolean isEmpty() {
         return pools.isEmpty();
     }

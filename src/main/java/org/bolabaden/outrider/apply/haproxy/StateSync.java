@@ -180,7 +180,7 @@ final class StateSync {
         DesiredState desired = desired(plan, found);
         SinglePrimaryBackends exclusive = SinglePrimaryBackends.of(desired, changed.userFiles());
         // The session cutter is told before HAProxy, so that it does not cut the server that is about to be offered.
-        primaryListener.wanted(exclusive);
+        primaryListener.wanted(exclusive.and(TurnBackends.of(plan)));
         sender.beginCount();
         Outcome outcome = converge(plan, desired, found);
         ActualState now = actual != null ? actual : found;

@@ -4,6 +4,7 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.bolabaden.outrider.support.names.Endpoint;
 
 /**
@@ -41,7 +42,8 @@ public record Forwarding(
      *     system's CAs
      * @param nodes the addresses of all nodes, including this one
      * @param targets the entry points of other nodes that accept the PROXY protocol from this node
-     * @param ownTargets those of this node, where it has a sticky container
+     * @param ownTargets those of this node, where it has a sticky or {@code one-at-a-time} container
+     * @param ownProven the schemes of those that a {@code one-at-a-time} container has, and to which HAProxy is seen to lead
      */
     public record Listener(
             Endpoint bind,
@@ -49,15 +51,29 @@ public record Forwarding(
             Optional<Path> ca,
             List<String> nodes,
             List<Target> targets,
-            List<Target> ownTargets) {
+            List<Target> ownTargets,
+            List<EdgeScheme> ownProven) {
         public Listener {
             nodes = List.copyOf(nodes);
             targets = List.copyOf(targets);
             ownTargets = List.copyOf(ownTargets);
+            ownProven = List.copyOf(ownProven);
         }
 
         public Optional<Target> own(EdgeScheme scheme) {
             return ownTargets.stream().filter(own -> own.scheme() == scheme).findFirst();
+        }
+
+        /** Returns the entry points of all nodes for that scheme, including this node's. */
+        public List<Target> all(EdgeScheme scheme) {
+            return Stream.concat(ownTargets.stream(), targets.stream())
+                    .filter(target -> target.scheme() == scheme)
+                    .toList();
+        }
+
+        /** Returns true if the WebSockets for this node's own copy of a route can go through HAProxy. */
+        public boolean leadsBack(RouteVariant variant) {
+            return ownProven.contains(variant.scheme()) && variant.above().isPresent();
         }
 
         public URI url() {
@@ -67,7 +83,7 @@ public record Forwarding(
         /** Describes the listener without the secret that requests to it must carry. */
         @Override
         public String toString() {
-            return bind + " for " + nodes + " to " + targets + ownTargets + " by " + ca;
+            return bind + " for " + nodes + " to " + targets + ownTargets + ownProven + " by " + ca;
         }
     }
 

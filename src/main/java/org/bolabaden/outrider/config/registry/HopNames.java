@@ -36,6 +36,16 @@ public final class HopNames {
         return PREFIX + "sticky:" + scheme.word() + ":" + service.value();
     }
 
+    /** Returns the name of the HAProxy backend for the WebSockets of a {@code one-at-a-time} service. The template derives it likewise. */
+    public static String ofWebSockets(ServiceName service, EdgeScheme scheme) {
+        return ofPool(service, scheme) + ":websockets";
+    }
+
+    /** Returns the name of the HAProxy backend for the connections of a passed name, which is given with its port. */
+    public static String ofRelay(String passed) {
+        return PREFIX + "passed:" + passed;
+    }
+
     /** Returns the prefix of a pool's name, to which HAProxy appends the request's host. */
     public static String byHost(EdgeScheme scheme) {
         return PREFIX + "pool:" + scheme.word() + ":";

@@ -9,6 +9,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Configuration;
+import org.bolabaden.outrider.config.registry.DiscoverySettings;
 import org.bolabaden.outrider.config.registry.EdgeScheme;
 import org.bolabaden.outrider.config.registry.NodeName;
 import org.bolabaden.outrider.config.registry.NodeSettings;
@@ -27,6 +28,7 @@ import org.bolabaden.outrider.fleet.discovery.passthrough.Outages;
 import org.bolabaden.outrider.fleet.discovery.passthrough.OwnNames;
 import org.bolabaden.outrider.fleet.discovery.passthrough.PassFleet;
 import org.bolabaden.outrider.fleet.discovery.passthrough.PassedRouting;
+import org.bolabaden.outrider.fleet.discovery.passthrough.Relays;
 import org.bolabaden.outrider.fleet.discovery.services.TcpNames;
 import org.bolabaden.outrider.fleet.ownership.NameOwners;
 import org.bolabaden.outrider.fleet.ownership.NodeStates;
@@ -60,14 +62,22 @@ public final class PassedNames {
     }
 
     /** Describes the other nodes, as far as passing connections through needs it. */
-    public static PassFleet fleet(Registry files, HopChoices fleet, Outages outages) {
+    public static PassFleet fleet(Configuration files, HopChoices fleet, Outages outages) {
         Set<String> claimed = fleet.offers().values().stream()
                 .flatMap(PassedNames::claimedHosts)
                 .collect(Collectors.toSet());
         Map<NodeName, PassFleet.Peer> peers = new TreeMap<>();
         fleet.offers().forEach((node, nodeOffers) -> peers.put(node, peer(nodeOffers, claimed, fleet.known())));
+        Relays relays = relayPort(files.settings(), fleet)
+                .map(port -> Relays.of(
+                        outages.holdings(),
+                        fleet.self(),
+                        peers,
+                        port,
+                        !fleet.known().through().isEmpty()))
+                .orElse(Relays.NONE);
         peers.remove(fleet.self());
-        NameOwners owners = new NameOwners(files, NodeStates.ALL_ALIVE);
+        NameOwners owners = new NameOwners(files.registry(), NodeStates.ALL_ALIVE);
         Map<NodeName, Set<String>> refused = new TreeMap<>();
         fleet.offers()
                 .forEach((node, nodeOffers) -> refused.put(
@@ -76,12 +86,23 @@ public final class PassedNames {
                                 .filter(host -> owners.whyNot(host, node).isPresent())
                                 .collect(Collectors.toSet())));
         return new PassFleet(
-                fleet.self(),
-                fleet.nodes().peers().keySet(),
-                peers,
-                refused,
-                fleet.nodes().ofAll(),
-                outages);
+                        fleet.self(),
+                        fleet.nodes().peers().keySet(),
+                        peers,
+                        refused,
+                        fleet.nodes().ofAll(),
+                        outages)
+                .with(relays);
+    }
+
+    /** Relays need a Traefik that shares HAProxy's loopback, and the socket by which sessions are ended. */
+    private static Optional<Integer> relayPort(NodeSettings settings, HopChoices fleet) {
+        return settings.discovery()
+                .map(DiscoverySettings::hopBind)
+                .filter(bind -> bind.host().startsWith("127.")
+                        && settings.haproxy().socket().isPresent()
+                        && !fleet.targets().isEmpty())
+                .map(Endpoint::port);
     }
 
     private static Stream<String> claimedHosts(NodeOffers nodeOffers) {

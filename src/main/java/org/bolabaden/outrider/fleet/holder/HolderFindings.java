@@ -106,10 +106,7 @@ public record HolderFindings(HolderDecision decision) {
                 name + " has a copy that stands in",
                 "",
                 "with one-at-a-time, the copy on " + nodes.get(1) + " takes the writes while that on "
-                        + nodes.getFirst() + " is down or drained, and Outrider copies no data between them"
-                        + (holder.place().isPort()
-                                ? ""
-                                : "; Traefik leaves open connections with the former copy, while a port of outrider.tcp ends them"),
+                        + nodes.getFirst() + " is down or drained, and Outrider copies no data between them",
                 "If each copy has its own data, as databases do, write outrider.copies: single. Then no other copy ever stands in.",
                 since,
                 Cause.About.CONFIGURATION,

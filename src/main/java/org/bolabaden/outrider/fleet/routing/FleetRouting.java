@@ -72,8 +72,8 @@ public final class FleetRouting {
         NodeSettings settings = facts.files().settings();
         if (settings.discovery().isEmpty()) {
             NameTable names = NameTable.of(NameTable.written(facts.files().registry()));
-            PlannedRouting planned =
-                    new PlannedRouting(names, List.of(), OwnRouterFiles.none(settings), false, false, GoneNames.NONE);
+            PlannedRouting planned = new PlannedRouting(
+                    names, List.of(), List.of(), OwnRouterFiles.none(settings), false, false, GoneNames.NONE);
             return new Routing(facts.files(), planned, OwnReport.NONE, Optional.empty(), memory);
         }
         return new FleetRouting(facts, memory).decide();
@@ -128,6 +128,7 @@ public final class FleetRouting {
         PlannedRouting planned = new PlannedRouting(
                 results.names(choices, owners, labelled, passed, gone.names()),
                 passedServices,
+                passed.relays(),
                 results.ownFiles(choices, moves, challenges, passed),
                 results.awaitsNodes(moves),
                 facts.recovering(),

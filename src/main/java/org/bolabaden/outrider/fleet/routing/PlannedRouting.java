@@ -9,6 +9,7 @@ import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.ServiceName;
 import org.bolabaden.outrider.fleet.discovery.passthrough.PassedCopies;
+import org.bolabaden.outrider.fleet.discovery.passthrough.Relay;
 import org.bolabaden.outrider.fleet.gone.GoneNames;
 import org.bolabaden.outrider.fleet.traefik.OwnFiles;
 
@@ -17,6 +18,7 @@ import org.bolabaden.outrider.fleet.traefik.OwnFiles;
  *
  * @param names every name and port that anything asks for
  * @param passed the passed names that this node is to serve
+ * @param relays the ways of passed names through HAProxy
  * @param files the small files that are to lie beside the rendered ones
  * @param awaitsNodes true if neither this process nor an earlier one has heard a peer, or if a peer's name is not resolved yet. A file
  *     that is rendered now would lack that peer's routes
@@ -26,6 +28,7 @@ import org.bolabaden.outrider.fleet.traefik.OwnFiles;
 public record PlannedRouting(
         NameTable names,
         List<PassedService> passed,
+        List<Relay> relays,
         OwnFiles files,
         boolean awaitsNodes,
         boolean recovering,
@@ -33,16 +36,16 @@ public record PlannedRouting(
 
     /** The routing of a plan that is made without a routing decision. */
     public static final PlannedRouting NONE =
-            new PlannedRouting(NameTable.EMPTY, List.of(), OwnFiles.NONE, false, false, GoneNames.NONE);
+            new PlannedRouting(NameTable.EMPTY, List.of(), List.of(), OwnFiles.NONE, false, false, GoneNames.NONE);
 
     /** Returns a copy with these passed names. */
     public PlannedRouting with(List<PassedService> others) {
-        return new PlannedRouting(names, others, files, awaitsNodes, recovering, gone);
+        return new PlannedRouting(names, others, relays, files, awaitsNodes, recovering, gone);
     }
 
     /** Returns a copy with these small files. */
     public PlannedRouting with(OwnFiles others) {
-        return new PlannedRouting(names, passed, others, awaitsNodes, recovering, gone);
+        return new PlannedRouting(names, passed, relays, others, awaitsNodes, recovering, gone);
     }
 
     /** Returns the registry with the passed names added, among which a drain finds its targets. */

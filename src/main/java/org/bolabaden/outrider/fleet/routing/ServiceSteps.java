@@ -107,7 +107,7 @@ record ServiceSteps(FleetFacts facts, RoutingMemory memory, Configuration files,
                     return PassedRouting.decide(
                             names,
                             ranked,
-                            PassedNames.fleet(all.registry(), choices, outages).closedTo(former),
+                            PassedNames.fleet(all, choices, outages).closedTo(former),
                             facts.passing(),
                             facts.now());
                 });

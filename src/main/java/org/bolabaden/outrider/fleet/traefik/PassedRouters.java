@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.NodeSettings;
@@ -31,18 +32,28 @@ import org.bolabaden.outrider.support.names.Endpoint;
 public record PassedRouters(
         List<Tcp> tcp, List<Misdirected> misdirected, Map<Integer, String> proofs, long mark, boolean oldRules)
         implements OwnRouters {
+    /** Begins the name of a router whose connections come back to this node, and so need no lease. */
+    public static final String OWN = "own:";
+
     private static final String PREFIX = ":passed:";
     private static final String MISDIRECTED = ":passed:misdirected";
     private static final String CLOSED = ":passed:closed:";
     private static final String TO = ":passed:to:";
+    private static final String BACK = ":passed:back:";
+    private static final Pattern RELAY = Pattern.compile("(?:" + TO + "|" + BACK + ")(127[0-9.]+):([0-9]{1,5})");
     private static final int PROOF_PRIORITY = 1_000_000;
 
     /**
      * A TCP router that passes TLS through.
      *
-     * @param owner the node that gets the connections, with the visitor's address; empty if they are closed
+     * @param owner the node or relay that gets the connections, with the visitor's address; empty if they are closed
      */
-    public record Tcp(String name, String rule, int priority, String entryPoint, Optional<Endpoint> owner) {}
+    public record Tcp(String name, String rule, int priority, String entryPoint, Optional<Endpoint> owner) {
+        /** Returns this router with another destination. */
+        public Tcp to(Endpoint other) {
+            return new Tcp(name, rule, priority, entryPoint, Optional.of(other));
+        }
+    }
 
     /**
      * An HTTP router that answers 421, upon which a browser opens a connection of its own for that host.
@@ -58,13 +69,26 @@ public record PassedRouters(
 
     /** Returns true if the file in Traefik's directory passes connections to another node. */
     public static boolean passesOn(List<NodeSettings.Template> templates) throws IOException {
+        return written(templates).contains(TO);
+    }
+
+    /** Returns the loopback addresses to which the file in Traefik's directory passes connections. */
+    public static Set<Endpoint> relays(List<NodeSettings.Template> templates) throws IOException {
+        return RELAY.matcher(written(templates))
+                .results()
+                .map(found -> new Endpoint(found.group(1), Integer.parseInt(found.group(2))))
+                .collect(Collectors.toSet());
+    }
+
+    private static String written(List<NodeSettings.Template> templates) throws IOException {
+        StringBuilder text = new StringBuilder();
         for (Path rendered : ProviderFiles.rendered(templates)) {
             Path file = RouterFile.PASSED.beside(rendered);
-            if (Files.exists(file) && Files.readString(file).contains(TO)) {
-                return true;
+            if (Files.exists(file)) {
+                text.append(Files.readString(file));
             }
         }
-        return false;
+        return text.toString();
     }
 
     /**
@@ -125,7 +149,7 @@ public record PassedRouters(
 
     private void add(Tcp router, RouterFileText file) {
         String service = router.owner()
-                .map(owner -> TO + owner.host() + ":" + owner.port())
+                .map(owner -> (router.name().startsWith(OWN) ? BACK : TO) + owner.host() + ":" + owner.port())
                 .orElse(CLOSED + mark);
         file.add(OwnRouter.tcp(PREFIX + router.name(), router.rule(), router.priority(), service)
                 .at(List.of(router.entryPoint()))

@@ -23,10 +23,12 @@ import org.bolabaden.outrider.apply.haproxy.HaproxyVersion;
 import org.bolabaden.outrider.apply.render.model.HopModel;
 import org.bolabaden.outrider.apply.render.model.TemplateModel;
 import org.bolabaden.outrider.apply.render.model.TemplateModelBuilder;
+import org.bolabaden.outrider.apply.render.model.TurnsModel;
 import org.bolabaden.outrider.config.registry.HopNames;
 import org.bolabaden.outrider.config.registry.NodeSettings.Template;
 import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
 import org.bolabaden.outrider.endtoend.rig.HttpMessage;
+import org.bolabaden.outrider.fleet.discovery.passthrough.Relay;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.support.process.FreePorts;
 import org.junit.jupiter.api.AfterAll;
@@ -47,6 +49,7 @@ class HopInHaproxyTest {
     private static final String VISITOR = "203.0.113.200";
     private static final int PATIENCE_MILLIS = 60_000;
     private static final Map<String, Integer> PORTS = Map.of("alder", FreePorts.next(), "birch", FreePorts.next());
+    private static final Map<String, String> RELAYS = Map.of("alder", "127.64.0.1", "birch", "127.64.0.2");
 
     private static HaproxyProcess owners;
 
@@ -190,6 +193,31 @@ class HopInHaproxyTest {
         assertThat(delays.get(10)).as("the kernel holds a piece for 200 ms").isLessThan(Duration.ofMillis(190));
     }
 
+    @ParameterizedTest
+    @EnumSource
+    void relaysAndWebSocketsLeadToTheNodeThatTraefikHasChosen(HaproxyVersion version) throws Exception {
+        start(version, FreePorts.next());
+        String request = "GET / HTTP/1.1\r\nHost: db\r\nConnection: close\r\n";
+
+        for (String node : List.of("birch", "birch", "alder", "alder")) {
+            assertThat(answerAt(RELAYS.get(node), "PROXY TCP4 " + VISITOR + " 10.8.0.1 5000 443\r\n" + request))
+                    .contains("visitor: " + (node.equals("alder") ? Relay.RETURNED : VISITOR))
+                    .endsWith(node);
+            String upgrade =
+                    "Connection: Upgrade\r\nUpgrade: WebSocket\r\nSec-WebSocket-Key: b3V0cmlkZXIncyBub25jZQ==\r\nX-Forwarded-For: %s\r\nX-Outrider-To: %s/%s:%s:http/%s\r\n";
+            assertThat(answerAt("127.0.0.1", request + upgrade.formatted(VISITOR, KEY, NODE, node, POOL)))
+                    .endsWith(node);
+        }
+    }
+
+    private String answerAt(String address, String head) throws IOException {
+        try (Socket socket = new Socket(address, port)) {
+            socket.setSoTimeout(PATIENCE_MILLIS);
+            socket.getOutputStream().write((head + "\r\n").getBytes(US_ASCII));
+            return new String(socket.getInputStream().readAllBytes(), US_ASCII);
+        }
+    }
+
     private static BufferedReader lines(Socket socket) throws IOException {
         return new BufferedReader(new InputStreamReader(socket.getInputStream(), US_ASCII));
     }
@@ -216,11 +244,12 @@ class HopInHaproxyTest {
                 "",
                 "",
                 "",
-                List.of(),
+                List.of("10.8.0.1"),
                 List.of(backend(NODE, "", List.of(new HopModel.Server("owner", "127.0.0.1:" + portOfNode, "", "", 1)))),
                 List.of(backend(POOL, "", twins)),
                 List.of(backend(STICKY, "seat", List.of(server("alder", 1), server("birch", 0)))),
                 twins,
+                turns(twins),
                 List.of());
         Path home = Files.createTempDirectory(directory, "node");
         Files.writeString(home.resolve("watcher.yaml"), "node: alder");
@@ -241,6 +270,19 @@ class HopInHaproxyTest {
         node.apply();
         String text = Files.readString(home.resolve("output"));
         return "global\n  maxconn 300\n" + text.substring(0, text.indexOf("defaults outrider:tcp"));
+    }
+
+    /** This node is alder. */
+    private TurnsModel turns(List<HopModel.Server> twins) {
+        List<TurnsModel.Link> links = twins.stream()
+                .map(twin -> new TurnsModel.Link(
+                        twin.name(), twin.name().equals("alder"), RELAYS.get(twin.name()) + ":" + port, twin.address()))
+                .toList();
+        return new TurnsModel(
+                "alder",
+                List.of(),
+                List.of(backend(POOL + ":websockets", "", twins)),
+                List.of(new TurnsModel.Passed("outrider:hop:passed:db", links)));
     }
 
     private static HopModel.Server server(String name, int weight) {

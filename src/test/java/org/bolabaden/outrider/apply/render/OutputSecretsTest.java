@@ -10,6 +10,7 @@ import java.util.List;
 import org.bolabaden.outrider.apply.render.model.HopModel;
 import org.bolabaden.outrider.apply.render.model.LoadedModel;
 import org.bolabaden.outrider.apply.render.model.TemplateModel;
+import org.bolabaden.outrider.apply.render.model.TurnsModel;
 import org.bolabaden.outrider.config.registry.NodeSettings.Template;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -98,6 +99,7 @@ class OutputSecretsTest {
                 List.of(),
                 List.of(),
                 List.of(),
+                TurnsModel.NONE,
                 List.of());
         node.model = new TemplateModel(
                 plain.version(),

@@ -10,6 +10,10 @@ import java.util.concurrent.ConcurrentHashMap;
  */
 public final class EchoApplication implements WebServer.Handler {
     public static final int PORT = 9000;
+
+    /** The path, without its slash, at which a container answers as a {@link StreamApplication}. */
+    public static final String WEBSOCKET = "echoing-socket";
+
     static final String NETWORK = "172.18.0.0/16";
 
     private final String node;
@@ -30,6 +34,9 @@ public final class EchoApplication implements WebServer.Handler {
 
     @Override
     public HttpMessage answer(HttpMessage request, Socket connection) {
+        if (request.path().equals("/" + WEBSOCKET)) {
+            return new StreamApplication().answer(request, connection);
+        }
         String container = containers.getOrDefault(connection.getLocalAddress().getHostAddress(), "unnamed");
         StringBuilder text = new StringBuilder("container=" + container + "\nnode=" + node + "\n");
         text.append("method=" + request.method() + "\npath=" + request.path() + "\n");

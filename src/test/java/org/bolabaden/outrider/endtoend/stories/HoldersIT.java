@@ -1,25 +1,30 @@
 package org.bolabaden.outrider.endtoend.stories;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.blackbox.Artefact;
 import org.bolabaden.outrider.blackbox.Pki;
+import org.bolabaden.outrider.endtoend.rig.Answer;
 import org.bolabaden.outrider.endtoend.rig.Container;
 import org.bolabaden.outrider.endtoend.rig.EchoApplication;
 import org.bolabaden.outrider.endtoend.rig.Fleet;
 import org.bolabaden.outrider.endtoend.rig.FleetNode;
+import org.bolabaden.outrider.endtoend.rig.OpenSessions;
 import org.bolabaden.outrider.endtoend.rig.PassedSites;
 import org.bolabaden.outrider.endtoend.rig.Reports;
 import org.bolabaden.outrider.endtoend.rig.Sites;
 import org.bolabaden.outrider.endtoend.rig.Source;
 import org.bolabaden.outrider.endtoend.rig.Visit;
+import org.bolabaden.outrider.endtoend.rig.Visitor;
 import org.bolabaden.outrider.endtoend.rig.WebServer;
 import org.bolabaden.outrider.released.ReleasedProgram;
 import org.bolabaden.outrider.support.process.BootId;
@@ -120,6 +125,52 @@ class HoldersIT {
         }
     }
 
+    /** Waits until each node's Traefik leads long connections through HAProxy. */
+    private static void awaitRelays(FleetNode inTurn) {
+        for (FleetNode node : fleet.nodes()) {
+            Reports.eventually(() -> {
+                assertThat(Reports.overview(node).toString())
+                        .contains("WebSockets of ledger-site.example.org at this node can outlast")
+                        .doesNotContain("WebSockets of ledger.example.org", "connections to ledger-passed");
+                assertThat(node.haproxy().rendered()).content().contains("ledger.example.org:websockets");
+                Answer upgraded =
+                        PassedSites.ask(fleet, Source.STRANGER, node, OpenSessions.upgrade(Sites.url("ledger")));
+                assertThat(List.of(
+                                upgraded.seen("node"),
+                                upgraded.seen("x-outrider-hop"),
+                                upgraded.seen("x-forwarded-for")))
+                        .containsExactly(inTurn.name(), "1", Source.STRANGER.address());
+                assertThat(tcpRouters(node)).contains(node.equals(inTurn) ? ":passed:back:127." : ":passed:to:127.");
+            });
+        }
+    }
+
+    /** Opens sessions that last while the turn stays. A check that fails on a busy machine may pass it, so they are opened again then. */
+    private static OpenSessions sessionsWithLedgerOn(FleetNode inTurn) {
+        List<OpenSessions> tries = new ArrayList<>();
+        Reports.eventually(() -> {
+            tries.forEach(OpenSessions::close);
+            awaitRelays(inTurn);
+            assertThatCode(() -> tries.add(new OpenSessions(fleet, "ledger", "ledger-passed")))
+                    .doesNotThrowAnyException();
+            awaitRelays(inTurn);
+            assertThat(tries.getLast().open()).hasSize(4);
+        });
+        return tries.getLast();
+    }
+
+    private static String tcpRouters(FleetNode node) throws IOException {
+        String key = Files.readString(node.dynamic().resolve("bolabaden-api.yaml"))
+                .replaceFirst("(?s).*(Bearer [0-9a-f]{48}).*", "$1");
+        try (Visitor local = node.visitor("127.0.0.1")) {
+            return local.askAt(
+                            "127.0.0.1",
+                            Visit.of("http://localhost:8082/api/tcp/routers?search=ledger")
+                                    .with("Authorization", key))
+                    .body();
+        }
+    }
+
     private static void awaitWords(String path, String... words) {
         fleet.nodes()
                 .forEach(node -> Reports.eventually(
@@ -157,23 +208,32 @@ class HoldersIT {
                             .isEqualTo("alder"));
         }
 
-        birch.serveContainers(LEDGER.published());
+        try (OpenSessions withStandIn = sessionsWithLedgerOn(alder)) {
+            birch.serveContainers(LEDGER.published());
+            Reports.eventually(() -> assertThat(withStandIn.open()).isEmpty());
+        }
         awaitAnswers(LEDGER, "birch");
         assertThat(alder.outrider().log()).contains("turn_passed");
     }
 
     @Test
     @Order(3)
-    void aDrainPassesTheTurnAndLeavesTheSingleHolderServingBesideItsRefusedCopy() {
+    void aDrainPassesTheTurnAndLeavesTheSingleHolderServingBesideItsRefusedCopy() throws IOException {
         VAULT.runOn(alder);
         awaitWords(
                 "/api/v1/overview",
                 "a second copy of vault on alder is refused",
                 "a second copy of vault.example.org on alder");
 
-        Pki.Programs.Ended drained = birch.outrider().run("drain", "birch");
+        awaitAnswers(VAULT, "birch");
+        try (OpenSessions withLedger = sessionsWithLedgerOn(birch);
+                OpenSessions withVault = new OpenSessions(fleet, "vault", "vault-passed")) {
+            Pki.Programs.Ended drained = birch.outrider().run("drain", "birch");
 
-        assertThat(drained.exit()).as(drained.text()).isZero();
+            assertThat(drained.exit()).as(drained.text()).isZero();
+            Reports.eventually(() -> assertThat(withLedger.open()).isEmpty());
+            assertThat(withVault.open()).hasSize(4);
+        }
         awaitAnswers(LEDGER, "alder");
         awaitAnswers(VAULT, "birch");
     }
@@ -218,6 +278,19 @@ class HoldersIT {
 
         birch.outrider().start();
         awaitAnswers(VAULT, "alder");
+    }
+
+    @Test
+    @Order(6)
+    void withoutHaproxyTheNodesGoOnServingAndSayThatSessionsMayLast() {
+        fleet.nodes().forEach(node -> node.haproxy().kill());
+
+        awaitWords(
+                "/api/v1/overview",
+                "WebSockets of ledger.example.org at this node can outlast",
+                "connections to ledger-passed.example.org at this node can outlast");
+        Reports.eventually(() -> assertThatCode(() -> new OpenSessions(fleet, "ledger", "ledger-passed").close())
+                .doesNotThrowAnyException());
     }
 
     private static boolean isServed(FleetNode node, String url) {

@@ -117,7 +117,7 @@ class NodeJudgeTest {
                 1,
                 Map.of(),
                 PLAN.forwarding(),
-                new PlannedRouting(names, List.of(), OwnFiles.NONE, false, false, GoneNames.NONE));
+                new PlannedRouting(names, List.of(), List.of(), OwnFiles.NONE, false, false, GoneNames.NONE));
 
         Verdict verdict = Verdict.of(state(plan, way("on.alder", Result.FAILED)));
 

@@ -91,7 +91,7 @@ final class SimulatedSources {
                 new FleetFacts.OwnNode(traefik, docker, Set.of(Image.PORT), "", true, OptionalInt.empty()),
                 peers(),
                 new FleetFacts.LinkFacts(machine.state.hops, Links.WHOLE, dead),
-                new PassFacts(machine.state.leases, loaded, purging, ports, Set.of(), List.of()),
+                new PassFacts(machine.state.leases, loaded, purging, ports, Set.of(), Set.of(), List.of()),
                 heard.values().stream()
                         .map(report -> report.drains().drains())
                         .reduce(machine.state.drains, Drains::and),

@@ -28,6 +28,7 @@ import org.bolabaden.outrider.config.registry.RouteVariant;
  * @param balance how requests are spread: {@code leastconn}, for example
  * @param sticky whether Traefik keeps a visitor with one node
  * @param sessions the router that does so on the PROXY hop while this node's own container serves
+ * @param webSockets the router for the WebSockets of this node's own container, while that has the turn
  * @param dead whether all nodes that have the container are dead, so that a visitor is not kept waiting for them
  * @param places where Traefik sends the requests; empty: no other node has the container
  */
@@ -48,6 +49,7 @@ public record EdgeRouter(
         String balance,
         boolean sticky,
         StickyRouter sessions,
+        WebSocketRouter webSockets,
         boolean dead,
         List<Place> places) {
 
@@ -101,6 +103,7 @@ public record EdgeRouter(
                 balance,
                 sticky,
                 sessions,
+                webSockets,
                 dead,
                 places);
     }
@@ -149,6 +152,11 @@ public record EdgeRouter(
     /** The rule of the {@link StickyRouter}. It is free text, so a template must quote it. */
     public String withoutOwnCookie() {
         return rules.first() + " && !HeaderRegexp(`Cookie`, `" + sessions.ownCookie() + "`)";
+    }
+
+    /** The rule of the {@link WebSocketRouter}. It is free text, so a template must quote it. */
+    public String upgrading() {
+        return rules.first() + " && HeaderRegexp(`Upgrade`, `(?i)^websocket$`)";
     }
 
     static String cookieOf(String router) {

@@ -92,6 +92,7 @@ final class EdgeRouters {
                 && variant.guard().isEmpty()
                 && variant.except().isEmpty()
                 && !route.sticky()
+                && !(plan.service().hasLocal() && plan.service().copies().standsIn())
                 && !plan.countedApart()
                 && !(plan.service().hasLocal() && isPassedOver(plan))
                 && (variant.hopKind() != RouteVariant.HopKind.HEADERS || hasProvenCertificates(others(plan, variant)));
@@ -173,14 +174,14 @@ final class EdgeRouters {
                 tls.form(),
                 places.stream().anyMatch(place -> place.url().startsWith("https:")) ? route.host() : "",
                 caFile(plan.service()),
-                listener.map(own -> request(own, plan.service(), route, variant, dead))
-                        .orElse(""),
+                listener.map(own -> request(own, plan, route, variant, dead)).orElse(""),
                 route.http2(),
                 plan.service().balance().key(),
                 route.sticky() && listener.isEmpty(),
                 listener.isEmpty() || isPassedOver(plan)
                         ? StickyRouter.NONE
                         : StickyRouter.of(listener.get(), plan.service(), route, variant),
+                isPassedOver(plan) ? WebSocketRouter.NONE : WebSocketRouter.of(forwarding, plan.service(), variant),
                 dead,
                 places);
     }
@@ -191,13 +192,18 @@ final class EdgeRouters {
      * routes can then share one router and one value.
      */
     private static String request(
-            Forwarding.Listener listener, Service service, DiscoveredRoute route, RouteVariant variant, boolean dead) {
+            Forwarding.Listener listener, ServicePlan plan, DiscoveredRoute route, RouteVariant variant, boolean dead) {
+        Service service = plan.service();
         String pool = service.name().value().equals(route.host())
                 ? HopNames.byHost(variant.scheme())
                 : HopNames.ofPool(service.name(), variant.scheme());
         NodeName first = service.turn()
                 .flatMap(Turn::node)
                 .filter(variant.edges()::containsKey)
+                .or(() -> others(plan, variant).stream()
+                        .filter(server -> service.copies().standsIn() && isUp(server))
+                        .map(server -> server.backend().node())
+                        .findFirst())
                 .orElseGet(() -> variant.edges().keySet().iterator().next());
         String node = HopNames.ofNode(first, variant.scheme(), route.http2());
         return HopNames.request(listener.key(), dead ? HopNames.whileDead(node) : node, pool);

@@ -22,6 +22,7 @@ import org.bolabaden.outrider.support.files.FileContent;
  * @param pools the backends that choose among the owners of one service
  * @param sticky the backends of the {@link StickyRouter}s, whose first server is this node
  * @param watched the entry points of other nodes that HAProxy checks for the pools
+ * @param turns the sections whose sessions end when a turn passes
  * @param closed the routers for routes that this node may not pass on
  */
 @RegisterForReflection(ignoreNested = false)
@@ -37,11 +38,12 @@ public record HopModel(
         List<Backend> pools,
         List<Backend> sticky,
         List<Server> watched,
+        TurnsModel turns,
         List<Refusal> closed) {
 
     /** The empty hop configuration, for a node without discovery. */
-    public static final HopModel NONE =
-            new HopModel("", "", "", "", "", "", List.of(), List.of(), List.of(), List.of(), List.of(), List.of());
+    public static final HopModel NONE = new HopModel(
+            "", "", "", "", "", "", List.of(), List.of(), List.of(), List.of(), List.of(), TurnsModel.NONE, List.of());
 
     public HopModel {
         nodes = List.copyOf(nodes);
@@ -69,6 +71,7 @@ public record HopModel(
                 pools.stream().map(Backend::structure).toList(),
                 sticky,
                 watched,
+                turns,
                 List.of());
     }
 

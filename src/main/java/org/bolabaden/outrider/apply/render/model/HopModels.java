@@ -56,7 +56,37 @@ final class HopModels {
                 pools.isEmpty()
                         ? List.of()
                         : targets.stream().map(target -> server(target, false)).toList(),
+                listener.map(own -> turns(plan, own)).orElse(TurnsModel.NONE),
                 refusals(forwarding, settings, routers));
+    }
+
+    private static TurnsModel turns(Plan plan, Forwarding.Listener listener) {
+        List<Forwarding.Target> own = listener.ownTargets();
+        return new TurnsModel(
+                own.isEmpty() ? "" : own.getFirst().node().value(),
+                own.stream().map(target -> direct(target, false)).toList(),
+                plan.services().values().stream()
+                        .map(ServicePlan::service)
+                        .filter(service -> service.copies().standsIn())
+                        .flatMap(service -> webSockets(service, listener))
+                        .toList(),
+                plan.routing().relays().stream().map(TurnsModel.Passed::of).toList());
+    }
+
+    private static Stream<HopModel.Backend> webSockets(Service service, Forwarding.Listener listener) {
+        return service.route().stream()
+                .flatMap(route -> route.variants().stream())
+                .map(RouteVariant::scheme)
+                .map(scheme -> new HopModel.Backend(
+                        HopNames.ofWebSockets(service.name(), scheme),
+                        scheme == EdgeScheme.HTTPS,
+                        false,
+                        "",
+                        "",
+                        DIRECT_CONNECT_MILLIS,
+                        listener.all(scheme).stream()
+                                .map(target -> server(target, false))
+                                .toList()));
     }
 
     private static HopModel.Backend direct(Forwarding.Target target, boolean http2) {

@@ -88,6 +88,9 @@ record HopQuestions(HopChoices choices) {
                                 .map(OfferedRoute::host)
                                 .distinct()
                                 .toList()));
+        if (!hosts.isEmpty()) {
+            new OwnHop(choices).forWebSockets().filter(choices::takesProxy).forEach(own -> hosts.put(own, List.of()));
+        }
         List<Endpoint> ownEdges = choices.own().map(nodeOffers -> Endpoint.of(nodeOffers.edge())).stream()
                 .flatMap(edge -> Stream.concat(
                         choices.resolved(edge).stream(), Stream.of(new Endpoint("127.0.0.1", edge.port()))))

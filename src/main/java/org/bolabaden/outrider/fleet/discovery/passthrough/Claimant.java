@@ -4,7 +4,6 @@ import java.util.Comparator;
 import java.util.Optional;
 import org.bolabaden.outrider.config.registry.NodeName;
 import org.bolabaden.outrider.fleet.discovery.links.PassedPortTests;
-import org.bolabaden.outrider.support.names.Endpoint;
 
 /** Another node that has routers for a name. */
 record Claimant(NodeName node, PassFleet.Peer peer, NameClaim claim) {
@@ -21,9 +20,7 @@ record Claimant(NodeName node, PassFleet.Peer peer, NameClaim claim) {
     /** Returns the address to which connections for this claimant go; empty while the node's name is not resolved. */
     Optional<PassedPortTests.Port> testedPort() {
         int port = claim.name().port();
-        return peer.edge()
-                .map(edge -> new PassedPortTests.Port(
-                        port == SniName.VISITORS ? edge : new Endpoint(edge.host(), port), port));
+        return peer.entryPoint(port).map(address -> new PassedPortTests.Port(address, port));
     }
 
     boolean precedes(NodeName other, NameClaim its) {

@@ -48,7 +48,7 @@ final class ContainerChecks {
         return new Result(ever, reached, Deadline.after(ever ? BETWEEN : WHILE_NEVER_REACHED));
     }
 
-    private static boolean connects(Endpoint container) {
+    static boolean connects(Endpoint container) {
         try (Socket socket = new Socket(java.net.Proxy.NO_PROXY)) {
             socket.connect(new InetSocketAddress(container.host(), container.port()), CONNECT_MILLIS);
             return true;

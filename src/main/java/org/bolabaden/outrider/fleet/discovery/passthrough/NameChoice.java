@@ -50,7 +50,7 @@ record NameChoice(SniName name, Optional<NameClaim> own, List<Claimant> others, 
     }
 
     /** Returns the fleet's choice among the copies. It does not count while a {@code one-at-a-time} copy in turn has no router, or is no twin. */
-    private Optional<Turn> turn() {
+    Optional<Turn> turn() {
         if (own.filter(claim -> !claim.isShared()).isPresent()) {
             return Optional.empty();
         }

@@ -199,6 +199,14 @@ public final class OwnNames {
         return containers.getOrDefault(name, List.of());
     }
 
+    /** Returns a TCP router that may get the name's connections, and uses the client's address. */
+    Optional<Router> usingClientAddress(SniName name) {
+        return entryPoint(name.port()).stream()
+                .flatMap(at -> at.tcpTaking(name.host()))
+                .filter(faults::usesClientAddress)
+                .findFirst();
+    }
+
     List<KeptRouter> kept() {
         return List.copyOf(kept);
     }

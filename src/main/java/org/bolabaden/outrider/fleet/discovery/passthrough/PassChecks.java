@@ -6,16 +6,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.bolabaden.outrider.fleet.discovery.links.EdgeWatcher;
 import org.bolabaden.outrider.fleet.discovery.links.PassedPortTests;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
 import org.bolabaden.outrider.support.observe.Worker;
+import org.bolabaden.outrider.support.time.Deadline;
 
 /**
- * Tests the connections to the owners, and checks the local containers that have a twin. It has its own thread, because
- * both may wait for dead machines.
+ * Tests the connections to the owners, and checks the relays and the local containers that have a twin. It has its own
+ * thread, because it may wait for dead machines.
  */
 final class PassChecks {
     private static final Duration PACE = Duration.ofSeconds(1);
@@ -32,12 +34,25 @@ final class PassChecks {
     private volatile Optional<Work> work = Optional.empty();
     private volatile PassedPortTests.Results portTests;
     private volatile Set<Endpoint> down = Set.of();
+    private volatile Set<Endpoint> listening;
 
-    private record Work(Map<PassedPortTests.Port, PassedPortTests.Request> questions, Set<Endpoint> containers) {}
+    // Only the worker's thread uses this field.
+    private Deadline allRelaysDue = Deadline.after(IDLE);
 
-    PassChecks(Set<PassedPortTests.Port> proven, EdgeWatcher edges, Runnable changed, EventSink events) {
+    private record Work(
+            Map<PassedPortTests.Port, PassedPortTests.Request> questions,
+            Set<Endpoint> containers,
+            Set<Endpoint> relays) {}
+
+    PassChecks(
+            Set<PassedPortTests.Port> proven,
+            Set<Endpoint> listening,
+            EdgeWatcher edges,
+            Runnable changed,
+            EventSink events) {
         this.tester = new PassedPortTests(proven, edges, () -> worker().wake());
         this.portTests = new PassedPortTests.Results(proven, Set.of());
+        this.listening = listening;
         this.changed = changed;
         this.worker = new Worker(
                 "discovery-passed",
@@ -49,7 +64,8 @@ final class PassChecks {
     }
 
     void follow(PassPlan plan) {
-        Optional<Work> next = Optional.of(new Work(plan.questions(), plan.watchedContainers()));
+        Optional<Work> next =
+                Optional.of(new Work(plan.allQuestions(), plan.watchedContainers(), plan.watchedRelays()));
         if (!next.equals(work)) {
             work = next;
             worker.wake();
@@ -65,6 +81,10 @@ final class PassChecks {
         return down;
     }
 
+    Set<Endpoint> listening() {
+        return listening;
+    }
+
     Worker worker() {
         return worker;
     }
@@ -74,13 +94,27 @@ final class PassChecks {
     }
 
     private Duration check(Work now) {
+        Set<Endpoint> nextListening = listeningAmong(now.relays());
         PassedPortTests.Results nextPortTests = tester.run(now.questions());
         Set<Endpoint> nextDown = containers.down(now.containers());
-        if (!nextPortTests.equals(portTests) || !nextDown.equals(down)) {
+        if (!nextPortTests.equals(portTests) || !nextDown.equals(down) || !nextListening.equals(listening)) {
             portTests = nextPortTests;
             down = nextDown;
+            listening = nextListening;
             changed.run();
         }
-        return Collections.min(List.of(now.containers().isEmpty() ? IDLE : PACE, tester.pause()));
+        boolean idle = now.containers().isEmpty() && nextListening.equals(now.relays());
+        return Collections.min(List.of(idle ? IDLE : PACE, tester.pause()));
+    }
+
+    /** A relay that has answered is seldom asked again: the tests of the PROXY hop notice a HAProxy that has ended. */
+    private Set<Endpoint> listeningAmong(Set<Endpoint> relays) {
+        Set<Endpoint> known = allRelaysDue.hasPassed() ? Set.of() : listening;
+        if (known.isEmpty()) {
+            allRelaysDue = Deadline.after(IDLE);
+        }
+        return relays.stream()
+                .filter(relay -> known.contains(relay) || ContainerChecks.connects(relay))
+                .collect(Collectors.toSet());
     }
 }

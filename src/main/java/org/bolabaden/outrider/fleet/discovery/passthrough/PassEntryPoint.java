@@ -122,6 +122,14 @@ record PassEntryPoint(int port, EntryPoint settings, List<Router> tcp, List<Rout
                 .toList();
     }
 
+    /** Returns the TCP routers that name the host, and those that may take its connections before one of them. */
+    Stream<Router> tcpTaking(String host) {
+        int lowest = tcpNaming(host).stream().mapToInt(Router::priority).min().orElse(Integer.MIN_VALUE);
+        return tcp.stream()
+                .filter(router -> router.tlsOptions().isPresent() && router.priority() >= lowest)
+                .filter(router -> router.rule().map(rule -> rule.mayTake(host)).orElse(true));
+    }
+
     static Set<String> hosts(Router router) {
         return router.rule().map(Rule::hosts).orElse(Set.of());
     }

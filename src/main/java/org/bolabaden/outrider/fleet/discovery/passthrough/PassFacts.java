@@ -14,6 +14,7 @@ import org.bolabaden.outrider.support.names.Endpoint;
  * @param purging true while Traefik may have routers whose leases were lost. They could form a loop, so no lease is granted
  * @param portTests the results of the connection tests to the owners
  * @param down this node's containers that have stopped taking connections
+ * @param listening the relays' addresses at which HAProxy takes connections
  * @param udp this node's UDP routers
  */
 public record PassFacts(
@@ -22,6 +23,7 @@ public record PassFacts(
         boolean purging,
         PassedPortTests.Results portTests,
         Set<Endpoint> down,
+        Set<Endpoint> listening,
         List<KeptRouter> udp) {
 
     /** The facts of a node that has saved and tested nothing. */
@@ -30,6 +32,7 @@ public record PassFacts(
             OptionalLong.empty(),
             false,
             new PassedPortTests.Results(Set.of(), Set.of()),
+            Set.of(),
             Set.of(),
             List.of());
 }

@@ -26,9 +26,10 @@ public record PassFleet(
         Map<NodeName, Set<String>> refused,
         List<String> addresses,
         Outages outages,
-        List<String> former) {
+        List<String> former,
+        Relays relays) {
 
-    /** Describes a fleet that has removed no node. */
+    /** Describes a fleet that has removed no node, seen from a node without relays. */
     public PassFleet(
             NodeName self,
             Set<NodeName> members,
@@ -36,7 +37,7 @@ public record PassFleet(
             Map<NodeName, Set<String>> refused,
             List<String> addresses,
             Outages outages) {
-        this(self, members, peers, refused, addresses, outages, List.of());
+        this(self, members, peers, refused, addresses, outages, List.of(), Relays.NONE);
     }
 
     /** Returns this fleet with those addresses of removed nodes. */
@@ -48,7 +49,13 @@ public record PassFleet(
                 refused,
                 addresses,
                 outages,
-                removed.stream().sorted().toList());
+                removed.stream().sorted().toList(),
+                relays);
+    }
+
+    /** Returns this fleet as a node with those relays sees it. */
+    public PassFleet with(Relays own) {
+        return new PassFleet(self, members, peers, refused, addresses, outages, former, own);
     }
 
     /**
@@ -60,7 +67,12 @@ public record PassFleet(
      * @param quiet whether its Traefik logs nothing for a test connection
      */
     public record Peer(
-            Optional<Endpoint> edge, PassedOffers offers, Set<String> httpsHosts, String settings, boolean quiet) {}
+            Optional<Endpoint> edge, PassedOffers offers, Set<String> httpsHosts, String settings, boolean quiet) {
+        /** Returns the address of its entry point for a name with that {@link SniName#port}. */
+        Optional<Endpoint> entryPoint(int port) {
+            return edge.map(visitors -> port == SniName.VISITORS ? visitors : new Endpoint(visitors.host(), port));
+        }
+    }
 
     boolean isRefused(NodeName node, SniName name) {
         return refused.getOrDefault(node, Set.of()).contains(name.host());

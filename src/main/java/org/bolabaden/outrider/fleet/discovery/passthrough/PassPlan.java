@@ -10,6 +10,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.NodeName;
+import org.bolabaden.outrider.config.registry.Turn;
 import org.bolabaden.outrider.fleet.discovery.links.PassedPortTests;
 import org.bolabaden.outrider.fleet.traefik.PassedRouters;
 import org.bolabaden.outrider.support.names.Endpoint;
@@ -23,8 +24,13 @@ final class PassPlan {
     private final PassFleet fleet;
     private final List<NameChoice> choices;
 
-    /** The pass-through routers for Traefik, and the state of each TLS server name as shown to the operator. */
-    record Outcome(PassedRouters routers, List<PassedName> names, List<PassedCopies> copies) {}
+    /**
+     * The pass-through routers for Traefik, and the state of each TLS server name as shown to the operator.
+     *
+     * @param lasting why a name's connections would outlast a change of turn
+     */
+    record Outcome(
+            PassedRouters routers, List<PassedName> names, List<PassedCopies> copies, Map<SniName, String> lasting) {}
 
     PassPlan(OwnNames local, List<NameClaim> claims, PassFleet fleet) {
         this.local = local;
@@ -113,16 +119,43 @@ final class PassPlan {
                 .collect(Collectors.toSet());
     }
 
-    Outcome outcome(Leases leases, PassedPortTests.Results portTests) {
+    /** Returns the {@link #questions}, and this node's own entry points to which relays lead. */
+    Map<PassedPortTests.Port, PassedPortTests.Request> allQuestions() {
+        Map<PassedPortTests.Port, PassedPortTests.Request> all = questions();
+        sharedHere()
+                .flatMap(choice -> RelayRouting.ownPort(choice).stream())
+                .forEach(port -> all.put(port, fleet.relays().ownTest()));
+        return all;
+    }
+
+    Set<Endpoint> watchedRelays() {
+        return fleet.relays().binds();
+    }
+
+    /** Returns the fleet's choice among the name's copies, if this node follows it. */
+    Optional<Turn> turn(SniName name) {
+        return choices.stream()
+                .filter(choice -> choice.name().equals(name))
+                .findFirst()
+                .flatMap(NameChoice::turn);
+    }
+
+    Outcome outcome(Leases leases, PassedPortTests.Results portTests, Set<Endpoint> listening) {
         Map<SniName, Set<NodeName>> usable = leases.usable(fleet.self(), fleet.leases());
         Map<SniName, PassedRouters.Tcp> tcp = new TreeMap<>();
         List<PassedRouters.Misdirected> misdirected = new ArrayList<>();
         List<PassedName> names = new ArrayList<>();
         List<PassedCopies> copies = new ArrayList<>();
+        List<PassedRouters.Tcp> aboveLabels =
+                new ArrayList<>(closedToFormerNodes().toList());
+        Map<SniName, String> lasting = new TreeMap<>();
         for (NameChoice choice : choices) {
             NameRouting routing =
                     new NameRouting(choice, leases, usable.getOrDefault(choice.name(), Set.of()), portTests);
-            routing.router().ifPresent(router -> tcp.put(choice.name(), router));
+            RelayRouting relay = new RelayRouting(choice, listening, portTests);
+            routing.router().map(relay::relayed).ifPresent(router -> tcp.put(choice.name(), router));
+            relay.ownRouter().ifPresent(aboveLabels::add);
+            relay.whyLasting().ifPresent(why -> lasting.put(choice.name(), why));
             misdirected.addAll(routing.misdirected());
             routing.shown().ifPresent(names::add);
             routing.copies().ifPresent(copies::add);
@@ -133,14 +166,15 @@ final class PassPlan {
         sharedHere().forEach(choice -> choice.entryPoint().ifPresent(at -> proofs.put(at.port(), at.name())));
         return new Outcome(
                 new PassedRouters(
-                        Stream.concat(tcp.values().stream(), closedToFormerNodes())
+                        Stream.concat(tcp.values().stream(), aboveLabels.stream())
                                 .toList(),
                         misdirected,
                         proofs,
                         leases.retired(),
                         local.oldRules()),
                 names,
-                copies);
+                copies,
+                lasting);
     }
 
     /**

@@ -6,12 +6,14 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import org.bolabaden.outrider.config.registry.NodeSettings;
 import org.bolabaden.outrider.fleet.discovery.links.EdgeWatcher;
 import org.bolabaden.outrider.fleet.traefik.PassedRouters;
 import org.bolabaden.outrider.fleet.traefik.TraefikApi;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 import org.bolabaden.outrider.support.files.StateWriter;
+import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.observe.EventSink;
 import org.bolabaden.outrider.support.observe.Worker;
 
@@ -52,7 +54,7 @@ public final class PassThrough implements AutoCloseable {
         this.disk = PassedFile.in(stateDirectory);
         this.kept = new StateWriter(events, "no further name is passed through, and none moves to another node");
         this.stored = disk.read();
-        this.checks = new PassChecks(stored.proven(), edges, changed, events);
+        this.checks = new PassChecks(stored.proven(), relaysInUse(templates), edges, changed, events);
         this.purging = stored.leases().serial() == 0 && passesOn(templates);
     }
 
@@ -65,9 +67,18 @@ public final class PassThrough implements AutoCloseable {
         }
     }
 
+    /** The relays in Traefik's file count as tested, so that no connection goes round them when Outrider restarts. */
+    private static Set<Endpoint> relaysInUse(List<NodeSettings.Template> templates) {
+        try {
+            return PassedRouters.relays(templates);
+        } catch (IOException | IllegalArgumentException unreadable) {
+            return Set.of();
+        }
+    }
+
     /** Returns the present facts. Never blocks. */
     public PassFacts facts() {
-        return new PassFacts(stored, loaded, purging, checks.portTests(), checks.down(), udp);
+        return new PassFacts(stored, loaded, purging, checks.portTests(), checks.down(), checks.listening(), udp);
     }
 
     /** Has the decision's connections tested, and saves its leases. Returns true if other leases are on the disk now. */

@@ -23,6 +23,7 @@ public final class PassedRouting {
     private final PassedOffers offers;
     private final PassedFile.Content toStore;
     private final PassFacts facts;
+    private final List<Relay> relays;
 
     private PassedRouting(
             Optional<OwnNames> local,
@@ -37,7 +38,10 @@ public final class PassedRouting {
         this.offers = new PassedOffers(claims, stopped, stored);
         this.plan = local.map(own -> new PassPlan(own, claims, fleet));
         Optional<PassPlan> acting = facts.purging() ? Optional.empty() : plan;
-        this.outcome = acting.map(known -> known.outcome(stored, facts.portTests()));
+        this.outcome = acting.map(known -> known.outcome(stored, facts.portTests(), facts.listening()));
+        this.relays = fleet.relays().all().stream()
+                .map(relay -> new Relay(relay.name(), relay.links(), acting.flatMap(known -> known.turn(relay.name()))))
+                .toList();
         // Without a directory for Traefik there is no router file, and so no router to wait for.
         long loaded = local.filter(OwnNames::writesRouters).isPresent()
                 ? facts.loaded().orElse(UNSEEN)
@@ -89,6 +93,16 @@ public final class PassedRouting {
     /** Returns the copies of each passed name that this node is to serve. */
     public List<PassedCopies> copies() {
         return outcome.map(PassPlan.Outcome::copies).orElse(List.of());
+    }
+
+    /** Returns the relays for HAProxy, each with its turn. */
+    public List<Relay> relays() {
+        return relays;
+    }
+
+    /** Returns why some connections for the name at this node would outlast a change of turn; empty if none would. */
+    public Optional<String> whyLasting(SniName name) {
+        return outcome.map(known -> known.lasting().get(name));
     }
 
     /** Returns what this node tells its peers: its names, and the leases that it asks for and grants. */

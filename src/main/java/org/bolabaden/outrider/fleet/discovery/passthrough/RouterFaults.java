@@ -12,6 +12,7 @@ import org.bolabaden.outrider.fleet.traefik.model.Middleware;
 import org.bolabaden.outrider.fleet.traefik.model.Passage;
 import org.bolabaden.outrider.fleet.traefik.model.Protocol;
 import org.bolabaden.outrider.fleet.traefik.model.Router;
+import org.bolabaden.outrider.fleet.traefik.model.Rule;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikService;
 import org.bolabaden.outrider.support.names.Endpoint;
@@ -81,6 +82,17 @@ record RouterFaults(TraefikConfig config, ChainResolver chains, Optional<String>
                 .filter(options -> router.protocol() == Protocol.TCP && options.asksForClientCertificate())
                 .map(_ -> "a client certificate");
         return Stream.concat(middlewares, certificate);
+    }
+
+    /** Returns true if a TCP router may judge or count clients by their address, or tell it to its container. */
+    boolean usesClientAddress(Router router) {
+        return router.rule().map(Rule::usesClientIp).orElse(true)
+                || kept(router).isPresent()
+                || passages(router).anyMatch(passage -> !passage.middlewares().isEmpty())
+                || services(router)
+                        .map(service -> service.definition().at("loadBalancer"))
+                        .anyMatch(balancer -> balancer.at("proxyProtocol").exists()
+                                || !balancer.at("serversTransport").text().isEmpty());
     }
 
     /** Returns true if Traefik has no server for the router, or considers all of them down. */

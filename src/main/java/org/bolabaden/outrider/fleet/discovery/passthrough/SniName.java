@@ -1,7 +1,9 @@
 package org.bolabaden.outrider.fleet.discovery.passthrough;
 
 import java.util.List;
+import java.util.Optional;
 import org.bolabaden.outrider.config.registry.ServiceName;
+import org.bolabaden.outrider.fleet.holder.Place;
 
 /**
  * A TLS server name at one entry point.
@@ -13,7 +15,18 @@ import org.bolabaden.outrider.config.registry.ServiceName;
 public record SniName(String host, int port) implements Comparable<SniName> {
     public static final int VISITORS = 443;
 
+    private static final int HIGHEST_PORT = 65_535;
     private static final int LONGEST_BEFORE_PORT = 247;
+
+    /** Returns the name of a held place; empty if it is no passed name. A peer may have reported any text. */
+    public static Optional<SniName> of(Place place) {
+        return Optional.of(place)
+                .filter(one -> one.kind() == Place.Kind.PASSED
+                        && SniConditions.isHost(one.host())
+                        && one.detail().matches("[1-9][0-9]{0,4}"))
+                .map(one -> new SniName(one.host(), Integer.parseInt(one.detail())))
+                .filter(name -> name.port() <= HIGHEST_PORT);
+    }
 
     @Override
     public int compareTo(SniName other) {

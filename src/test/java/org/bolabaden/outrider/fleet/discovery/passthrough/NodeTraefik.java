@@ -31,6 +31,7 @@ final class NodeTraefik {
     private static final List<JsonNode> TCP_SERVICES = list("""
             {name: app@docker, loadBalancer: {servers: [{address: '172.18.0.2:6379'}]}},
             {name: other@docker, loadBalancer: {servers: [{address: '172.18.0.3:6379'}]}},
+            {name: told@docker, loadBalancer: {proxyProtocol: {version: 2}, servers: [{address: '172.18.0.5:6379'}]}},
             {name: stopped@docker, loadBalancer: {servers: []}}""");
     private static final List<JsonNode> HTTP_SERVICES =
             list("{name: app@docker, loadBalancer: {servers: [{url: 'http://172.18.0.4:80'}]}}");

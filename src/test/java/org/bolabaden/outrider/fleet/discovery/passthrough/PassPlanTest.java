@@ -101,7 +101,7 @@ class PassPlanTest {
         Leases granted =
                 Leases.NONE.next(new Leases.Input(OWNER, Map.of(), names, Map.of(SELF, asked), 0), Instant.EPOCH);
         PassPlan plan = plan(local, claims, granted);
-        return plan.outcome(asked, new PassedPortTests.Results(plan.questions().keySet(), Set.of()));
+        return plan.outcome(asked, new PassedPortTests.Results(plan.questions().keySet(), Set.of()), Set.of());
     }
 
     private static PassPlan plan(OwnNames local, List<NameClaim> claims, Leases leases) {

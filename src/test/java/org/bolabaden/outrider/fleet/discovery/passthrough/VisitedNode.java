@@ -43,6 +43,9 @@ final class VisitedNode {
     private final Set<PassedPortTests.Port> unproven = new HashSet<>();
     private final Set<PassedPortTests.Port> silent = new HashSet<>();
     private Leases earlier = Leases.NONE;
+    private Relays relays = Relays.NONE;
+    private Set<Endpoint> listening = Set.of();
+    private Holdings holdings = Holdings.NONE;
 
     VisitedNode(NodeTraefik traefik) {
         local = traefik.names();
@@ -128,6 +131,13 @@ final class VisitedNode {
         return this;
     }
 
+    VisitedNode has(Holdings held, Relays own, Set<Endpoint> answering) {
+        holdings = held;
+        relays = own;
+        listening = answering;
+        return this;
+    }
+
     /** Returns the plan before any owner has answered. */
     PassPlan plan() {
         return plan(Leases.NONE);
@@ -136,9 +146,9 @@ final class VisitedNode {
     PassPlan.Outcome outcome() {
         Leases asked = earlier.next(plan().input(0), Instant.EPOCH);
         PassPlan plan = plan(asked);
-        Set<PassedPortTests.Port> proven = new HashSet<>(plan.questions().keySet());
+        Set<PassedPortTests.Port> proven = new HashSet<>(plan.allQuestions().keySet());
         proven.removeAll(unproven);
-        return plan.outcome(asked, new PassedPortTests.Results(proven, silent));
+        return plan.outcome(asked, new PassedPortTests.Results(proven, silent), listening);
     }
 
     /** Returns the only TCP router that Outrider writes for a name. */
@@ -162,12 +172,13 @@ final class VisitedNode {
                 local,
                 List.copyOf(local.claims()),
                 new PassFleet(
-                        SELF,
-                        Set.copyOf(MEMBERS),
-                        peers,
-                        refused,
-                        List.of("10.8.0.1", "10.8.0.9"),
-                        new Outages(Set.of(), Set.of(), silent, Map.of(), Holdings.NONE)));
+                                SELF,
+                                Set.copyOf(MEMBERS),
+                                peers,
+                                refused,
+                                List.of("10.8.0.1", "10.8.0.9"),
+                                new Outages(Set.of(), Set.of(), silent, Map.of(), holdings))
+                        .with(relays));
     }
 
     private PassFleet.Peer peer(NodeName node, List<NameClaim> theirs, Leases asked) {

@@ -1,0 +1,41 @@
+package org.bolabaden.outrider.apply.render.model;
+
+import io.quarkus.runtime.annotations.RegisterForReflection;
+import org.bolabaden.outrider.config.registry.Forwarding;
+import org.bolabaden.outrider.config.registry.HopNames;
+import org.bolabaden.outrider.config.registry.RouteVariant;
+import org.bolabaden.outrider.config.registry.Service;
+
+/**
+ * The router that hands the WebSockets for this node's own {@code one-at-a-time} copy to HAProxy, which can end them when the turn passes.
+ * They come back as from another node, with the visitor's address, and then pass the label's router.
+ *
+ * @param priority above that of the label
+ * @param url HAProxy's listener
+ * @param to the destination that Traefik names to HAProxy; empty: the route has no such router
+ */
+@RegisterForReflection
+public record WebSocketRouter(int priority, String url, String to) {
+    static final WebSocketRouter NONE = new WebSocketRouter(0, "", "");
+
+    static WebSocketRouter of(Forwarding forwarding, Service service, RouteVariant variant) {
+        return forwarding
+                .listener()
+                .filter(listener -> service.copies().standsIn() && listener.leadsBack(variant))
+                .flatMap(listener -> listener.own(variant.scheme())
+                        .map(own -> new WebSocketRouter(
+                                variant.above().getAsInt(),
+                                listener.url().toString(),
+                                HopNames.request(
+                                        listener.key(),
+                                        HopNames.ofNode(own.node(), own.scheme(), false),
+                                        HopNames.ofWebSockets(service.name(), own.scheme())))))
+                .orElse(NONE);
+    }
+
+    /** Describes the router without {@link #to}, which contains the secret key of the PROXY hop. */
+    @Override
+    public String toString() {
+        return "WebSockets to " + url;
+    }
+}

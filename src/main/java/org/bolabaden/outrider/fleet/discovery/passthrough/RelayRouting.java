@@ -1,0 +1,98 @@
+package org.bolabaden.outrider.fleet.discovery.passthrough;
+
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.fleet.discovery.links.PassedPortTests;
+import org.bolabaden.outrider.fleet.traefik.PassedRouters;
+import org.bolabaden.outrider.support.names.Endpoint;
+
+/**
+ * Leads the connections for one name through its {@link Relay}, as far as HAProxy is seen to listen. Otherwise they go directly. Pure.
+ *
+ * <p>Those for this node's own copy go to HAProxy and back, and then meet the label's router, of which Outrider copies nothing. A TCP
+ * rule can tell the second pass only by the client's address, so that becomes {@link Relay#RETURNED}. A router that uses the address is
+ * therefore left alone.
+ *
+ * @param listening the relays' addresses at which HAProxy takes connections
+ */
+record RelayRouting(NameChoice choice, Set<Endpoint> listening, PassedPortTests.Results portTests) {
+    /** Returns this node's entry point, if connections for the name may have to come back to it. */
+    static Optional<PassedPortTests.Port> ownPort(NameChoice choice) {
+        if (choice.own().filter(NameClaim::isShared).isEmpty()
+                || whyDirect(choice).isPresent()) {
+            return Optional.empty();
+        }
+        return choice.fleet()
+                .relays()
+                .of(choice.name())
+                .flatMap(Relay::own)
+                .map(link -> new PassedPortTests.Port(
+                        link.entryPoint(), choice.name().port()));
+    }
+
+    private static Optional<String> whyDirect(NameChoice choice) {
+        return choice.own()
+                .flatMap(
+                        claim -> claim.kind() == NameClaim.Kind.CLIENT_CERTIFICATE
+                                ? Optional.of(
+                                        "Traefik gives a host with client certificates straight to this node's copy")
+                                : choice.local()
+                                        .usingClientAddress(claim.name())
+                                        .map(
+                                                router -> "the router " + router.shortName()
+                                                        + " may need the client's address, so Traefik connects straight to this node's copy"));
+    }
+
+    private Stream<Relay.Link> links() {
+        Relays relays = choice.fleet().relays();
+        return relays.of(choice.name()).stream()
+                .flatMap(relay -> relay.links().stream())
+                .filter(link -> relays.reached() && listening.contains(link.bind()));
+    }
+
+    /** Returns the router to another node, with the relay in that node's place. */
+    PassedRouters.Tcp relayed(PassedRouters.Tcp direct) {
+        return links().filter(link -> !link.own() && direct.owner().equals(Optional.of(link.entryPoint())))
+                .findFirst()
+                .map(link -> direct.to(link.bind()))
+                .orElse(direct);
+    }
+
+    /** Returns the router above the label, while this node's copy serves. */
+    Optional<PassedRouters.Tcp> ownRouter() {
+        if (!choice.isServedHere()) {
+            return Optional.empty();
+        }
+        return ownLink()
+                .flatMap(link -> choice.entryPoint()
+                        .map(at -> new PassedRouters.Tcp(
+                                PassedRouters.OWN + choice.name(),
+                                choice.own().orElseThrow().rule() + " && !ClientIP(`" + Relay.RETURNED + "`)",
+                                at.aboveTcp(choice.name().host()),
+                                at.name(),
+                                Optional.of(link.bind()))));
+    }
+
+    private Optional<Relay.Link> ownLink() {
+        return ownPort(choice)
+                .filter(portTests.trusting()::contains)
+                .flatMap(_ -> links().filter(Relay.Link::own).findFirst());
+    }
+
+    /** Returns why some connections at this node would outlast a change of turn; empty if none would. */
+    Optional<String> whyLasting() {
+        if (choice.entryPoint().isEmpty()) {
+            return Optional.empty();
+        }
+        if (links().findAny().isEmpty()) {
+            return Optional.of(
+                    "they do not pass this node's HAProxy, which needs builtin:haproxy-tcp, haproxy.socket and a Traefik in the host's network");
+        }
+        return whyDirect(choice)
+                .or(() -> ownPort(choice)
+                        .filter(port -> !portTests.trusting().contains(port))
+                        .map(port -> "it is not proven that the entry point at " + port.address()
+                                + " has this node's own address in proxyProtocol.trustedIPs"));
+    }
+}

@@ -1,0 +1,119 @@
+package org.bolabaden.outrider.fleet.discovery.passthrough;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.bolabaden.outrider.fleet.discovery.passthrough.NodeTraefik.HOST;
+import static org.bolabaden.outrider.fleet.discovery.passthrough.NodeTraefik.STORE;
+import static org.bolabaden.outrider.fleet.discovery.passthrough.NodeTraefik.traefik;
+import static org.bolabaden.outrider.fleet.discovery.passthrough.VisitedNode.FIRST;
+import static org.bolabaden.outrider.fleet.discovery.passthrough.VisitedNode.SELF;
+import static org.bolabaden.outrider.fleet.discovery.passthrough.VisitedNode.edgeOf;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.Copies;
+import org.bolabaden.outrider.config.registry.NodeName;
+import org.bolabaden.outrider.config.registry.Turn;
+import org.bolabaden.outrider.fleet.holder.Holdings;
+import org.bolabaden.outrider.fleet.holder.Place;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class RelayRoutingTest {
+    private static final NameClaim TWIN = new NameClaim(
+            STORE,
+            NameClaim.Kind.TCP,
+            NameClaim.Standing.SERVING,
+            "store@docker",
+            "",
+            10,
+            "https",
+            false,
+            Instant.EPOCH,
+            List.of(),
+            Copies.ONE_AT_A_TIME);
+    private static final Relays RELAYS = relays(turnAt(FIRST), true);
+
+    private static Holdings held(Place place, Copies copies, NodeName inTurn) {
+        return new Holdings(Map.of(
+                place, new Holdings.Holding(copies, "", Map.of(), Optional.of(Turn.of(inTurn)), List.of(FIRST, SELF))));
+    }
+
+    private static Holdings turnAt(NodeName node) {
+        return held(Place.passed(HOST, STORE.port()), Copies.ONE_AT_A_TIME, node);
+    }
+
+    private static Relays relays(Holdings holdings, boolean reached) {
+        Map<NodeName, PassFleet.Peer> nodes = Stream.of(SELF, FIRST)
+                .collect(Collectors.toMap(
+                        node -> node,
+                        node -> new PassFleet.Peer(Optional.of(edgeOf(node)), PassedOffers.NONE, Set.of(), "", true)));
+        return Relays.of(holdings, SELF, nodes, 9181, reached);
+    }
+
+    private static VisitedNode node(NodeTraefik traefik, NodeName inTurn) {
+        return new VisitedNode(traefik).hears(FIRST, TWIN).has(turnAt(inTurn), RELAYS, RELAYS.binds());
+    }
+
+    @Test
+    void aNameGoesThroughItsRelayOnlyWhileHaproxyListensAndTraefikReachesIt() {
+        VisitedNode node = node(traefik(), FIRST);
+        assertThat(node.router().owner()).get().isIn(RELAYS.binds());
+        assertThat(node.outcome().lasting()).isEmpty();
+
+        assertThat(node.has(turnAt(FIRST), RELAYS, Set.of()).router().owner()).contains(edgeOf(FIRST));
+        assertThat(node.has(turnAt(FIRST), relays(turnAt(FIRST), false), RELAYS.binds())
+                        .router()
+                        .owner())
+                .contains(edgeOf(FIRST));
+        assertThat(node.outcome().lasting().get(STORE)).contains("do not pass this node's HAProxy");
+    }
+
+    @Test
+    void theOwnCopyIsRelayedOnlyIfTraefikBelievesTheNewAddress() {
+        VisitedNode node = node(traefik().tcp("store", "priority: 10"), SELF);
+        assertThat(node.outcome().routers().tcp())
+                .filteredOn(router -> router.priority() > 10)
+                .singleElement()
+                .satisfies(router -> assertThat(router.rule()).endsWith("!ClientIP(`" + Relay.RETURNED + "`)"));
+
+        assertThat(node.lacksProofOf(SELF).router().owner()).isEmpty();
+        assertThat(node.outcome().lasting().get(STORE)).contains("proxyProtocol.trustedIPs");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "middlewares: [lan]",
+                "service: told",
+                "rule: 'HostSNI(`store.example.org`) && !ClientIP(`203.0.113.9`)'",
+                "rule: 'HostSNIRegexp(`.+`) && ClientIP(`10.0.0.0/8`)'"
+            })
+    void aRouterThatUsesTheClientsAddressKeepsIt(String keys) {
+        VisitedNode node = node(traefik().tcp("store", "priority: 10").tcp("picky", "priority: 20, " + keys), SELF);
+
+        assertThat(node.router().owner()).isEmpty();
+        assertThat(node.outcome().lasting().get(STORE)).contains("picky@docker may need the client's address");
+    }
+
+    @Test
+    void noSessionsEndForATurnThatThisNodeDoesNotFollow() {
+        assertThat(node(traefik(), FIRST).plan().turn(STORE)).contains(Turn.of(FIRST));
+        assertThat(node(traefik(), VisitedNode.SECOND).plan().turn(STORE)).isEmpty();
+    }
+
+    @Test
+    void poolsSingleCopiesAndMalformedPlacesGetNoRelay() {
+        assertThat(List.of(
+                        held(Place.passed(HOST, 443), Copies.POOL, FIRST),
+                        held(Place.passed(HOST, 443), Copies.SINGLE, FIRST),
+                        held(Place.passed(HOST, 70_000), Copies.ONE_AT_A_TIME, FIRST),
+                        held(Place.passed("two words.example.org", 443), Copies.ONE_AT_A_TIME, FIRST)))
+                .allSatisfy(holdings -> assertThat(relays(holdings, true).all()).isEmpty());
+    }
+}
