@@ -106,13 +106,14 @@ final class RouterPlanner {
             ForeignConfiguration existing,
             List<ForeignRouter> before) {
         RouterPlanner planner = new RouterPlanner(settings, existing, before, services);
+        RuleForms forms =
+                new RuleForms(existing.entrances().tls(), existing.version().or(settings::version));
+        RouterTls tls = new RouterTls(existing, forms, settings, planner.notes::add);
         Map<ServiceName, OfService> routers = new HashMap<>();
         services.stream()
                 .filter(service ->
                         service.section() == Section.HTTP && service.route().isEmpty())
-                .forEach(service -> routers.put(
-                        service.name(),
-                        new RouterTls(existing, planner.notes::add).complete(service, planner.of(service))));
+                .forEach(service -> routers.put(service.name(), tls.complete(service, planner.of(service))));
         return new Decision(
                 new TraefikRouters(
                         settings.version().or(existing::version),
@@ -128,7 +129,7 @@ final class RouterPlanner {
                         existing.entrances().secure(),
                         existing.takenNames(),
                         twins(services, existing),
-                        new RuleForms(existing.entrances().tls())),
+                        forms),
                 planner.notes,
                 List.copyOf(planner.remembered.values()));
     }

@@ -3,18 +3,20 @@ package org.bolabaden.outrider.apply.traefik;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import org.bolabaden.outrider.apply.render.model.RuleForms;
 import org.bolabaden.outrider.apply.render.model.TraefikRouters.OfService;
 import org.bolabaden.outrider.apply.render.model.TraefikRouters.Patterns;
 import org.bolabaden.outrider.apply.render.model.TraefikRules;
 import org.bolabaden.outrider.apply.traefik.RouterPlanner.Note;
 import org.bolabaden.outrider.config.registry.HostPattern;
+import org.bolabaden.outrider.config.registry.NodeSettings;
 import org.bolabaden.outrider.config.registry.Service;
 
 /**
  * Decides which TLS options a service's routers have, and which router serves its wildcard hosts. The two are linked
  * because Traefik looks up TLS options by exact host name only.
  */
-record RouterTls(ForeignConfiguration around, Consumer<Note> notes) {
+record RouterTls(ForeignConfiguration around, RuleForms forms, NodeSettings.Traefik settings, Consumer<Note> notes) {
     OfService complete(Service service, OfService planned) {
         Entrances entrances = around.entrances();
         Optional<String> own = service.site().entrance().options();
@@ -27,7 +29,22 @@ record RouterTls(ForeignConfiguration around, Consumer<Note> notes) {
             return new OfService(false, false, false, planned.priority(), List.of(), List.of());
         }
         Optional<String> demanding = own.or(entrances::options).filter(entrances::mayDemandCertificate);
+        if (planned.open()) {
+            noteOtherOptions(service, own.or(() -> demanding).orElse(""));
+        }
         return planned.with(own.isEmpty() ? demanding.orElse("") : "", patterns(service, planned, demanding));
+    }
+
+    private void noteOtherOptions(Service service, String named) {
+        for (HostPattern host : service.hosts()) {
+            forms.lackedByTheUser(host.text(), named, settings)
+                    .ifPresent(options -> notes.accept(new Note(
+                            service.name().value(),
+                            false,
+                            "has the TLS options " + options + ", but another router for " + host.text()
+                                    + " has the default ones, so Traefik drops the options or answers 421 for that router;"
+                                    + " remove that router, or give it another host")));
+        }
     }
 
     private Patterns patterns(Service service, OfService planned, Optional<String> demanding) {

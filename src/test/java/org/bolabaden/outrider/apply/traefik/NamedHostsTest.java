@@ -6,13 +6,13 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.apply.render.check.Candidate;
 import org.bolabaden.outrider.apply.traefik.check.DynamicConfigurationCheck;
 import org.bolabaden.outrider.config.registry.CachePolicy;
 import org.bolabaden.outrider.config.registry.DiscoveredServices;
 import org.bolabaden.outrider.config.registry.NodeSettings;
+import org.bolabaden.outrider.config.registry.TraefikVersion;
 import org.bolabaden.outrider.fleet.traefik.model.Configs;
 import org.bolabaden.outrider.fleet.traefik.model.KeyTree;
 import org.bolabaden.outrider.fleet.traefik.model.Router;
@@ -29,10 +29,15 @@ class NamedHostsTest {
     private static final String DIRECT = "app.node1.example.org";
 
     private static Renderings beside(String entryPointTls, String http, String tcp) {
+        return beside("unknown", entryPointTls, http, tcp);
+    }
+
+    private static Renderings beside(String release, String entryPointTls, String http, String tcp) {
         TraefikConfig api = Configs.api(
-                "[{name: websecure, address: ':443', http: {tls: {%s}}}]".formatted(entryPointTls),
-                Configs.lists(routers(http), "[]", "[]"),
-                Configs.lists(routers(tcp), "[]", "[]"));
+                        "[{name: websecure, address: ':443', http: {tls: {%s}}}]".formatted(entryPointTls),
+                        Configs.lists(routers(http), "[]", "[]"),
+                        Configs.lists(routers(tcp), "[]", "[]"))
+                .withTlsOptionsOf(Configs.file("tls: {options: {modern: {minVersion: VersionTLS13}}}"));
         return Renderings.on("node1.example.org")
                 .with(DiscoveredServices.of(FAR)
                         .at("node2", "https://10.8.0.2")
@@ -41,7 +46,8 @@ class NamedHostsTest {
                 .with(Renderings.service(APP)
                         .cache(CachePolicy.Scope.STATIC, Duration.ofMinutes(1))
                         .local(80))
-                .beside(ForeignConfiguration.of(api, Optional.empty(), NodeSettings.Traefik.DEFAULT, true));
+                .beside(ForeignConfiguration.of(
+                        api, TraefikVersion.parse(release), NodeSettings.Traefik.DEFAULT, true));
     }
 
     private static String routers(String keys) {
@@ -108,6 +114,41 @@ class NamedHostsTest {
 
         assertThat(routers(renderings).values().stream().flatMap(NamedHostsTest::ordered))
                 .containsOnly(FAR, APP, DIRECT);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"options: modern@file, HostSNI(`a.org`)", "'', HostSNI(`*`)", "certResolver: le, HostSNI(`*`)"})
+    void aNewerTraefikGetsEachNameWithAFinalDotAndEachRouterKeepsItsRank(String entryPointTls, String tcpRule) {
+        String tcp = "rule: '" + tcpRule + "', tls: {passthrough: true}";
+        Renderings newer = beside("3.7.13", entryPointTls, "", tcp);
+        Renderings older = beside("3.7.1", entryPointTls, "", tcp);
+
+        for (String host : List.of(FAR, APP, DIRECT)) {
+            assertThat(newer.text()).contains("Host(`" + host + ".`)").doesNotContain("Host(`" + host + "`)");
+            assertThat(UnnamedHosts.hasRuleFor(host, newer.text())).isTrue();
+            assertThat(older.text()).doesNotContain(host + ".`");
+        }
+        Map<String, Router> byName = routers(older);
+        routers(newer)
+                .forEach((name, router) -> assertThat(router.priority())
+                        .as(name)
+                        .isEqualTo(byName.get(name).priority()));
+    }
+
+    @Test
+    void onlyADemandForClientCertificatesClosesALabelWithTheDefaultOptions() {
+        String theirs = "rule: 'Host(`%s`) || Host(`%s`)', tls: {}".formatted(FAR, APP);
+        Renderings harmless = beside("3.7.13", "options: modern@file", theirs, "");
+
+        assertThat(named(harmless)).contains(APP).doesNotContain(FAR);
+        assertThat(harmless.text()).doesNotContain(APP + ".`");
+        assertThat(beside("3.7.13", "options: cards@file", theirs, "").text()).contains("Host(`" + APP + ".`)");
+    }
+
+    @Test
+    void aHostThatARuleOnlyLeavesOutGetsNoDot() {
+        assertThat(UnnamedHosts.withFinalDots("Host(`a.org`) && !((Host(`A.org`) || Host(`b.org`)) && Path(`/x`))"))
+                .isEqualTo("Host(`a.org.`) && !((Host(`a.org.`) || HostRegexp(`^b[.]org[.]?$`)) && Path(`/x`))");
     }
 
     private static Stream<String> ordered(Router router) {

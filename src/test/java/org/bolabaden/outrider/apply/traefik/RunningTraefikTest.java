@@ -163,7 +163,8 @@ class RunningTraefikTest {
                         true,
                         List.of("HostSNI(`*`)"),
                         Map.of("a.example.org", "modern@file"),
-                        List.of("modern@file"))));
+                        List.of("modern@file"),
+                        List.of("b.example.org"))));
 
         memory.write(directory);
 

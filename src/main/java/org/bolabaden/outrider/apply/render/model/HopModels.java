@@ -187,7 +187,7 @@ final class HopModels {
         boolean byRouter = routers.checksTlsOptionsByRouter(settings);
         return forwarding.closed().stream()
                 .flatMap(closed -> EdgeEntryPoint.of(closed.scheme(), forwarding.here(), settings)
-                        .map(entryPoint -> refusal(closed, entryPoint, byRouter))
+                        .map(entryPoint -> refusal(closed, entryPoint, byRouter, routers.forms()))
                         .stream())
                 .toList();
     }
@@ -199,14 +199,17 @@ final class HopModels {
      * @param byRouter true for a Traefik that keeps catch-alls away from a host with other TLS options. There the router gives the host
      *     its owner's options, as a forwarding one does. It inherits none, which that Traefik would take for a conflict
      */
-    private static HopModel.Refusal refusal(Forwarding.Closed closed, EdgeEntryPoint entryPoint, boolean byRouter) {
-        String options = byRouter ? closed.tlsOptions().orElse("") : "";
+    private static HopModel.Refusal refusal(
+            Forwarding.Closed closed, EdgeEntryPoint entryPoint, boolean byRouter, RuleForms forms) {
+        Optional<RuleForms.OfRoute> tls = byRouter
+                ? closed.tlsOptions().map(options -> forms.ofRefusal(closed.host(), options, entryPoint))
+                : Optional.empty();
         String mark =
                 FileContent.of(closed.rule() + closed.scheme()).fingerprint().substring(0, 8);
         return new HopModel.Refusal(
                 ":closed:" + closed.host() + ":" + mark,
-                !options.isEmpty()
-                        ? closed.rule()
+                tls.isPresent()
+                        ? tls.get().form().rule(closed.rule())
                         : closed.rule()
                                 .replace(
                                         "Host(`" + closed.host() + "`)",
@@ -214,6 +217,6 @@ final class HopModels {
                 closed.priority(),
                 entryPoint.entryPoint(),
                 entryPoint.tls() || (byRouter && closed.scheme() == EdgeScheme.HTTPS),
-                options);
+                tls.map(RuleForms.OfRoute::options).orElse(""));
     }
 }

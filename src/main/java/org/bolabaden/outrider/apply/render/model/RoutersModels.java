@@ -45,9 +45,8 @@ record RoutersModels(NodeSettings.Traefik settings, TraefikRouters routers, Trae
 
     private RuleForm form(
             Service service, TraefikRouters.OfService planned, List<String> hosts, Optional<String> resolver) {
-        boolean hasOptions = !planned.tlsOptions().isEmpty()
-                || service.site().entrance().options().isPresent();
-        return hasOptions ? RuleForm.BY_NAME : routers.forms().ofService(hosts, settings, resolver);
+        String options = service.site().entrance().options().orElse(planned.tlsOptions());
+        return routers.forms().ofService(hosts, options, settings, resolver);
     }
 
     /** Returns the service's certificate resolver, unless its TLS settings list the domains already, as they do for a wildcard. */

@@ -6,24 +6,36 @@ import org.bolabaden.outrider.fleet.traefik.model.UnnamedHosts;
 import org.bolabaden.outrider.support.files.Quoting;
 
 /**
- * How a router with TLS spells its hosts: by name, or as {@link UnnamedHosts}. Templates pass each method the rule by name.
+ * How a router with TLS spells its hosts: by name, with a final dot, or as {@link UnnamedHosts}. Templates pass each method the rule by name.
  *
  * @param placeholder the host that the rule names in their place; empty if it names its own
  * @param resolver the certificate resolver that has to be told the hosts, since the rule hides them; empty if there is none
+ * @param dotted true if it names its own hosts {@linkplain UnnamedHosts#withFinalDots with a final dot}
  */
 @RegisterForReflection
-public record RuleForm(String placeholder, String resolver) {
-    /** The form of a router that has to name its hosts. */
-    public static final RuleForm BY_NAME = new RuleForm("", "");
+public record RuleForm(String placeholder, String resolver, boolean dotted) {
+    /** The form of a router that has to spell its hosts as a label does. */
+    public static final RuleForm BY_NAME = new RuleForm("", "", false);
+
+    static RuleForm byPattern(String placeholder, String resolver) {
+        return new RuleForm(placeholder, resolver, false);
+    }
+
+    static RuleForm withFinalDots(String resolver) {
+        return new RuleForm("", resolver, true);
+    }
 
     /** Returns true if {@link #rule} differs from the given one. The router then needs a priority, and the syntax of Traefik 3. */
     public boolean changes(String rule) {
-        return !placeholder.isEmpty() && !UnnamedHosts.in(rule).isEmpty();
+        return (dotted || !placeholder.isEmpty()) && !UnnamedHosts.in(rule).isEmpty();
     }
 
     /** Returns the rule to write. It is free text, so a template must quote it. */
     public String rule(String rule) {
-        return changes(rule) ? UnnamedHosts.write(rule, placeholder) : rule;
+        if (!changes(rule)) {
+            return rule;
+        }
+        return dotted ? UnnamedHosts.withFinalDots(rule) : UnnamedHosts.write(rule, placeholder);
     }
 
     /** Returns the priority that Traefik would give the rule by name. */

@@ -16,7 +16,9 @@ import org.bolabaden.outrider.support.json.JsonRecord;
  * @param understood false if a router would inherit a key that Outrider does not know
  * @param rivals the rules that get a host's connections unless a router names it: TCP routers, and wildcards with TLS options
  * @param hosts the TLS options that the user's routers give their hosts, where these are not the default ones
- * @param harmless those of these options that certainly ask for no client certificate
+ * @param harmless the options besides the default ones that certainly ask for no client certificate
+ * @param defaultHosts the other hosts of the user's routers. None while there are only default options, so that a new container does not
+ *     change what is stored
  */
 @RegisterForReflection
 public record EntryPointTls(
@@ -26,7 +28,8 @@ public record EntryPointTls(
         boolean understood,
         List<String> rivals,
         Map<String, String> hosts,
-        List<String> harmless)
+        List<String> harmless,
+        List<String> defaultHosts)
         implements JsonRecord {
 
     /** Reads all entry points for TCP. */
@@ -42,6 +45,8 @@ public record EntryPointTls(
         // A router that Traefik has disabled still gives its hosts their TLS options.
         List<Router> https = withTls(config.http(), at).toList();
         Map<String, String> hosts = optionsInForce(https, at);
+        boolean onlyDefaults = Stream.concat(at.tlsOptions().stream(), config.tlsOptions().keySet().stream())
+                .allMatch(TlsOptions.DEFAULT::equals);
         return new EntryPointTls(
                 at.name(),
                 at.tlsOptions().map(TlsOptions::inFile).orElse(TlsOptions.DEFAULT),
@@ -52,11 +57,21 @@ public record EntryPointTls(
                         .toList(),
                 hosts,
                 config.tlsOptions().values().stream()
-                        .filter(one -> hosts.containsValue(one.name())
+                        .filter(one -> !one.name().equals(TlsOptions.DEFAULT)
                                 && !one.asksForClientCertificate()
                                 && one.unknownKeys().isEmpty())
                         .map(TlsOptions::name)
-                        .toList());
+                        .toList(),
+                onlyDefaults ? List.of() : otherHosts(https, hosts.keySet()));
+    }
+
+    private static List<String> otherHosts(List<Router> https, Set<String> withOptions) {
+        return https.stream()
+                .flatMap(router -> hostsOf(router).stream())
+                .filter(host -> !withOptions.contains(host))
+                .distinct()
+                .sorted()
+                .toList();
     }
 
     private static Stream<Router> withTls(TraefikConfig.Routing routing, EntryPoint at) {

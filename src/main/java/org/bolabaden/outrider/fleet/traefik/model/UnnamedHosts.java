@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -60,6 +61,25 @@ public final class UnnamedHosts {
         return "(" + patterns + CONDITION + placeholder + "`) || !Host(`" + placeholder + "`))";
     }
 
+    /**
+     * Returns the rule with a final dot after each of its hosts, and with patterns for the hosts that it only leaves out.
+     *
+     * <p>Traefik looks for conflicts by spelling, and gives a connection the TLS options of the longer spelling. So such a router keeps
+     * its options, and another router of the host keeps its own. A Traefik that checks options by router answers 421 for the latter if
+     * the two differ.
+     */
+    public static String withFinalDots(String rule) {
+        Set<String> taken = Rule.readOrGuess(rule).hosts();
+        return HOST.matcher(rule)
+                .replaceAll(found -> Matcher.quoteReplacement(host(found)
+                        .map(host -> taken.contains(host) ? dotted(host) : pattern(host))
+                        .orElseGet(found::group)));
+    }
+
+    private static String dotted(String host) {
+        return "Host(`" + host + ".`)";
+    }
+
     /** Returns the matcher for that host alone, which must be in lower case. */
     public static String pattern(String host) {
         return "HostRegexp(`^" + host.replace(".", "[.]") + "[.]?$`)";
@@ -75,6 +95,7 @@ public final class UnnamedHosts {
         String spelt = host.replace(".", "[.]");
         return Stream.of(
                         "Host(`" + host + "`)",
+                        dotted(host),
                         pattern(host),
                         "(?:" + spelt + "|",
                         "|" + spelt + "|",

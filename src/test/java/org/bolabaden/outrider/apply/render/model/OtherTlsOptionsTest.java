@@ -45,7 +45,14 @@ class OtherTlsOptionsTest {
 
     private static TraefikRouters traefik(String release, String inherited) {
         EntryPointTls secure = new EntryPointTls(
-                "websecure", inherited, "", true, List.of(), Map.of("panel.example.org", "staff@file"), List.of());
+                "websecure",
+                inherited,
+                "",
+                true,
+                List.of(),
+                Map.of("panel.example.org", "staff@file"),
+                List.of(),
+                List.of("open.example.org"));
         return new TraefikRouters(
                 TraefikVersion.parse(release),
                 true,
@@ -58,7 +65,7 @@ class OtherTlsOptionsTest {
                 List.of(),
                 Set.of(),
                 Map.of(),
-                new RuleForms(List.of(secure)));
+                new RuleForms(List.of(secure), TraefikVersion.parse(release)));
     }
 
     private static HopModel.Refusal refusal(String release) {
@@ -89,7 +96,7 @@ class OtherTlsOptionsTest {
     void aRefusedHostGetsItsOwnersOptionsOnlyWhereTheseKeepCatchAllsAway() {
         assertThat(refusal("3.7.13"))
                 .extracting(HopModel.Refusal::rule, HopModel.Refusal::options)
-                .containsExactly(SHOP, "modern@file");
+                .containsExactly("Host(`shop.example.org.`)", "modern@file");
         assertThat(refusal("3.7.1").rule()).doesNotContain(SHOP);
         assertThat(refusal("3.7.1").options()).isEmpty();
     }
