@@ -49,7 +49,7 @@ record Owners(Target target, List<Instance> containers) {
         return containers.stream().anyMatch(since.stopped::contains);
     }
 
-    /** The peers remember a node's ages for ten minutes, and only those of running containers. */
+    /** A node without state gets back only the ranks of running containers, and none after it was dead for ten minutes. */
     private boolean mayHaveLostTheirAge(History since) {
         boolean ownLost = containers.stream().anyMatch(one -> since.lostState.contains(one.node()));
         return since.lostState.size() > 1

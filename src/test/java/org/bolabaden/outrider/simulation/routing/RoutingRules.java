@@ -131,7 +131,7 @@ final class RoutingRules {
         }
     }
 
-    /** After a loss of state the ages that a node remembers are facts too, so the nodes are then compared only at rest. */
+    /** After a loss of state the ranks that a node has stored are facts too, so the nodes are then compared only at rest. */
     private void requireSameOwnersFromSameReports() {
         List<Machine> decided = fleet.machines.stream()
                 .filter(machine ->

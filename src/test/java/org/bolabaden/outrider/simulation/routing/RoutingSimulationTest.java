@@ -39,7 +39,7 @@ class RoutingSimulationTest {
     /** The search begins at a seed that is known to find the fault, to save time. */
     @ParameterizedTest
     @CsvSource({
-        "BELIEVES_THE_WRITTEN_FILES, WELL_MEANS_SERVED, 1",
+        "BELIEVES_THE_WRITTEN_FILES, WELL_MEANS_SERVED, 4",
         "ENDS_LEASES_BEFORE_TRAEFIK_HAS_LOADED, NO_LOOP, 16",
         "TAKES_RANKS_FOR_ENDED, GUARD_HOLDS, 14",
         "TAKES_RANKS_FOR_ENDED, OWNER_KEEPS_ITS_NAME, 24",

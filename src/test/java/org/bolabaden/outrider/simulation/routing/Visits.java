@@ -156,6 +156,10 @@ final class Visits {
         if (request.header(HopNames.HEADER).isPresent()) {
             return byProxyHop(from, request);
         }
+        if (server.getHost().equals("127.0.0.1")) {
+            // A service without a container has a placeholder there, at which nothing listens.
+            return Stream.empty();
+        }
         Machine to = fleet.at(server.getHost());
         return Endpoint.of(server).port() == HTTPS
                 ? connect(from, to, request.sentFrom(from.address))
