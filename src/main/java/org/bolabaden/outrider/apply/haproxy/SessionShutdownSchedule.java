@@ -156,7 +156,11 @@ final class SessionShutdownSchedule {
         cleanWorker =
                 stray ? OptionalLong.empty() : OptionalLong.of(found.worker().pid());
         readAt = now;
-        nextAt = stray ? now : nextAt;
+        if (stray) {
+            nextAt = now;
+            // A sweep that is under way may have skipped this worker.
+            disturbedAt = lively ? disturbedAt : now;
+        }
         return stray;
     }
 

@@ -90,6 +90,17 @@ class SessionShutdownScheduleTest {
     }
 
     @Test
+    void aStraySessionThatIsReadDuringASweepGetsAnotherLookAtOnce() {
+        switched();
+        looked(NOTHING, 5_000, 5_001);
+
+        cuts.read(withASessionAt(A), at(7_005));
+        looked(NOTHING, 7_001, 7_010);
+
+        assertThat(cuts.dueIn(at(7_010))).isZero();
+    }
+
+    @Test
     void thereIsNothingToLookForWithoutAnExclusivePool() {
         assertThat(cuts.idle()).isTrue();
 
