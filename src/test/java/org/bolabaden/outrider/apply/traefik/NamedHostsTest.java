@@ -145,6 +145,15 @@ class NamedHostsTest {
         assertThat(beside("3.7.13", "options: cards@file", theirs, "").text()).contains("Host(`" + APP + ".`)");
     }
 
+    @ParameterizedTest
+    @CsvSource({"3.7.1, newKey: true", "3.7.13, newKey: true", "3.7.13, certResolver: le"})
+    void theOptionsOfALabelOnOnePathStayInForce(String release, String entryPointTls) {
+        String theirs =
+                "rule: '(Host(`%s`) || Host(`%s`)) && Path(`/x`)', tls: {options: cards@file}".formatted(FAR, APP);
+
+        assertThat(named(beside(release, entryPointTls, theirs, ""))).doesNotContain(FAR, APP, FAR + ".", APP + ".");
+    }
+
     @Test
     void aHostThatARuleOnlyLeavesOutGetsNoDot() {
         assertThat(UnnamedHosts.withFinalDots("Host(`a.org`) && !((Host(`A.org`) || Host(`b.org`)) && Path(`/x`))"))

@@ -85,9 +85,11 @@ public final class RuleForms {
         }
         String options = variant.tlsOptions().orElse(own ? TlsOptions.DEFAULT : at.tls.options());
         if (!own && !at.tls.understood()) {
-            return at.optionsOf(host).orElse(options).equals(options)
-                            && mayHaveDot(host, options, at)
-                            && isOrderedWithDot(host, at)
+            if (!at.optionsOf(host).orElse(options).equals(options)) {
+                // The name would cancel the user's options, and a tls of its own would drop the unknown key.
+                return new OfRoute(false, "", RuleForm.byPattern(INHERITED, ""));
+            }
+            return mayHaveDot(host, options, at) && isOrderedWithDot(host, at)
                     ? new OfRoute(false, "", RuleForm.withFinalDots(""))
                     : byName;
         }
