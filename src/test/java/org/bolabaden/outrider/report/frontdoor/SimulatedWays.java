@@ -6,12 +6,14 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BiPredicate;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.apply.haproxy.HaproxyFrontends;
 import org.bolabaden.outrider.config.registry.Section;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.ServiceName;
+import org.bolabaden.outrider.fleet.traefik.PassedRouters;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 import org.bolabaden.outrider.plan.PlanUpdate;
 import org.bolabaden.outrider.plan.ServicePlan;
@@ -79,13 +81,14 @@ public final class SimulatedWays {
         Map<ServedName, RouterTable.Fate> fates = new HashMap<>();
         ServedName.of(update.plan(), update.running().settings().traefik())
                 .forEach(name -> fates.put(name, table.fate(name)));
+        Set<String> passingOn = PassedRouters.passingOn(loaded.tcp().routers().values());
         return new TraefikWays(
                 update.running(),
                 labels,
                 fates,
                 update.plan().routing().passed().stream()
-                        .collect(Collectors.toMap(
-                                passed -> passed.copies().name().toString(), _ -> true)),
+                        .map(passed -> passed.copies().name().toString())
+                        .collect(Collectors.toMap(name -> name, passingOn::contains)),
                 List.of());
     }
 

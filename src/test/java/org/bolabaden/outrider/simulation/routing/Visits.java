@@ -18,6 +18,7 @@ import org.bolabaden.outrider.fleet.traefik.model.Protocol;
 import org.bolabaden.outrider.fleet.traefik.model.Router;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikService;
+import org.bolabaden.outrider.fleet.traefik.model.UnnamedHosts;
 import org.bolabaden.outrider.support.names.Endpoint;
 
 /**
@@ -86,12 +87,9 @@ final class Visits {
                 .toList();
     }
 
+    /** Goes by the text, as Traefik does. {@link Router#rule} turns Outrider's patterns back into names. */
     private static boolean namesTheHost(Router router) {
-        return router.rule()
-                .orElseThrow()
-                .matchers()
-                .anyMatch(matcher ->
-                        matcher.name().equals("host") && matcher.argument().equals(Image.HOST));
+        return UnnamedHosts.in(router.ruleText()).contains(Image.HOST);
     }
 
     private static List<Router> highest(List<Router> routers, Request request) {
