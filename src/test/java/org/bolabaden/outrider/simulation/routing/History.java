@@ -4,6 +4,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.NodeName;
@@ -24,8 +25,15 @@ final class History {
     private final Map<String, Integer> firstStarts = new HashMap<>();
     private final Set<Instance> atRest = new HashSet<>();
     private final Set<NodeName> stoppedEarlier = new HashSet<>();
+    private final Set<String> askedForThePort = new HashSet<>();
+
+    /** The place of the container that ran at a rest before any other had asked for the port. No simulated container is ever removed. */
+    private Optional<String> portHolder = Optional.empty();
 
     void started(Instance container) {
+        if (Target.DATABASE.isWantedBy(container.image())) {
+            askedForThePort.add(container.place());
+        }
         started.add(container);
         firstStarts.putIfAbsent(container.place(), container.start());
     }
@@ -37,10 +45,28 @@ final class History {
 
     /** Begins anew with the containers that run while the fleet is at rest. */
     void restart(List<Instance> running) {
+        portHolder = running.stream()
+                .map(Instance::place)
+                .filter(place -> askedForThePort.equals(Set.of(place)))
+                .findFirst()
+                .or(this::rememberedPortHolder);
         stopped.forEach(container -> stoppedEarlier.add(container.node()));
         Stream.of(started, stopped, lostState, unreached, atRest).forEach(Set::clear);
         atRest.addAll(running);
         isLong = false;
+    }
+
+    /** Returns the port's holder if it is {@code one-at-a-time} and runs. It "keeps the port, for any time", and a copy only stands in. */
+    Optional<Instance> holderInTurn() {
+        return rememberedPortHolder()
+                .flatMap(place -> ran().filter(one -> one.image() == Image.SHOP_DATABASE
+                                && one.place().equals(place)
+                                && !stopped.contains(one))
+                        .findFirst());
+    }
+
+    private Optional<String> rememberedPortHolder() {
+        return lostState.size() > 1 ? Optional.empty() : portHolder;
     }
 
     /** Notes that the fleet has rested for so long that no stopped container is remembered. */

@@ -85,7 +85,12 @@ final class RoutingRules {
     /** Checks the rules that hold when everything is mended and no step changes anything. Notes the owners for the next checks. */
     void atRest() {
         fleet.machines.forEach(machine -> requireSameOwners(machine, fleet.witness()));
+        Optional<Instance> holder = history.holderInTurn();
+        holder.ifPresent(this::requireThePortAt);
         for (Owners before : owners) {
+            if (before.target() == Target.DATABASE && holder.isPresent()) {
+                continue;
+            }
             List<Instance> now = reached(before.target(), fleet.witness());
             if (before.keepTheName(history) && !now.containsAll(before.containers())) {
                 throw new BrokenRule(
@@ -117,6 +122,15 @@ final class RoutingRules {
                 .distinct()
                 .sorted(Comparator.comparing(Instance::node))
                 .toList();
+    }
+
+    private void requireThePortAt(Instance holder) {
+        List<Instance> now = reached(Target.DATABASE, fleet.witness());
+        if (!now.equals(List.of(holder))) {
+            throw new BrokenRule(
+                    RoutingRule.OWNER_KEEPS_ITS_NAME,
+                    "the port leads to %s, though its holder %s runs".formatted(now, holder));
+        }
     }
 
     private void requireServedByAll(Owners found) {

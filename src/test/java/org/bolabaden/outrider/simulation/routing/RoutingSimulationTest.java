@@ -2,6 +2,7 @@ package org.bolabaden.outrider.simulation.routing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
@@ -59,6 +60,27 @@ class RoutingSimulationTest {
 
         assertThat(second.story()).isEqualTo(first.story());
         assertThat(second.steps()).isEqualTo(first.steps());
+    }
+
+    @Test
+    void aHolderGetsItsPortBackFromACopyThatHasStoodInForLong() {
+        List<RoutingEvent> events = List.of(
+                ofDatabase(RoutingEvent.Kind.CONTAINER_STARTS, 0),
+                ofDatabase(RoutingEvent.Kind.FLEET_RESTS, 0),
+                ofDatabase(RoutingEvent.Kind.CONTAINER_MOVES, 1),
+                ofDatabase(RoutingEvent.Kind.FLEET_RESTS_LONG, 0),
+                ofDatabase(RoutingEvent.Kind.CONTAINER_STARTS, 0));
+
+        RoutingSimulation.Run run = RoutingSimulation.run(new RoutingSchedule(1, 3, false, events), Optional.empty());
+
+        assertThat(run.broken()).isEmpty();
+        assertThat(run.story())
+                .contains("at rest: [DATABASE at [SHOP_DATABASE on node2]]")
+                .endsWith("at rest: [DATABASE at [SHOP_DATABASE on node1]]");
+    }
+
+    private static RoutingEvent ofDatabase(RoutingEvent.Kind kind, int node) {
+        return new RoutingEvent(kind, node, 0, Image.SHOP_DATABASE, 1);
     }
 
     private static RoutingSimulation.Run run(long seed, PlantedFault fault) {
