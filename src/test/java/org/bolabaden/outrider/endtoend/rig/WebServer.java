@@ -25,6 +25,7 @@ public final class WebServer implements AutoCloseable {
     private static final int TLS_HANDSHAKE = 0x16;
 
     private final ServerSocketChannel listener;
+    private final Thread acceptor;
     private final Handler handler;
     private final Optional<SSLSocketFactory> tls;
     private final Set<Socket> connections = ConcurrentHashMap.newKeySet();
@@ -43,7 +44,7 @@ public final class WebServer implements AutoCloseable {
         this.handler = handler;
         listener = sockets.server();
         listener.setOption(StandardSocketOptions.SO_REUSEADDR, true).bind(address, 1024);
-        Thread.startVirtualThread(this::accept);
+        acceptor = Thread.startVirtualThread(this::accept);
     }
 
     private void accept() {
@@ -93,11 +94,15 @@ public final class WebServer implements AutoCloseable {
     public void close() {
         try {
             listener.close();
+            // The port stays bound until the thread has left its accept.
+            acceptor.join();
             for (Socket connection : connections) {
                 connection.close();
             }
         } catch (IOException failed) {
             throw new UncheckedIOException(failed);
+        } catch (InterruptedException stopped) {
+            Thread.currentThread().interrupt();
         }
     }
 }
