@@ -41,8 +41,8 @@ class RegistryWatcherTest {
         directory = new ConfigurationDirectory(configuration, java.util.Map.of());
         watcher = new RegistryWatcher(
                 directory::watched, () -> false, this::load, () -> RegistryWatcher.Patience.PLAIN, told::set);
-        watcher.start();
         load();
+        watcher.start();
         await().until(() -> loads.get() == 2);
     }
 
