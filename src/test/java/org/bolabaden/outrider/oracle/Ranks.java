@@ -31,15 +31,21 @@ record Ranks(Dice dice, Installation installation) {
         });
     }
 
-    /** On every node, as people write it for their bare domain. It takes all hosts but those of the fleet's other set-ups. */
+    /**
+     * On every node, as people write it for their bare domain. It takes all hosts but those of the fleet's other set-ups. The catch-alls
+     * of several set-ups meet at alder, birch and cedar, where Traefik would break a tie by chance. So only one service takes those.
+     */
     private JsonNode catchAll(String id, String host) {
+        int priority = dice.pick(List.of(1, 1, 1, 2, -1));
+        String service = dice.pick("noop@internal", "fallback@file");
         return Yaml.read(
-                "routers: {%s-r01: {rule: 'Host(`%s`) || HostRegexp(`^(%1$s|[^s])`)', priority: %d, service: %s,"
+                "routers: {%s-r01: {rule: 'Host(`%s`) || HostRegexp(`^(%1$s|[^%s])`)', priority: %d, service: %s,"
                         + " entryPoints: [websecure], tls: {}%s}}",
                 id,
                 host,
-                dice.pick(List.of(1, 1, 1, 2, -1)),
-                dice.pick("noop@internal", "fallback@file"),
+                service.equals("fallback@file") ? "s" : "abcs",
+                priority,
+                service,
                 installation.has(Trait.OLD_RULE_SYNTAX) ? ", ruleSyntax: v3" : "");
     }
 }
