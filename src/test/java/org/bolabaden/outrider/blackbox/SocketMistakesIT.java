@@ -54,10 +54,11 @@ class SocketMistakesIT {
             restartWith("stats socket " + socket + " mode 600 level " + level);
             String next = awaitCause("below level admin", "has level " + level);
             assertThat(next).contains("mode 600");
-            assertThat(sidecar.get("/api/v1/status").json().at("/unverified/0").asText())
-                    .isEqualTo("shop");
-            assertThat(sidecar.get("/api/v1/status").json().at("/haproxy/steered"))
-                    .isEmpty();
+            await().atMost(Sidecar.PATIENCE).untilAsserted(() -> {
+                JsonNode status = sidecar.get("/api/v1/status").json();
+                assertThat(status.at("/unverified/0").asText()).isEqualTo("shop");
+                assertThat(status.at("/haproxy/steered")).isEmpty();
+            });
             assertThat(Artefact.runIn(directory, "drain", "shop").err()).contains("cannot use HAProxy's socket");
             writeTheLineOf(next);
         }

@@ -70,15 +70,18 @@ class RouterRanksIT {
     void aDrainedContainerIsPassedOverThoughAnotherLabelHasTheNextPriority() {
         fleet.nodes().forEach(node -> publish(node, "twin", host("twin"), 10));
         publish(birch, "twin-api", api("twin"), 11);
+        eventually(
+                () -> assertThat(ask(birch, "twin.example.org/api").container()).isEqualTo("twin-api"));
         eventually(() -> assertThat(birch.outrider()
                         .get("/api/v1/services/twin.example.org")
                         .body())
                 .contains(alder.privateAddress(), birch.privateAddress()));
 
-        assertThat(birch.outrider()
-                        .run("drain", "twin.example.org/" + birch.privateAddress() + ":443", "--wait")
-                        .text())
-                .doesNotContain("error");
+        // The drain is refused until alder's copy has passed a check.
+        eventually(() -> {
+            var drain = birch.outrider().run("drain", "twin.example.org/" + birch.privateAddress() + ":443", "--wait");
+            assertThat(drain.exit()).as(drain.text()).isZero();
+        });
 
         eventually(
                 () -> assertThat(ask(birch, "twin.example.org/").seen("node")).isEqualTo("alder"));
