@@ -5,7 +5,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executors;
+import java.util.function.BooleanSupplier;
 import org.bolabaden.outrider.config.registry.Stage;
+import org.bolabaden.outrider.support.files.RetriedWrite;
 import org.bolabaden.outrider.support.observe.Cadence;
 import org.bolabaden.outrider.support.process.ExecutablePages;
 
@@ -16,24 +18,26 @@ final class Chore implements Stage {
     private final Vertx vertx;
     private final Duration first;
     private final Duration pace;
+    private final BooleanSupplier needed;
     private final Runnable work;
     private Optional<Long> timer = Optional.empty();
 
-    private Chore(Vertx vertx, Duration first, Duration pace, Runnable work) {
+    private Chore(Vertx vertx, Duration first, Duration pace, BooleanSupplier needed, Runnable work) {
         this.vertx = vertx;
         this.first = first;
         this.pace = pace;
+        this.needed = needed;
         this.work = work;
     }
 
-    /**
-     * Returns the chore that repeats failed writes until the disk takes them. It costs nothing while no write has
-     * failed.
-     *
-     * @param writers each repeats its own failed write, if it has one
-     */
-    static Chore retryWrites(Vertx vertx, List<Runnable> writers) {
-        return new Chore(vertx, Duration.ofSeconds(2), Duration.ofSeconds(2), () -> writers.forEach(Runnable::run));
+    /** Returns the chore that repeats failed writes until the disk takes them. It wakes no worker while no write has failed. */
+    static Chore retryWrites(Vertx vertx, List<RetriedWrite> writers) {
+        return new Chore(
+                vertx,
+                Duration.ofSeconds(2),
+                Duration.ofSeconds(2),
+                () -> writers.stream().anyMatch(RetriedWrite::hasFailedWrite),
+                () -> writers.forEach(RetriedWrite::retryFailedWrite));
     }
 
     /**
@@ -41,7 +45,7 @@ final class Chore implements Stage {
      * request or a reload has brought in.
      */
     static Chore releasePages(Vertx vertx) {
-        return new Chore(vertx, Duration.ofSeconds(5), Duration.ofMinutes(1), ExecutablePages::release);
+        return new Chore(vertx, Duration.ofSeconds(5), Duration.ofMinutes(1), () -> true, ExecutablePages::release);
     }
 
     @Override
@@ -49,7 +53,13 @@ final class Chore implements Stage {
         timer = Optional.of(vertx.setPeriodic(
                 Cadence.millisToNext(SECOND) + first.minus(SECOND).toMillis(),
                 pace.toMillis(),
-                tick -> vertx.executeBlocking(Executors.callable(work), false)));
+                tick -> workIfNeeded()));
+    }
+
+    private void workIfNeeded() {
+        if (needed.getAsBoolean()) {
+            vertx.executeBlocking(Executors.callable(work), false);
+        }
     }
 
     @Override

@@ -248,12 +248,7 @@ class SidecarWiring {
         all.addAll(List.of(stages.distribution(), stages.editions(), stages.peers()));
         all.addAll(List.of(stages.certificates(), stages.frontDoor()));
         all.addAll(List.of(stages.discovery(), orders));
-        all.add(Chore.retryWrites(
-                context.vertx(),
-                List.of(
-                        stages.drains()::retryFailedWrite,
-                        stages.peers()::retryFailedWrite,
-                        stages.registry()::retryFailedWrite)));
+        all.add(Chore.retryWrites(context.vertx(), List.of(stages.drains(), stages.peers(), stages.registry())));
         all.add(new LoginNotes(stages.discovery()::containers, poller::running));
         all.add(new SecretFileWarnings(context.stateDirectory(), context.events()));
         all.addAll(List.of(registryWatcher(), stages.history(), stages.verdict(), Chore.releasePages(context.vertx())));

@@ -30,6 +30,7 @@ import org.bolabaden.outrider.health.drain.Drains;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.cause.CauseSource;
 import org.bolabaden.outrider.support.files.BackgroundWriter;
+import org.bolabaden.outrider.support.files.RetriedWrite;
 import org.bolabaden.outrider.support.files.StateWriter;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.observe.Cadence;
@@ -45,7 +46,7 @@ import org.bolabaden.outrider.support.tls.ReloadingTlsFiles;
  * Keeps the reports of the other sidecars. When their drains change, it saves the reports to disk and asks for a new
  * plan. Thread-safe. It never blocks, because the Sentinels' messages arrive on the same event loop.
  */
-public final class PeerStage implements Stage, CauseSource {
+public final class PeerStage implements Stage, CauseSource, RetriedWrite {
     private static final long LOOK_MILLIS = 2_000;
     // Listing the interfaces of a Docker host takes milliseconds, so it is done only at every fifteenth look.
     private static final int LOOKS_AN_ADDRESS_HOLDS = 15;
@@ -325,7 +326,12 @@ public final class PeerStage implements Stage, CauseSource {
         disk.submit(() -> stateWriter.write(() -> file.write(fleet)));
     }
 
-    /** Writes the peers' file again if the last write failed. */
+    @Override
+    public boolean hasFailedWrite() {
+        return stateWriter.isBehind();
+    }
+
+    @Override
     public void retryFailedWrite() {
         if (stateWriter.isBehind()) {
             keep();

@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import org.bolabaden.outrider.config.registry.NodeName;
 import org.bolabaden.outrider.support.files.BackgroundWriter;
+import org.bolabaden.outrider.support.files.RetriedWrite;
 import org.bolabaden.outrider.support.files.StateWriter;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
@@ -18,7 +19,7 @@ import org.bolabaden.outrider.support.observe.EventSink;
  * Keeps this node's drains in memory and on the disk, and merges them with the other nodes' drains. Safe for use by
  * several threads. Methods that change drains write a file; the others never block.
  */
-public final class DrainStage {
+public final class DrainStage implements RetriedWrite {
     private final DrainFile file;
     private final NodeName self;
     private final Supplier<? extends DrainSource> others;
@@ -212,7 +213,12 @@ public final class DrainStage {
         held = now;
     }
 
-    /** Writes the drains again if the last write failed. */
+    @Override
+    public boolean hasFailedWrite() {
+        return stateWriter.isBehind();
+    }
+
+    @Override
     public void retryFailedWrite() {
         synchronized (changing) {
             if (stateWriter.isBehind()) {

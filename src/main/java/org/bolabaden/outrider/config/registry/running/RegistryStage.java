@@ -20,6 +20,7 @@ import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
 import org.bolabaden.outrider.config.registry.load.LoadedRegistry;
 import org.bolabaden.outrider.config.registry.running.RegistryDecision.Reading;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
+import org.bolabaden.outrider.support.files.RetriedWrite;
 import org.bolabaden.outrider.support.observe.EventSink;
 
 /**
@@ -27,7 +28,7 @@ import org.bolabaden.outrider.support.observe.EventSink;
  * {@link RegistryDecision}. {@link RegistryHistory} saves the registries, and {@link ConfigurationEvents} reports what
  * happened.
  */
-public final class RegistryStage {
+public final class RegistryStage implements RetriedWrite {
     // An edit counts as the undoing of the last one if it follows within this time.
     private static final Duration UNDOING = Duration.ofMinutes(10);
 
@@ -232,7 +233,12 @@ public final class RegistryStage {
         return new Configuration(reading.settings(), registry, since);
     }
 
-    /** Saves the registry again if its last write to disk failed. */
+    @Override
+    public boolean hasFailedWrite() {
+        return history.hasFailedWrite();
+    }
+
+    @Override
     public void retryFailedWrite() {
         if (history.hasFailedWrite()) {
             disk.execute(history::retryFailedWrite);
