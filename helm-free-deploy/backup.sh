@@ -8,7 +8,7 @@
 set -euo pipefail
 
 HERE=$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")
-for part in messages settings files containers; do
+for part in messages settings files containers archive; do
     # shellcheck source=/dev/null
     . "$HERE/lib/$part.sh"
 done
@@ -51,7 +51,9 @@ lasting_state() {
     for part in made outrider/{certificates,history,registry,distribution} redis sentinel; do
         if [ -d "$STATE/$part" ]; then echo "$part/."; fi
     done
-    if [ -e "$STATE/traefik/acme.json" ]; then echo traefik/acme.json; fi
+    for part in traefik/acme.json "${SITE_FILES[@]/#/outrider/}"; do
+        if [ -e "$STATE/$part" ]; then echo "$part"; fi
+    done
 }
 
 redis_manifest() { cat "$STATE"/redis/appendonlydir/*.manifest 2>/dev/null || true; }

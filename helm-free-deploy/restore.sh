@@ -114,6 +114,19 @@ readdress_backup() {
     done <"$WORK/files"
 }
 
+# Outrider would otherwise take the containers that this host lacks for removed.
+mark_as_restored() { # DIRECTORY
+    local file
+    rm -rf "$1"/restored{.json,-by,-from}
+    mkdir -p "$1/restored-from"
+    for file in "${SITE_FILES[@]}"; do
+        if [ -e "$1/$file" ]; then mv "$1/$file" "$1/restored-from"; fi
+    done
+    if is_sent_by_fleet && [ -d "${FILE%/*}/restored-by" ]; then cp -r "${FILE%/*}/restored-by" "$1"; fi
+    echo '{"pending": true}' >"$1/restored.json"
+    chown -hR 65532:65532 "$1"/restored*
+}
+
 # node.env comes last: a host that has it is not unpacked to again.
 unpack() {
     local part
@@ -123,13 +136,7 @@ unpack() {
         (cd "$WORK/etc" && xargs -r -d '\n' rm -f --) <"$ETC/.brought"
     fi
     readdress_backup
-    # Outrider would otherwise take the containers that this host lacks for removed.
-    if [ -d "$WORK/state/outrider" ]; then
-        rm -rf "$WORK"/state/outrider/restored{.json,-by}
-        if is_sent_by_fleet && [ -d "${FILE%/*}/restored-by" ]; then cp -r "${FILE%/*}/restored-by" "$WORK/state/outrider"; fi
-        echo '{"pending": true}' >"$WORK/state/outrider/restored.json"
-        chown -hR --reference="$WORK/state/outrider" "$WORK"/state/outrider/restored*
-    fi
+    mark_as_restored "$WORK/state/outrider"
     node_env_with_options "$WORK/etc/node.env" >"$WORK/node.env"
     rm "$WORK/etc/node.env"
     mkdir -p "$ETC" "$STATE"

@@ -1,6 +1,10 @@
 # shellcheck shell=bash
 # The archive of `outrider backup`: backup.env with all of the node's settings, etc/ and state/. Sourced by backup.sh, restore.sh and node.sh.
 
+# The files of Outrider's state that say which sites each node has.
+# shellcheck disable=SC2034 # for the scripts that source this
+SITE_FILES=({discovered,containers,gone}.json)
+
 # Reads the settings of a backup into BACKUP.
 declare -A BACKUP=()
 read_backup() { # FILE

@@ -40,7 +40,8 @@ settle_restored_node() { # TARGET NAME
 # This node also knows the lost one's sites that are newer than the backup.
 start_restored_node() { # TARGET FILE
     local file
-    for file in "${SETTINGS[BOLABADEN_STATE]}"/outrider/{discovered,containers,gone}.json; do
+    for file in "${SITE_FILES[@]}"; do
+        file=${SETTINGS[BOLABADEN_STATE]}/outrider/$file
         if [ -f "$file" ] && [ ! -L "$file" ]; then on "$1" install -D -m 600 /dev/stdin "$INCOMING/restored-by/${file##*/}" <"$file" || return; fi
     done
     on "$1" install -m 600 /dev/stdin "$INCOMING/backup.tar.gz" <"$2" &&

@@ -111,7 +111,7 @@ class SidecarWiring {
                 OtlpExport.start(settings, version, events, new OtlpExport.Series(prometheus, this::series), clock);
         boolean upgraded = EarlierRelease.ranHere(settings.stateDir());
 
-        RestoredNames.keepWanted(settings.stateDir(), events, clock.instant());
+        RestoredNames.keepWanted(settings.node(), settings.stateDir(), events, clock.instant());
         StageContext context = new StageContext(settings, clock, events, meters, vertx, readers);
         LaterStages later = new LaterStages(this::stages, this::checks, running);
         ConfigurationStages configuration = ConfigurationStages.of(context, launch, read, later);

@@ -78,6 +78,9 @@ class KeptNodeIT {
 
         assertOnlyAt(host, "10.99.0.31");
         assertThat(host.sh(secrets)).isEqualTo(before);
+        assertThat(host.sh("find /var/lib/bolabaden/outrider/restored* ! -uid 65532"))
+                .as("files of the restore that Outrider may not read or replace")
+                .isEmpty();
     }
 
     private static void assertOnlyAt(Host host, String address) {

@@ -3,7 +3,6 @@ package org.bolabaden.outrider.fleet.routing;
 import io.quarkus.runtime.annotations.RegisterForReflection;
 import java.nio.file.Path;
 import java.time.Instant;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -25,12 +24,13 @@ import org.bolabaden.outrider.support.observe.EventSink;
 
 /**
  * Keeps the names of a restored node wanted. Docker on its new host has none of the containers, which would otherwise look as if an operator
- * had removed them. The restore says so by a file in the state directory. A restore from another node adds that node's
- * state files, which also have the names that are newer than the backup.
+ * had removed them. The restore says so by a file in the state directory, and puts the backup's routing files aside, since they are too old
+ * to route by. A restore from another node adds that node's files, which are newer, and count if they know the restored node.
  */
 public final class RestoredNames {
 
     private static final String NAME = "restored.json";
+    private static final String OF_THE_BACKUP = "restored-from";
     private static final String OF_A_PEER = "restored-by";
     private static final StateFile<Mark> FILE = StateFile.of(Mark.class, "the mark of a restore");
 
@@ -40,29 +40,24 @@ public final class RestoredNames {
     private record Mark(boolean pending) implements JsonRecord {}
 
     /** Enters the saved names among the gone ones, at the first start after a restore. Call it before the routing reads its state. */
-    public static void keepWanted(Path stateDirectory, EventSink events, Instant now) {
+    public static void keepWanted(NodeName self, Path stateDirectory, EventSink events, Instant now) {
         Path mark = stateDirectory.resolve(NAME);
         if (FILE.readIfIntact(mark, Mark::pending).orElse(false)) {
-            SavedRouting saved = new RoutingFiles(stateDirectory, _ -> {}).last();
+            SavedRouting backup = new RoutingFiles(stateDirectory.resolve(OF_THE_BACKUP), _ -> {}).last();
             SavedRouting peer = new RoutingFiles(stateDirectory.resolve(OF_A_PEER), _ -> {}).last();
+            SavedRouting newest = knows(peer, self) ? peer : backup;
+            List<MissingName> names = List.copyOf(namesOf(self, newest, now).values());
             new StateWriter(events, "the sites that the restore has not brought back are forgotten").write(() -> {
                 GoneFile.write(
                         stateDirectory,
-                        saved.owners()
-                                .self()
-                                .map(self -> withNamesOf(self, saved, peer, now))
-                                .orElse(saved.gone()));
+                        new GoneLedger(Map.of(self, names), newest.gone().forgotten()));
                 FILE.write(mark, new Mark(false));
             });
         }
     }
 
-    private static GoneLedger withNamesOf(NodeName self, SavedRouting backup, SavedRouting peer, Instant now) {
-        Map<String, MissingName> names = namesOf(self, backup, now);
-        names.putAll(namesOf(self, peer, now));
-        Map<NodeName, List<MissingName>> missing = new HashMap<>(backup.gone().missing());
-        missing.put(self, List.copyOf(names.values()));
-        return new GoneLedger(missing, backup.gone().forgotten());
+    private static boolean knows(SavedRouting saved, NodeName node) {
+        return saved.routes().containsKey(node) || saved.containers().services().containsKey(node);
     }
 
     private static Map<String, MissingName> namesOf(NodeName self, SavedRouting saved, Instant now) {

@@ -21,6 +21,8 @@ import org.junit.jupiter.api.TestMethodOrder;
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Order(0)
 class KeptForYears {
+    // It runs only on the host that is lost.
+    private static final String SHOP = "shop.example.org";
 
     private static VisitedFleet fleet;
 
@@ -74,6 +76,8 @@ class KeptForYears {
     @Test
     @Order(3)
     void theFirstHostIsLostAndRestoredOnANewOne() throws IOException {
+        fleet.start(fleet.node(1), "shop");
+        awaitShop();
         String certificates = "cd /var/lib/bolabaden/outrider/certificates/held; ls | wc -l";
         String held = fleet.node(1).sh(certificates);
         String apiToken = fleet.node(1).sh("cat /etc/bolabaden/secrets/api_token");
@@ -91,6 +95,15 @@ class KeptForYears {
             String status = spare.run("outrider status").said();
             System.out.print(status);
             assertThat(status).contains("node1.example.org  ok");
+            for (DockerHost node : fleet.nodes()) {
+                await().atMost(PATIENCE)
+                        .pollInterval(Duration.ofSeconds(1))
+                        .untilAsserted(
+                                () -> assertThat(node.run("outrider status").said())
+                                        .contains(SHOP, "restored without its container"));
+            }
+            fleet.start(spare, "shop");
+            awaitShop();
             fleet.awaitWell();
             fleet.hosts().internet().publish(fleet.nodes());
             fleet.start(spare, "wiki");
@@ -109,6 +122,15 @@ class KeptForYears {
         assertThat(spare.sh("cat /etc/bolabaden/secrets/api_token /etc/bolabaden/services.yaml"))
                 .contains(apiToken, "# Written after the backup");
         assertThat(fleet.redis(spare, 6380, "GET greeting")).contains("hello");
+    }
+
+    private static void awaitShop() {
+        for (DockerHost node : fleet.nodes()) {
+            await().atMost(PATIENCE)
+                    .pollInterval(Duration.ofSeconds(1))
+                    .untilAsserted(
+                            () -> assertThat(fleet.hosts().get(node, SHOP)).startsWith("200 served by"));
+        }
     }
 
     /** Until the others have noticed, node3 sends some of the wiki's visitors to the dead host too. */

@@ -256,7 +256,7 @@ class GoneNamesTest {
         owner.has(shop(label, RUNS));
         seconds(3);
         Path state = Files.createDirectory(directory.resolve("backup"));
-        new RoutingFiles(state, _ -> {})
+        new RoutingFiles(Files.createDirectory(state.resolve("restored-from")), _ -> {})
                 .save(owner.last.discovered().orElseThrow().saved());
 
         assertWantedAfterARestore(label, state);
@@ -267,7 +267,7 @@ class GoneNamesTest {
     void aSiteThatIsNewerThanTheBackupStaysDownToo(Label label) throws Exception {
         seconds(3);
         Path state = Files.createDirectory(directory.resolve("backup"));
-        new RoutingFiles(state, _ -> {})
+        new RoutingFiles(Files.createDirectory(state.resolve("restored-from")), _ -> {})
                 .save(owner.last.discovered().orElseThrow().saved());
         owner.has(shop(label, RUNS));
         seconds(3);
@@ -280,7 +280,7 @@ class GoneNamesTest {
     private void assertWantedAfterARestore(Label label, Path state) throws Exception {
         Files.writeString(state.resolve("restored.json"), "{\"pending\": true}");
 
-        RestoredNames.keepWanted(state, _ -> {}, now);
+        RestoredNames.keepWanted(owner.last.running().settings().node(), state, _ -> {}, now);
         owner.last = owner.node
                 .restarted(new RoutingFiles(state, _ -> {}).last(), now)
                 .unread()
