@@ -80,6 +80,8 @@ public final class RestoredNames {
                 .flatMap(Function.identity())
                 .filter(OfferedName::isOfDocker)
                 .forEach(name -> names.putIfAbsent(name.id(), MissingName.notRestored(name, now)));
+        // The peers end the note of a forgotten name as soon as the new host's proxy answers.
+        names.values().removeIf(one -> saved.gone().hasForgotten(self, one.name()));
         return names;
     }
 }

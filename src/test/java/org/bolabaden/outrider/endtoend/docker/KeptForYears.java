@@ -94,7 +94,7 @@ class KeptForYears {
             fleet.nodes().addFirst(spare);
             String status = spare.run("outrider status").said();
             System.out.print(status);
-            assertThat(status).contains("node1.example.org  ok");
+            assertThat(status).contains("peers 2/2");
             for (DockerHost node : fleet.nodes()) {
                 await().atMost(PATIENCE)
                         .pollInterval(Duration.ofSeconds(1))
