@@ -277,6 +277,24 @@ class GoneNamesTest {
         assertWantedAfterARestore(label, state);
     }
 
+    @ParameterizedTest
+    @EnumSource
+    void aSiteThatWasForgottenBeforeTheRestoreIsNotWanted(Label label) throws Exception {
+        runsAndEnds(label, STOPPED);
+        seconds(3);
+        other.node.forgets(label.service, now);
+        seconds(3);
+        Path state = Files.createDirectory(directory.resolve("backup"));
+        new RoutingFiles(Files.createDirectory(state.resolve("restored-by")), _ -> {})
+                .save(other.last.discovered().orElseThrow().saved());
+        Files.writeString(state.resolve("restored.json"), "{\"pending\": true}");
+        var restored = owner.last.running().settings().node();
+
+        RestoredNames.keepWanted(restored, state, _ -> {}, now);
+
+        assertThat(new RoutingFiles(state, _ -> {}).last().gone().of(restored)).isEmpty();
+    }
+
     private void assertWantedAfterARestore(Label label, Path state) throws Exception {
         Files.writeString(state.resolve("restored.json"), "{\"pending\": true}");
 

@@ -269,16 +269,15 @@ class HoldersTest {
     void aRestoredNodeKeepsItsPortUntilItsContainerIsBack() {
         Database shop = up(1, "shop", SINGLE);
         DatabaseHost restored = node(1);
-        SavedRouting backup = restored.saved;
         MissingName awaited = MissingName.notRestored(
                 OfferedName.of(restored.decided().report().containers().getFirst()), fleet.now);
         fleet.down(shop);
         restored.saved = new SavedRouting(
-                backup.routes(),
-                backup.containers(),
-                backup.owners(),
+                SavedRouting.NONE.routes(),
+                SavedRouting.NONE.containers(),
+                SavedRouting.NONE.owners(),
                 new GoneLedger(Map.of(restored.name, List.of(awaited)), List.of()),
-                backup.labels(),
+                SavedRouting.NONE.labels(),
                 HolderLedger.UNSAVED);
         restored.startOutrider();
 
