@@ -25,6 +25,11 @@ def environment(artefact: str) -> dict[str, str]:
     return {"OUTRIDER_ARTEFACT": artefact}
 
 
+def standalone_command(artefact: str) -> list[str]:
+    """The command with its environment in it."""
+    return ["env", *(f"{name}={value}" for name, value in environment(artefact).items()), *command(artefact)]
+
+
 @dataclass(frozen=True)
 class Build:
     """A build that is measured beside another."""
@@ -51,8 +56,12 @@ def build_once(artefact: str) -> bool:
 
 
 def version(artefact: str) -> str:
+    return version_of(standalone_command(artefact))
+
+
+def version_of(program: list[str]) -> str:
     """Returns the output of `outrider version` on one line."""
-    done = subprocess.run(command(artefact) + ["version"], env={**os.environ, **environment(artefact)}, stdout=subprocess.PIPE, text=True)
+    done = subprocess.run([*program, "version"], stdout=subprocess.PIPE, text=True)
     return " ".join(done.stdout.split())
 
 

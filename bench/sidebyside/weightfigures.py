@@ -1,0 +1,114 @@
+"""Turns the visits and weights of the part `weights` into tables, and judges the goals. Pure."""
+
+import collections
+import itertools
+import math
+import statistics
+from dataclasses import dataclass
+from typing import NamedTuple
+
+from . import figures
+from .weightcases import CONTENDERS, RECOVERY_GOAL, SERVERS, SITUATIONS, STEERED, WINDOW, Goal, Situation
+
+HELD = 5  # Seconds for which a recovered server has to keep its full share.
+RECOVERY_LIMIT = 45
+
+
+class Visit(NamedTuple):
+    second: float
+    milliseconds: float | None  # None if it failed.
+
+
+class Reading(NamedTuple):
+    """What HAProxy said of a pool's servers."""
+
+    second: float
+    weights: list[int]  # 0 for a server that is out.
+    open_requests: list[int]
+
+
+@dataclass(frozen=True)
+class Record:
+    """What happened at one pool with one seed."""
+
+    visits: list[Visit]
+    readings: list[Reading]
+
+    def score(self) -> dict[str, float]:
+        return _score([visit for visit in self.visits if 0 <= visit.second < WINDOW])
+
+    def recovery(self) -> float:
+        """Seconds from the fault's end until the first server has an equal share and keeps it; infinite if that was not seen."""
+        after = (reading for reading in self.readings if reading.second >= WINDOW)
+        for full, readings in itertools.groupby(after, lambda reading: SERVERS * reading.weights[0] >= sum(reading.weights) > 0):
+            seconds = [reading.second for reading in readings]
+            if full and seconds[-1] - seconds[0] >= HELD:
+                return seconds[0] - WINDOW
+        return math.inf
+
+    def kept_weights(self) -> bool:
+        return {weight for reading in self.readings for weight in reading.weights} == {1}
+
+    def series(self) -> str:
+        """A line for each second: the requests that began in it, and its last reading."""
+        visits = collections.defaultdict(list)
+        for visit in self.visits:
+            visits[math.floor(visit.second)].append(visit)
+        text = "second\tsent\tfailed\tmean ms\tweights\topen requests\n"
+        for second, reading in {math.floor(reading.second): reading for reading in self.readings}.items():
+            if visits[second]:
+                score = _score(visits[second])
+                servers = "\t".join(" ".join(f"{value:3}" for value in values) for values in (reading.weights, reading.open_requests))
+                text += f"{second}\t{len(visits[second])}\t{score['failed']}\t{score['mean']:.0f}\t{servers}\n"
+        return text
+
+
+Records = dict[str, dict[str, list[Record]]]  # By situation and contender, one for each seed.
+
+
+def _score(visits: list[Visit]) -> dict[str, float]:
+    times = [visit.milliseconds for visit in visits if visit.milliseconds is not None]
+    return {"failed": len(visits) - len(times), "mean": statistics.fmean(times or [math.inf]), "p99": figures.percentile(times or [math.inf], 0.99)}
+
+
+def _median(records: list[Record], figure: str) -> float:
+    return figures.median([record.score()[figure] for record in records])
+
+
+def scores(records: Records) -> str:
+    rows = [[f"{name}: {SITUATIONS[name].what}", *(_cell(pools[contender]) for contender in CONTENDERS)] for name, pools in records.items()]
+    return figures.table(["failed / mean ms / p99 ms", *CONTENDERS], rows)
+
+
+def _cell(records: list[Record]) -> str:
+    return " / ".join(f"{_median(records, figure):,.0f}" for figure in ("failed", "mean", "p99"))
+
+
+def goals(records: Records) -> str:
+    rows = [
+        [f"{name}: {goal}", measured, "met" if met else "**missed**"]
+        for name, pools in records.items()
+        for goal, measured, met in _judge(SITUATIONS[name], pools)
+    ]
+    return figures.table(["goal", "measured", "result"], rows)
+
+
+def _judge(situation: Situation, pools: dict[str, list[Record]]) -> list[tuple[str, str, bool]]:
+    steered = pools[STEERED]
+    judged = [_compare(goal, _median(steered, goal.figure), _median(pools[goal.rival], goal.figure)) for goal in situation.goals]
+    if situation.times_recovery:
+        seconds = figures.median([record.recovery() for record in steered])
+        measured = f"{seconds:.1f} s" if math.isfinite(seconds) else f"over {RECOVERY_LIMIT} s"
+        judged.append((f"the full share within {RECOVERY_GOAL} s of recovery", measured, seconds <= RECOVERY_GOAL))
+    if not situation.affected:
+        kept = sum(record.kept_weights() for record in steered)
+        judged.append(("exactly the file's weights", f"{kept} of {len(steered)} runs", kept == len(steered)))
+    return judged
+
+
+def _compare(goal: Goal, ours: float, theirs: float) -> tuple[str, str, bool]:
+    met = ours <= goal.factor * theirs
+    if not goal.factor:
+        return "no failed request", f"{ours:g}", met
+    ratio = f"{ours / theirs:.2f}" if theirs else f"{ours:g} against 0"
+    return f"{goal.figure} at most {goal.factor:g} times that of {goal.rival}", ratio, met

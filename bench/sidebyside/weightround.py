@@ -1,0 +1,83 @@
+"""One round of the part `weights`: fresh processes, one seed, and some situations at all contenders at once."""
+
+import collections
+import contextlib
+import datetime
+import functools
+import gc
+import itertools
+import math
+import tempfile
+import time
+from pathlib import Path
+
+from . import network
+from .eventloop import Loop
+from .weightcases import CONTENDERS, STEERED, WARM_UP, WINDOW, Situation
+from .weightfigures import HELD, RECOVERY_LIMIT
+from .weightproxies import NETWORK, Pool, Proxy, Sidecar
+from .weightvisitors import arrivals
+
+READINGS = 4  # A second, of the HAProxy that Outrider steers. The others are read once a second.
+LAST_SECOND = WINDOW + RECOVERY_LIMIT + HELD
+
+
+def play(scratch: str, logs: Path, command: list[str], situations: list[Situation], seed: int) -> tuple[list[Pool], list[float]]:
+    """Returns the pools with their records, and by how many seconds each request and answer was late."""
+    with network.Lan("weights") as lan, lan.entered("weights"), contextlib.closing(Loop()) as loop, contextlib.ExitStack() as stack:
+        lan.route(f"{NETWORK}.0/24", "weights")
+        directory = Path(tempfile.mkdtemp(dir=scratch))
+        proxies = {name: Proxy(stack, directory / name, logs, [Pool(loop, name, one) for one in situations]) for name in CONTENDERS}
+        sidecar = Sidecar(stack, command, proxies[STEERED], logs)
+        sidecar.await_steering(loop)
+        gc.disable()  # A collection would hold up every server.
+        stack.callback(gc.enable)
+        load = _Load(loop, proxies, seed)
+        load.run()
+        sidecar.require_running()
+    for pool in load.pools:
+        (logs / f"{pool.situation.name}-{pool.contender}.tsv").write_text(f"# Second 0 is {load.began.isoformat()}.\n{pool.record.series()}")
+    return list(load.pools), loop.lateness
+
+
+class _Load:
+    """Sends each request to all pools, and after the window only to those whose recovery is still being timed."""
+
+    def __init__(self, loop: Loop, proxies: dict[str, Proxy], seed: int):
+        self.pools = collections.deque(pool for proxy in proxies.values() for pool in proxy.pools)
+        self._loop, self._proxies = loop, proxies
+        self._recovering = [pool for pool in proxies[STEERED].pools if pool.situation.times_recovery]
+        self._arrivals = arrivals(seed, LAST_SECOND)
+        self._zero = time.monotonic() + WARM_UP
+        self.began = datetime.datetime.now(datetime.UTC) + datetime.timedelta(seconds=WARM_UP)
+
+    def run(self) -> None:
+        for pool in self.pools:
+            for server in pool.servers:
+                server.schedule_fault(self._zero)
+        self._loop.lateness.clear()
+        self._schedule_request()
+        for tick in itertools.count(-WARM_UP * READINGS):
+            second = tick / READINGS
+            self._loop.run_until(self._zero + second)
+            self._look(second)
+            if second > WINDOW and not self._recovering and not any(pool.visitors.are_waiting() for pool in self.pools):
+                return
+
+    def _look(self, second: float) -> None:
+        for name, proxy in self._proxies.items():
+            if name == STEERED or second % 1 == 0.5:
+                proxy.read_weights(second)
+        for pool in self.pools:
+            pool.visitors.give_up_overdue()
+        self._recovering = [pool for pool in self._recovering if second < LAST_SECOND and math.isinf(pool.record.recovery())]
+
+    def _schedule_request(self) -> None:
+        if arrival := next(self._arrivals, None):
+            self._loop.at(self._zero + arrival[0], functools.partial(self._send, *arrival))
+
+    def _send(self, second: float, request: bytes) -> None:
+        self.pools.rotate()  # No contender is always the first.
+        for pool in self.pools if second < WINDOW else self._recovering:
+            pool.visitors.send(second, request)
+        self._schedule_request()
