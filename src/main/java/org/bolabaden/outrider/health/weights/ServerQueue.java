@@ -1,0 +1,39 @@
+package org.bolabaden.outrider.health.weights;
+
+/** How many requests queue at one server now. Its responses would tell that only when the queue has passed. All times are seconds. */
+final class ServerQueue {
+
+    private static final double RATE_MEMORY = 3;
+    private static final double STANDING_MEMORY = 15;
+
+    private final FadingMean rate = new FadingMean();
+    // Requests that wait without making the responses slow, such as long polls.
+    private double standing;
+    private double waiting;
+    private double peak;
+
+    void add(PoolMember news, double time, double elapsed) {
+        double now = (double) news.waiting();
+        rate.fade(elapsed / RATE_MEMORY);
+        rate.add((double) news.times().responses(), elapsed);
+        standing = Math.clamp(
+                standing + (now - rate.mean() * time - standing) * Math.min(1, elapsed / STANDING_MEMORY), 0, now);
+        waiting = now - standing;
+        peak = Math.max(waiting, peak * Math.exp(-elapsed / RATE_MEMORY));
+    }
+
+    /** Returns how many more requests wait than expected. */
+    double beyond(double expected) {
+        return Math.max(-1, waiting - expected);
+    }
+
+    /** Returns the responses a second. */
+    double rate() {
+        return rate.mean();
+    }
+
+    /** Returns true while a backlog is being worked off. Its late responses say nothing new: one long request may have held them all up. */
+    boolean isDraining() {
+        return waiting < 0.85 * peak - 1;
+    }
+}

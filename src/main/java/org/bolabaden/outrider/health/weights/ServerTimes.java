@@ -1,0 +1,152 @@
+package org.bolabaden.outrider.health.weights;
+
+import org.bolabaden.outrider.support.observe.ResponseTimes;
+
+/** How long one server takes for a request, and the evidence that its peers are faster. All times are seconds. */
+final class ServerTimes {
+
+    private static final double LONG_MEMORY = 30;
+    // The recent mean rests on about SAMPLES requests, within these two times.
+    private static final double SHORTEST_MEMORY = 1;
+    private static final double LONGEST_MEMORY = 4;
+    private static final double SAMPLES = 15;
+    private static final double USUAL_MEMORY = 600;
+    private static final int SCATTER_READINGS = 100;
+    // The least evidence of slowness: so many slow readings, in which visitors have lost so many yardsticks, and so
+    // many seconds. The first two
+    // grow with the scatter.
+    private static final double SLOW_READINGS = 2;
+    private static final double CERTAINTY = 10;
+    private static final double LEAST_EXCESS = 0.3;
+
+    private final FadingMean recent = new FadingMean();
+    private final FadingMean steady = new FadingMean();
+    private final FadingMean scatter = new FadingMean();
+    private final FadingMean rejections = new FadingMean();
+    private double usual = Double.POSITIVE_INFINITY;
+    private double rounding;
+    private double silence;
+    private double lastCount;
+    private double lastSeconds;
+    private int longReadings;
+    private double sinceOrdinary;
+    private double excess;
+    private double slowReadings;
+
+    /**
+     * Takes one reading.
+     *
+     * @param poolMean the mean time of all servers; 0 if it is not known yet
+     * @param poolScatter the pool's {@link #scatter()}: the more the requests differ, the more of them make a mean
+     */
+    void add(ResponseTimes times, double elapsed, double poolMean, double poolScatter) {
+        silence += elapsed;
+        lastCount = (double) times.responses();
+        double before = isKnown() ? mean() : poolMean;
+        lastSeconds = lastCount * before + surprise(times, before);
+        double patience = Math.max(1, 2 * poolScatter);
+        recent.fade(elapsed / (LONGEST_MEMORY * Math.min(patience, 2)));
+        steady.fade(elapsed / LONG_MEMORY);
+
+        rejections.fade(elapsed / LONGEST_MEMORY);
+        excess *= Math.exp(-elapsed / LONG_MEMORY);
+        slowReadings *= Math.exp(-elapsed / LONG_MEMORY);
+        if (lastCount == 0) {
+            return;
+        }
+        recent.fade(Math.min(Math.min(1, silence / SHORTEST_MEMORY), lastCount / (SAMPLES * patience)));
+        recent.add(lastSeconds, lastCount);
+        steady.fade(Math.min(silence / 3, lastCount / (50 * patience)));
+        steady.add(lastSeconds, lastCount);
+        rejections.add((double) times.rejections(), lastCount);
+        if (before > 0) {
+            scatter.fade(1.0 / SCATTER_READINGS);
+            scatter.add(
+                    Math.min(
+                            50,
+                            Math.pow(
+                                            (lastSeconds - lastCount * before)
+                                                    / (Math.max(before, mean()) + PoolSums.UNFELT),
+                                            2)
+                                    / lastCount),
+                    1);
+        }
+        if (steady.count() >= 10) {
+            // The lowest of many means is too low, by about twice their error.
+            double atMost = Math.max(
+                    0, steady.mean() * (1 + 2 * Math.sqrt(scatter() / steady.count())) + times.blur() / steady.count());
+            usual = atMost < usual ? atMost : usual + (atMost - usual) * Math.min(1, silence / USUAL_MEMORY);
+        }
+        silence = 0;
+    }
+
+    /**
+     * Returns by how much the reading exceeds the expected time, without what rounding explains. A leap of seconds is taken for the end
+     * of a long poll or an upload, unless it comes three times, and no quick response came for half as long.
+     */
+    private double surprise(ResponseTimes times, double expected) {
+        double surprise = times.seconds() + rounding - lastCount * expected;
+        if (lastCount == 0) {
+            rounding = surprise;
+            return 0;
+        }
+        rounding = Math.clamp(surprise, -times.blur(), times.blur());
+        double rest = surprise - rounding;
+        longReadings = expected > 0 && rest > 1 + 5 * lastCount * expected ? longReadings + 1 : 0;
+        sinceOrdinary = longReadings > 0 ? sinceOrdinary + silence : 0;
+        boolean lasts = longReadings >= 3 && sinceOrdinary >= Math.max(1, rest / lastCount / 2);
+        return longReadings > 0 && !lasts ? 0 : Math.max(rest, -lastCount * expected - times.blur());
+    }
+
+    /**
+     * Weighs the last reading against its peers, by two cumulative sums (CUSUM). One counts the seconds that visitors have lost, and the
+     * other the readings in which they lost any, since a few long requests can make up many seconds.
+     *
+     * @param draining true if a slow reading is no evidence now
+     * @return true if chance does not explain how slow the server is
+     */
+    boolean provesSlowerThan(PoolSums peers, double caution, boolean draining) {
+        double needed = caution
+                * Math.max(LEAST_EXCESS, CERTAINTY * peers.scatter() * (1 + peers.scatter()) * peers.yardstick());
+        double readings = caution * (SLOW_READINGS + Math.min(10, 3 * peers.scatter()));
+        double lost = lastSeconds - lastCount * peers.yardstick();
+        if (lastCount > 0 && !(draining && lost > 0)) {
+            excess = Math.clamp(excess + Math.min(lost, needed / 2), 0, 1.2 * needed);
+            slowReadings = Math.clamp(slowReadings + Math.signum(lost), 0, readings + 1);
+        }
+        return excess >= needed && slowReadings >= readings;
+    }
+
+    /** Returns true if requests take several times as long as they do without a queue, and visitors feel it. */
+    boolean exceeds(double unloaded) {
+        return isKnown() && recent.count() >= 5 && mean() > 3 * unloaded + 0.1;
+    }
+
+    boolean isKnown() {
+        return recent.count() > 0 && silence < 20;
+    }
+
+    double mean() {
+        return Math.max(0, recent.mean());
+    }
+
+    /** Returns how many requests the mean rests on. */
+    double samples() {
+        return isKnown() ? recent.count() : 0;
+    }
+
+    /** Returns the lowest lasting mean of the last minutes; infinite if there were too few requests. */
+    double usual() {
+        return usual;
+    }
+
+    /** Returns the variance of the requests' times over the square of their mean. A few readings are taken to hide a wide one. */
+    double scatter() {
+        return (scatter.mean() * scatter.count() + 3) / (scatter.count() + 1);
+    }
+
+    /** Returns the share of the responses that have a status of 4xx. */
+    double rejected() {
+        return rejections.mean();
+    }
+}

@@ -1,0 +1,176 @@
+package org.bolabaden.outrider.health.weights;
+
+import java.util.Optional;
+import org.bolabaden.outrider.config.registry.Percent;
+
+/** One server's results and its share, as the {@link WeightController} describes them. All times are seconds. */
+final class SteeredServer {
+    private static final double PACE_MEMORY = 4;
+    // Slowness that is over within this time and this many requests was a passing queue.
+    private static final double PASSING = 12;
+    private static final double PASSING_REQUESTS = 50;
+    // The change of the share for each second of advantage. It damps the share where the proxy tells of no queues.
+    private static final double DAMPING = 0.1;
+    // Beside one other server, a suspect gets a twelfth of the requests.
+    private static final double TRIAL_SHARE = 0.09;
+    private static final double TRIAL_FAILURES = 0.25;
+    // Each change is a new plan, so a smaller one than this factor is not passed on.
+    private static final double LEAST_CHANGE = 1.2;
+    // The figures in the reason are at most this old.
+    private static final double RETOLD = 10;
+
+    private final ServerTimes times = new ServerTimes();
+    private final ServerErrors errors = new ServerErrors();
+    private final ServerQueue queue = new ServerQueue();
+    // The time of a slow server without its passing queues: it follows the mean down at once, and up slowly.
+    private double pace;
+    private double loweredFor;
+    private double toldFor;
+    private boolean slow;
+    private boolean failing;
+    private ShareLoop loop = new ShareLoop();
+    private Optional<WeightShare> lowered = Optional.empty();
+
+    ServerTimes times() {
+        return times;
+    }
+
+    ServerErrors errors() {
+        return errors;
+    }
+
+    ServerQueue queue() {
+        return queue;
+    }
+
+    boolean isWhole() {
+        return loop.isWhole();
+    }
+
+    double share() {
+        return loop.share();
+    }
+
+    Optional<WeightShare> lowered() {
+        return lowered;
+    }
+
+    /**
+     * What holds for all servers of the pool in one step.
+     *
+     * @param trickle the share that still brings enough requests to learn from
+     * @param caution by how many times more evidence than usual a server counts as slow
+     * @param fullRate the requests a second at a server with its whole share
+     */
+    record Step(
+            WeightController.Rules rules,
+            double trickle,
+            double fullRate,
+            double caution,
+            double elapsed,
+            double delay) {}
+
+    /**
+     * Moves the share towards what the server deserves.
+     *
+     * @return true if the server had been taken for slow, and that has passed within seconds
+     */
+    boolean steer(PoolSums peers, Optional<String> suspicion, Step step) {
+        slow = step.rules().slowFloor().isPresent()
+                && times.isKnown()
+                && peers.hasTime()
+                && (times.provesSlowerThan(peers, step.caution(), queue.isDraining()) || slow);
+        failing =
+                step.rules().errors() && peers.requests() >= 1 && (errors.provesWorseThan(peers.failing()) || failing);
+        if (loop.isWhole() && !(peers.hasWholeShare() && (slow || failing || suspicion.isPresent()))) {
+            restore();
+            return false;
+        }
+        pace = isWhole()
+                ? times.mean()
+                : Math.min(times.mean(), pace + (times.mean() - pace) * Math.min(1, step.elapsed() / PACE_MEMORY));
+        double failures =
+                Math.max(suspicion.isPresent() ? TRIAL_FAILURES : 0, failing ? errors.rate() - 2 * peers.failing() : 0);
+        ServerCost cost = ServerCost.of(slow ? pace : peers.time(), failures, peers);
+        move(cost, suspicion.isPresent(), step);
+        if (isWhole()) {
+            boolean passing = slow && lowered.isPresent() && loweredFor < PASSING + PASSING_REQUESTS / step.fullRate();
+            restore();
+            return passing;
+        }
+        toldFor += step.elapsed();
+        if (hasMoved() || (lowered.isPresent() && toldFor >= RETOLD)) {
+            lowered = Optional.of(
+                    new WeightShare(new Percent(Math.clamp(Math.round(100 * share()), 1, 99)), why(cost, suspicion)));
+            toldFor = 0;
+        }
+        return false;
+    }
+
+    private void move(ServerCost cost, boolean atOnce, Step step) {
+        ShareLoop.Pull pull = new ShareLoop.Pull(
+                cost.deserved(),
+                least(cost.isMostlyFailures(), step),
+                relief(cost, step) + DAMPING * cost.advantage(),
+                Math.max(1, 2 * (step.delay() + cost.peers().time())));
+        if (atOnce) {
+            loop.cut(pull);
+        }
+        loop.follow(pull, step.elapsed());
+        loweredFor += step.elapsed();
+    }
+
+    /**
+     * Returns the change of the share that evens out its queue and its peers' within three steps. Its own queue counts only up to what
+     * arrives in 0.4 s, so that a hopeless server does not drown the others.
+     */
+    private double relief(ServerCost cost, Step step) {
+        PoolSums peers = cost.peers();
+        double expected = step.fullRate() * Math.min(peers.unloaded(), loop.level() * cost.time());
+        double own = Math.min(queue.beyond(expected), Math.max(4, 0.4 * step.fullRate()));
+        return (peers.queue() - own) / Math.max(8, step.fullRate() * (3 * step.delay() + peers.unloaded() / 2));
+    }
+
+    private String why(ServerCost cost, Optional<String> suspicion) {
+        if (cost.isMostlyFailures()) {
+            return suspicion
+                    .map(evidence -> "on trial, since " + evidence)
+                    .orElseGet(() -> failuresBeside(cost.peers()));
+        }
+        return slow && cost.deserved() < 1
+                ? "slow: " + millis(times.mean()) + ", the others "
+                        + millis(cost.peers().time())
+                : "its weight returns step by step";
+    }
+
+    private double least(boolean byFailures, Step step) {
+        return byFailures || !slow
+                ? Math.min(step.trickle(), TRIAL_SHARE)
+                : Math.max(
+                        step.trickle(), step.rules().slowFloor().orElseThrow().points() / 100.0);
+    }
+
+    /** Gives the server its whole weight. */
+    void restore() {
+        loop = new ShareLoop();
+        slow = false;
+        loweredFor = 0;
+        failing = false;
+        lowered = Optional.empty();
+    }
+
+    private boolean hasMoved() {
+        double share = share();
+        double told = lowered.map(last -> last.percent().points() / 100.0).orElse(1.0);
+        return Math.max(share / told, told / share) >= LEAST_CHANGE && Math.abs(share - told) >= 0.015;
+    }
+
+    private String failuresBeside(PoolSums peers) {
+        return Math.max(1, Math.round(100 * errors.rate())) + "% of its requests fail, at the others "
+                + Math.round(100 * peers.failing()) + "%";
+    }
+
+    static String millis(double seconds) {
+        return Math.round(1e3 * seconds) + " ms";
+    }
+}

@@ -1,0 +1,204 @@
+package org.bolabaden.outrider.health.weights;
+
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.BackendId;
+import org.bolabaden.outrider.config.registry.Percent;
+
+/**
+ * Sets the weights of one pool by what its visitors get. It does no I/O, and time is an argument.
+ *
+ * <p>A server's cost is its time for a request, and five seconds for each failure that its peers would not have had. {@link ServerCost} gives
+ * it the share {@code (1.4 * its peers' time / its cost)^3} of its weight: a third at twice their time, and a trickle at four times. The
+ * peers' time rises when they take on more than they can do, so a server that the pool needs keeps its load, and servers that are all slow
+ * keep theirs. {@link ShareLoop} moves the share there without swinging.
+ *
+ * <p>That rule applies to a server only after {@link ServerTimes} or {@link ServerErrors} has ruled out chance, or while it is on trial.
+ * Their evidence fades, so a pool with few visitors keeps its weights.
+ */
+public final class WeightController {
+    private static final double RATE_MEMORY = 3;
+    // With one request a second, a recovery shows within a quarter of a minute.
+    private static final double TRICKLE_RATE = 1;
+    private static final double LEAST_TRICKLE = 0.02;
+    private static final double MOST_TRICKLE = 0.25;
+    // Errors are often quick. So the time of a server that gives this much more of them than another is no yardstick.
+    private static final double MORE_ERRORS = 0.25;
+    // As a peer, a server counts with at most UNTYPICAL times the time at this quantile of the pool.
+    private static final double FASTER_SIDE = 0.39;
+    private static final double UNTYPICAL = 1.25;
+    private static final double OVERLOAD_AFTER = 3;
+    // In some pools queues come and go by chance. Each such false alarm doubles the evidence that the next one needs.
+    private static final double MOST_CAUTION = 8;
+    private static final double CAUTION_MEMORY = 600;
+    // If more of the requests go to other hosts, a hand-written haproxy.cfg has overruled the preference.
+    private static final double PREFERENCE_IN_FORCE = 0.1;
+
+    private final Map<BackendId, SteeredServer> servers = new HashMap<>();
+    private final LocalPreference preference = new LocalPreference();
+    private final FadingMean rate = new FadingMean();
+    private final FadingMean elsewhere = new FadingMean();
+    private double overloadedFor;
+    private double caution = 1;
+
+    private PoolShares shares = PoolShares.NONE;
+
+    /**
+     * What may cost a server weight.
+     *
+     * @param slowFloor the smallest share that slowness leaves; empty if slowness costs nothing
+     */
+    public record Rules(Optional<Percent> slowFloor, boolean errors) {}
+
+    /**
+     * Takes what has happened since the last step. A server that is not among the members starts afresh when it returns.
+     *
+     * @param delay how long the proxy takes to apply a weight
+     */
+    public PoolShares step(List<PoolMember> members, Rules rules, Duration sinceLast, Duration delay) {
+        double elapsed = Math.max(1, sinceLast.toNanos()) / 1e9;
+        record(members, elapsed);
+        List<PoolMember> locals = members.stream().filter(PoolMember::preferred).toList();
+        boolean prefers = !locals.isEmpty() && locals.size() < members.size();
+        Optional<String> localShares = prefers ? preference.next(localLoad(locals, rules), elapsed) : Optional.empty();
+        List<PoolMember> serving = prefers && localShares.isEmpty() && standBy(members) ? locals : members;
+
+        steer(serving, rules, elapsed, Math.max(elapsed, delay.toNanos() / 1e9));
+        Map<BackendId, WeightShare> lowered = new HashMap<>();
+        servers.forEach((id, server) -> server.lowered().ifPresent(share -> lowered.put(id, share)));
+        shares = new PoolShares(lowered, localShares, overload(members, elapsed));
+        return shares;
+    }
+
+    /** Returns the pool's responses a second. */
+    public double rate() {
+        return rate.mean();
+    }
+
+    private SteeredServer server(PoolMember member) {
+        return servers.computeIfAbsent(member.id(), _ -> new SteeredServer());
+    }
+
+    /** Returns true if the servers on other hosts get next to no visitors, and not because their weights were lowered. */
+    private boolean standBy(List<PoolMember> members) {
+        return elsewhere.mean() < PREFERENCE_IN_FORCE
+                && members.stream()
+                        .allMatch(member -> member.preferred() || server(member).isWhole());
+    }
+
+    private void record(List<PoolMember> members, double elapsed) {
+        servers.keySet().retainAll(members.stream().map(PoolMember::id).collect(Collectors.toSet()));
+        elsewhere.fade(elapsed / RATE_MEMORY);
+        PoolSums before = sum(members);
+        for (PoolMember member : members) {
+            double answered = (double) member.answered();
+            elsewhere.add(member.preferred() ? 0 : answered, answered);
+            server(member).times().add(member.times(), elapsed, before.time(), before.scatter());
+            server(member).errors().add(member, elapsed);
+            server(member).queue().add(member, server(member).times().mean(), elapsed);
+        }
+        rate.fade(elapsed / RATE_MEMORY);
+        rate.add(
+                members.stream()
+                        .mapToDouble(member -> (double) (member.answered() + member.failed()))
+                        .sum(),
+                elapsed);
+    }
+
+    private PoolSums sum(List<PoolMember> members) {
+        return members.stream()
+                .map(member -> PoolSums.of(server(member), true, Double.MAX_VALUE))
+                .reduce(PoolSums.NONE, PoolSums::plus);
+    }
+
+    private void steer(List<PoolMember> serving, Rules rules, double elapsed, double delay) {
+        if (serving.size() < 2) {
+            serving.forEach(member -> server(member).restore());
+            return;
+        }
+        caution = Math.max(1, caution * Math.exp(-elapsed / CAUTION_MEMORY));
+        double fewest = serving.stream().mapToDouble(this::errorShare).min().orElseThrow();
+        Predicate<PoolMember> timed = member -> errorShare(member) <= fewest + MORE_ERRORS;
+        double longest = UNTYPICAL * typicalTime(serving.stream().filter(timed).map(this::server));
+        List<PoolSums> parts = serving.stream()
+                .map(member -> PoolSums.of(server(member), timed.test(member), longest))
+                .toList();
+        PoolSums all = parts.stream().reduce(PoolSums.NONE, PoolSums::plus);
+        double trickle = Math.clamp(TRICKLE_RATE * all.shares() / rate(), LEAST_TRICKLE, MOST_TRICKLE);
+
+        SteeredServer.Step step =
+                new SteeredServer.Step(rules, trickle, rate() / all.shares(), caution, elapsed, delay);
+        for (int at = 0; at < serving.size(); at++) {
+            PoolMember member = serving.get(at);
+            if (server(member).steer(all.without(parts.get(at)), member.suspicion(), step)) {
+                caution = Math.min(2 * caution, MOST_CAUTION);
+            }
+        }
+    }
+
+    /** Returns a time at the faster side of the servers that have their whole weight, so that slow servers do not excuse each other. */
+    private static double typicalTime(Stream<SteeredServer> servers) {
+        double[] sorted = servers.filter(
+                        server -> server.isWhole() && server.times().isKnown())
+                .mapToDouble(server -> server.times().mean())
+                .sorted()
+                .toArray();
+        return sorted.length == 0 ? Double.POSITIVE_INFINITY : sorted[(int) (sorted.length * FASTER_SIDE)];
+    }
+
+    private double errorShare(PoolMember member) {
+        return server(member).times().rejected() + server(member).errors().rate();
+    }
+
+    private LocalPreference.Load localLoad(List<PoolMember> locals, Rules rules) {
+        double unloaded = servers.values().stream()
+                .mapToDouble(server -> server.times().usual())
+                .min()
+                .orElseThrow();
+        boolean queue = locals.stream()
+                .allMatch(member -> member.busy() || (rules.slowFloor().isPresent() && queues(member, unloaded)));
+        return new LocalPreference.Load(
+                queue ? Optional.of(evidence(locals)) : Optional.empty(),
+                sum(locals).time(),
+                unloaded,
+                rate());
+    }
+
+    /** By Little's law, rate times time is the number of open requests. A single one waits for no other. */
+    private boolean queues(PoolMember member, double unloaded) {
+        ServerTimes times = server(member).times();
+        return times.exceeds(unloaded) && rate() * times.mean() >= 2;
+    }
+
+    private Optional<String> overload(List<PoolMember> members, double elapsed) {
+        boolean full = !members.isEmpty()
+                && members.stream()
+                        .allMatch(member -> member.busy()
+                                || queues(member, server(member).times().usual()));
+        overloadedFor = Math.clamp(overloadedFor + (full ? Math.min(1, elapsed) : -elapsed), 0, OVERLOAD_AFTER);
+        if (overloadedFor >= OVERLOAD_AFTER) {
+            return shares.overloaded().or(() -> Optional.of(evidence(members)));
+        }
+        return shares.overloaded().filter(_ -> overloadedFor > 0);
+    }
+
+    private String evidence(List<PoolMember> queued) {
+        double time = sum(queued).time();
+        double usual = queued.stream()
+                .mapToDouble(member -> server(member).times().usual())
+                .average()
+                .orElseThrow();
+        if (time > 2 * usual) {
+            return "requests rose from " + SteeredServer.millis(usual) + " to " + SteeredServer.millis(time);
+        }
+        return queued.stream().anyMatch(PoolMember::busy)
+                ? "checks time out"
+                : "requests take " + SteeredServer.millis(time);
+    }
+}
