@@ -110,7 +110,7 @@ function ofBackend(row, backend) {
   const cell = cellOf(row, backend);
   const now = condition(cell);
   return [
-    el("p", { class: "state", "data-kind": now.kind }, `${now.sign} ${now.word}`, isPassed(backend) ? "" : backend.state === "ready" ? `, weight ${backend.weight} of ${backend.full_weight}` : `, ${backend.state} in HAProxy`),
+    el("p", { class: "state", "data-kind": now.kind }, `${now.sign} ${now.word}`, isPassed(backend) ? "" : backend.state === "ready" ? `, weight ${backend.weight}` : `, ${backend.state} in HAProxy`),
     facts(
       backend.out && ["The proxy", backend.out.reason],
       ["Why", local(backend.plan_reason)],

@@ -1,5 +1,6 @@
 package org.bolabaden.outrider.fleet.peers;
 
+import org.bolabaden.outrider.health.verdicts.ExtraChecks;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
@@ -85,7 +86,7 @@ public final class FleetSimulation {
                     change -> changed(change.after().status()),
                     new NobodyElsewhere(),
                     (id, settled) ->
-                            byStore ? duties[number].seldom(id).filter(seldom -> agree(settled)) : Optional.empty());
+                            byStore ? duties[number].seldom(id).filter(seldom -> agree(settled)) : Optional.empty(),ExtraChecks.NONE);
             board.replace(List.of(backend));
         }
 

@@ -1,5 +1,6 @@
 package org.bolabaden.outrider.health.probe;
 
+import org.bolabaden.outrider.health.verdicts.ExtraChecks;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -104,7 +105,7 @@ public class HotPath {
                 random::nextDouble,
                 change -> {},
                 new NobodyElsewhere(),
-                CheckPacing.CLOSE);
+                CheckPacing.CLOSE,ExtraChecks.NONE);
         board.replace(List.of(backend));
         passed = new ProbeResult(
                 Instant.now(),

@@ -4,23 +4,21 @@ import java.time.Instant;
 import java.util.Optional;
 import org.bolabaden.outrider.health.verdicts.BackendHealth;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict;
-import org.bolabaden.outrider.health.verdicts.Latency;
 
 /**
  * What is known of one backend when a plan is made.
  *
  * @param verdict whether it may serve
- * @param latency how fast it answers
  * @param recovered when it came back after being down; empty if it did not
  * @param answer the HTTP status of its last check; 0 if there was none
  */
-public record BackendSnapshot(BackendVerdict verdict, Latency latency, Optional<Instant> recovered, int answer) {
+public record BackendSnapshot(BackendVerdict verdict, Optional<Instant> recovered, int answer) {
     public static BackendSnapshot of(BackendHealth health) {
-        return new BackendSnapshot(health.verdict(), health.latency(), health.recovered(), health.answer());
+        return new BackendSnapshot(health.verdict(), health.recovered(), health.answer());
     }
 
     /** Returns the snapshot of a backend of which only the verdict is known. */
     public static BackendSnapshot of(BackendVerdict verdict) {
-        return new BackendSnapshot(verdict, Latency.UNKNOWN, Optional.empty(), 0);
+        return new BackendSnapshot(verdict, Optional.empty(), 0);
     }
 }

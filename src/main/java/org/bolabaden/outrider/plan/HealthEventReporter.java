@@ -29,6 +29,7 @@ public final class HealthEventReporter implements Stage {
     private final HealthTracker health;
     private final InstantSource clock;
     private final HealthEvents healthEvents = new HealthEvents();
+    private final WeightEvents weightEvents = new WeightEvents();
     private DeferredEvents deferred = DeferredEvents.NONE;
 
     public HealthEventReporter(
@@ -91,14 +92,12 @@ public final class HealthEventReporter implements Stage {
 
     /**
      * Emits an event for each service that entered or left panic mode, in which so few backends are up that those that
-     * are down get requests too, and for each weight that latency has changed.
+     * are down get requests too.
      */
     public void planned(Plan before, Plan after) {
         after.services().forEach((name, service) -> {
             ServicePlan was = before.services().get(name);
-            if (was != null) {
-                WeightEvents.between(was, service).forEach(events::emit);
-            }
+
             boolean panicked = was != null && was.panic().isPresent();
             if (panicked != service.panic().isPresent()) {
                 Event event = service.panic()
@@ -108,6 +107,13 @@ public final class HealthEventReporter implements Stage {
                 events.emit(service.allMuted().map(event::muted).orElse(event));
             }
         });
+    }
+
+    /** Reports the weights that have changed, once the plan is in force. Any thread may call it. */
+    public void weighed(Plan plan, Supplier<Proxies> proxies) {
+        synchronized (weightEvents) {
+            weightEvents.after(plan, proxies, clock.instant()).forEach(events::emit);
+        }
     }
 
     private EventSilences silences(Instant now) {

@@ -39,6 +39,13 @@ public record Plan(long sequence, Map<ServiceName, ServicePlan> services, Forwar
         return new Plan(sequence, others, forwarding, routing);
     }
 
+    /** Returns this plan under another number, and without any lowered weight. */
+    public Plan atFullWeights(long next) {
+        Map<ServiceName, ServicePlan> full = new LinkedHashMap<>(services);
+        full.replaceAll((_, service) -> service.atFullWeights());
+        return new Plan(next, full, forwarding, routing);
+    }
+
     Plan with(PlannedRouting other) {
         return new Plan(sequence, services, forwarding, other);
     }

@@ -17,6 +17,7 @@ import org.bolabaden.outrider.health.drain.Drain;
 import org.bolabaden.outrider.health.drain.Drains;
 import org.bolabaden.outrider.health.sentinel.Primary;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict;
+import org.bolabaden.outrider.health.weights.PoolShares;
 
 /**
  * Everything that a plan depends on, as one value: the same input gives the same plan.
@@ -25,6 +26,7 @@ import org.bolabaden.outrider.health.verdicts.BackendVerdict;
  * @param held what is known of each backend; a missing backend counts as unverified
  * @param primaries the primary of each service that has one; a missing primary counts as unknown
  * @param drains the drains in force, from all nodes
+ * @param shares what the controller of weights asks of each pool in which something is wrong
  * @param before the state that the last plan left
  * @param now when the plan is made
  */
@@ -34,6 +36,7 @@ public record PlanInput(
         Map<BackendId, BackendSnapshot> held,
         Map<ServiceName, Primary> primaries,
         Drains drains,
+        Map<ServiceName, PoolShares> shares,
         PlanCarryOver before,
         Instant now) {
     private static final Primary NOT_ASKED =
@@ -61,7 +64,7 @@ public record PlanInput(
             Instant now) {
         Map<BackendId, BackendSnapshot> held = new HashMap<>();
         verdicts.forEach((id, verdict) -> held.put(id, BackendSnapshot.of(verdict)));
-        return new PlanInput(registry, rules, held, primaries, drains, PlanCarryOver.NONE, now);
+        return new PlanInput(registry, rules, held, primaries, drains, Map.of(), PlanCarryOver.NONE, now);
     }
 
     Optional<BackendSnapshot> held(Backend backend) {
@@ -90,5 +93,9 @@ public record PlanInput(
     boolean alive(BackendId backend) {
         BackendSnapshot known = held.get(backend);
         return known != null && known.verdict().alive();
+    }
+
+    PoolShares shares(Service service) {
+        return shares.getOrDefault(service.name(), PoolShares.NONE);
     }
 }

@@ -97,8 +97,9 @@ public record PlanMetrics(
         backends.stream()
                 .filter(one -> one.up() || !one.is(BackendVerdict.Status.ABSENT))
                 .forEach(one -> one.in(out).is(one.up() ? 1 : 0));
-        out.gauge("outrider_backend_weight", "Weight that the plan gives the backend, 0 to 256.");
-        backends.forEach(one -> one.in(out).is(one.server().weight().value()));
+        out.gauge("outrider_backend_weight", "Weight that the backend has in its proxy, 0 to 256.");
+        backends.forEach(
+                one -> one.in(out).is(one.served().weights(one.server()).now()));
         out.gauge(
                 "outrider_backend_state",
                 "1 for the administrative state that the plan gives the backend, for held while it is held for"

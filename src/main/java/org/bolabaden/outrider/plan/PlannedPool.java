@@ -15,19 +15,15 @@ import org.bolabaden.outrider.config.registry.Service;
  * The plan of a service without a single primary, and what the next plan needs of it. Pure.
  *
  * @param again when a weight could change without anything else changing
- * @param latency the share that each backend got for its latency
  * @param drained the backends that take no new sessions because of a drain
  * @param undrained the backends in slow start after a drain, and when that ended
  */
 record PlannedPool(
-        ServicePlan plan,
-        Optional<Instant> again,
-        Map<BackendId, PlanCarryOver.Applied> latency,
-        Set<BackendId> drained,
-        Map<BackendId, Instant> undrained) {
+        ServicePlan plan, Optional<Instant> again, Set<BackendId> drained, Map<BackendId, Instant> undrained) {
+
     PlannedPool {
         // Nearly all of these are empty, and thousands are kept.
-        latency = Map.copyOf(latency);
+
         drained = Set.copyOf(drained);
         undrained = Map.copyOf(undrained);
     }
@@ -35,14 +31,13 @@ record PlannedPool(
     static PlannedPool of(Service service, PlanInput input, Map<BackendId, String> muted) {
         PoolPlan pool = new PoolPlan(service, input);
         Map<BackendId, Instant> back = RecentlyUndrained.of(service, input, pool.drained());
-        PoolWeights weights = new PoolWeights(input, back, pool.servers());
+        PoolWeights weights = new PoolWeights(input, input.shares(service), back, pool.servers());
         List<ServerPlan> servers = service.readsOf()
                 .map(primary -> new ReadPool(primary, input).complete(weights.servers()))
                 .orElseGet(() -> OneAtATime.of(service, weights.servers(), input));
         return new PlannedPool(
                 new ServicePlan(service, servers, pool.panic(), muted, service.isExclusive()),
                 weights.again(),
-                weights.latency(),
                 pool.drained(),
                 back);
     }
@@ -54,12 +49,12 @@ record PlannedPool(
     static Optional<List<Object>> inputs(Service service, PlanInput input) {
         if (service.readsOf().isPresent()
                 || !service.dependsOn().isEmpty()
-                || !service.maintenance().isEmpty()
-                || input.rules().latencyWeights().isPresent()) {
+                || !service.maintenance().isEmpty()) {
             return Optional.empty();
         }
-        List<Object> inputs = new ArrayList<>(2 + 3 * service.backends().size());
+        List<Object> inputs = new ArrayList<>(3 + 3 * service.backends().size());
         inputs.add(service);
+        inputs.add(input.shares(service));
         inputs.add(input.before().panic().contains(service.name()));
         for (Backend backend : service.backends()) {
             Optional<BackendSnapshot> held = input.held(backend);

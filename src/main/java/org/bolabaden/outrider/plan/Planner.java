@@ -111,6 +111,7 @@ public final class Planner {
                         held,
                         known.primaries().get(),
                         drains,
+                        outliers.outliers().shares(),
                         memory,
                         now),
                 pools);
@@ -162,7 +163,7 @@ public final class Planner {
     static PlanResult plan(long sequence, PlanInput input, LastResults<ServiceName, PlannedPool> last) {
         last.begin(List.of(input.rules()));
         Map<ServiceName, ServicePlan> services = new LinkedHashMap<>();
-        Map<BackendId, PlanCarryOver.Applied> latency = new HashMap<>();
+
         Set<ServiceName> panic = new HashSet<>();
         Set<BackendId> drained = new HashSet<>();
         Map<BackendId, Instant> undrained = new HashMap<>();
@@ -178,7 +179,7 @@ public final class Planner {
                     .map(inputs -> last.of(name, inputs, anew))
                     .orElseGet(anew);
             pool.again().ifPresent(again::add);
-            latency.putAll(pool.latency());
+
             drained.addAll(pool.drained());
             undrained.putAll(pool.undrained());
             pool.plan().panic().ifPresent(why -> panic.add(name));
@@ -188,7 +189,7 @@ public final class Planner {
         input.drains().nextEnd(input.now()).ifPresent(again::add);
         return new PlanResult(
                 new Plan(sequence, services, input.registry().forwarding(), PlannedRouting.NONE),
-                new PlanCarryOver(latency, panic, drained, undrained),
+                new PlanCarryOver(panic, drained, undrained),
                 again.build().min(Comparator.naturalOrder()));
     }
 

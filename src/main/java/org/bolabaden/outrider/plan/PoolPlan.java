@@ -23,7 +23,7 @@ import org.bolabaden.outrider.support.names.HostName;
  *
  * <p>A backend that is not up is put into maintenance, not to weight 0, because only maintenance shuts the sessions
  * that hang on a dead server ({@code on-marked-down shutdown-sessions}). A healthy local backend serves alone and its
- * healthy peers stand by; without one, the healthy peers share by weight. A local backend that is only adopted (no
+ * healthy peers stand by, unless it cannot keep up or the preference is off; without one, the healthy peers share by weight. A local backend that is only adopted (no
  * check of ours has passed yet) keeps its share and takes no other backend's.
  *
  * <p>A backend that is held for flapping serves only while no backend of the service is up, since it is better than
@@ -42,6 +42,8 @@ final class PoolPlan {
     private final PlanInput input;
     private final DrainedBackends drainedBackends;
     private final boolean heldServe;
+    // Why no local backend is preferred; empty if one would be.
+    private final Optional<String> shared;
     private final boolean localServes;
     private final boolean peerServes;
     private final Optional<String> panic;
@@ -55,8 +57,10 @@ final class PoolPlan {
                         status(backend) == Status.UP && backend.weight().value() > 0 && !wishes.forced(backend));
         drainedBackends = wishes.granted(
                 service, backend -> isUp(backend) && backend.weight().value() > 0);
-        localServes = service.backends().stream()
-                .anyMatch(backend -> backend.local() && serves(backend) && !isAdopted(backend));
+        shared = shared(service, input);
+        localServes = shared.isEmpty()
+                && service.backends().stream()
+                        .anyMatch(backend -> backend.local() && serves(backend) && !isAdopted(backend));
         peerServes = service.backends().stream().anyMatch(backend -> !backend.local() && serves(backend));
         panic = service.readsOf().isPresent()
                 ? Optional.empty()
@@ -64,6 +68,17 @@ final class PoolPlan {
                         .panic()
                         .flatMap(threshold -> new PanicThreshold(threshold)
                                 .over(expected(), input.before().panic().contains(service.name())));
+    }
+
+    private static Optional<String> shared(Service service, PlanInput input) {
+        if (!service.hasLocal()
+                || service.route().isPresent()
+                || service.copies().takesTurns()) {
+            return Optional.empty();
+        }
+        return input.rules().localFirst()
+                ? input.shares(service).localShares().map(why -> "the local backend could not keep up: " + why)
+                : Optional.of("local_first is off");
     }
 
     /** Returns why the service is in panic mode, in which backends that are down serve too; empty if it is not. */
@@ -78,7 +93,10 @@ final class PoolPlan {
 
     /** Returns the plan of each backend, at its full weight. */
     List<ServerPlan> servers() {
-        return service.backends().stream().map(this::server).toList();
+        return service.backends().stream()
+                .map(this::server)
+                .map(server -> shared.isPresent() ? server.with(Caveat.SHARED) : server)
+                .toList();
     }
 
     private ServerPlan server(Backend backend) {
@@ -187,13 +205,19 @@ final class PoolPlan {
     }
 
     private Set<Caveat> answering(Backend backend) {
-        if (input.verdict(backend)
-                .filter(verdict -> verdict.rule() == DecidingRule.NEVER_PASSED)
-                .isPresent()) {
-            return Set.of(Caveat.NEVER_PASSED);
-        }
-        int answer = input.held(backend).map(BackendSnapshot::answer).orElse(0);
-        return answer >= 400 ? Set.of(Caveat.UNUSUAL_ANSWER) : Set.of();
+        return switch (rule(backend)) {
+            case NEVER_PASSED -> Set.of(Caveat.NEVER_PASSED);
+            case BUSY -> Set.of(Caveat.BUSY);
+            case NEEDED -> Set.of(Caveat.NEEDED);
+            default ->
+                input.held(backend).map(BackendSnapshot::answer).orElse(0) >= 400
+                        ? Set.of(Caveat.UNUSUAL_ANSWER)
+                        : Set.of();
+        };
+    }
+
+    private DecidingRule rule(Backend backend) {
+        return input.verdict(backend).map(BackendVerdict::rule).orElse(DecidingRule.TOLD);
     }
 
     /**
@@ -293,7 +317,10 @@ final class PoolPlan {
         if (status(backend) == Status.HELD) {
             return "flapping, serves because no other backend is up: " + evidence(backend);
         }
-        return isAdopted(backend) ? evidence(backend) : reason(backend, role);
+        return isAdopted(backend) || rule(backend) == DecidingRule.BUSY
+                ? evidence(backend)
+                : shared.map(why -> "healthy, shares the visitors because " + why)
+                        .orElseGet(() -> reason(backend, role));
     }
 
     private static String reason(Backend backend, Role role) {

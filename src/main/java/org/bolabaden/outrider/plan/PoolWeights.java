@@ -1,7 +1,6 @@
 package org.bolabaden.outrider.plan;
 
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -11,22 +10,21 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.BackendId;
 import org.bolabaden.outrider.config.registry.Percent;
-import org.bolabaden.outrider.health.verdicts.Latency;
-import org.bolabaden.outrider.plan.PlanCarryOver.Applied;
+import org.bolabaden.outrider.config.registry.Weight;
+import org.bolabaden.outrider.health.weights.PoolShares;
+import org.bolabaden.outrider.health.weights.WeightShare;
 import org.bolabaden.outrider.plan.ServerPlan.Admin;
 import org.bolabaden.outrider.plan.ServerPlan.Role;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Works out each server's weight in a pool: its configured weight, lowered during slow start and for slow answers.
- * Serving and standby servers are separate pools, since they never serve together. A server that is alone in its pool
- * keeps its full weight, since a share would mean nothing. Pure.
+ * Turns a pool's shares into weights. A server has one share: the controller's, or that of its slow start if that is smaller. Slow start
+ * is left out for a server that serves alone, and in a pool that needs every server. Pure.
  */
 final class PoolWeights {
     private final PlanInput input;
+    private final PoolShares shares;
     private final Map<BackendId, Instant> undrained;
-    private final Optional<SlowStart> slowStart;
-    private final Optional<LatencyShares> latencyShares;
-    private final Map<BackendId, Applied> latency = new HashMap<>();
     private final List<ServerPlan> servers;
     private final Stream.Builder<Instant> again = Stream.builder();
 
@@ -36,27 +34,27 @@ final class PoolWeights {
      * @param undrained when each formerly drained backend got sessions again
      * @param full the servers, each with its full weight
      */
-    PoolWeights(PlanInput input, Map<BackendId, Instant> undrained, List<ServerPlan> full) {
+    PoolWeights(PlanInput input, PoolShares shares, Map<BackendId, Instant> undrained, List<ServerPlan> full) {
         this.input = input;
+        this.shares = shares;
         this.undrained = undrained;
-        slowStart = input.rules().slowStart().map(SlowStart::new);
-        latencyShares = input.rules().latencyWeights().map(rule -> new LatencyShares(rule.floor()));
-        List<ServerPlan> weighed = new ArrayList<>(full);
-        for (Role role : Role.values()) {
-            List<ServerPlan> pool =
-                    full.stream().filter(server -> isOf(role, server)).toList();
-            if (pool.size() > 1) {
-                applyLatency(pool);
-                weighed.replaceAll(server -> isOf(role, server) ? weighed(server) : server);
-            }
-        }
-        servers = List.copyOf(weighed);
+        List<ServerPlan> ready = full.stream().filter(PoolWeights::hasWeight).toList();
+        Map<BackendId, WeightShare> lowered = ready.size() > 1 ? lowered(ready) : Map.of();
+        int scale = lowered.isEmpty()
+                ? 1
+                : Weight.scaleFor(ready.stream()
+                        .mapToInt(server -> server.weight().value())
+                        .max()
+                        .orElseThrow());
+        servers = full.stream()
+                .map(server -> hasWeight(server)
+                        ? weighed(server, scale, lowered.get(server.backend().id()))
+                        : server)
+                .toList();
     }
 
-    private static boolean isOf(Role role, ServerPlan server) {
-        return server.role() == role
-                && server.admin() == Admin.READY
-                && server.weight().value() > 0;
+    private static boolean hasWeight(ServerPlan server) {
+        return server.admin() == Admin.READY && server.weight().value() > 0;
     }
 
     /** Returns the servers with their final weights. */
@@ -64,34 +62,49 @@ final class PoolWeights {
         return servers;
     }
 
-    /** Returns the share that each backend got for its latency, to be carried over to the next plan. */
-    Map<BackendId, Applied> latency() {
-        return latency;
-    }
-
     /** When a weight could change without anything else changing; empty: never. */
     Optional<Instant> again() {
         return again.build().min(Comparator.naturalOrder());
     }
 
-    private ServerPlan weighed(ServerPlan server) {
-        Applied applied = latency.get(server.backend().id());
-        ServerPlan shared = applied == null || applied.share().equals(Percent.FULL)
-                ? server
-                : server.sharing(applied.share(), applied.share() + " of its weight: " + applied.evidence())
-                        .with(ServerPlan.Caveat.SLOW);
-        return ramped(shared);
+    private Map<BackendId, WeightShare> lowered(List<ServerPlan> ready) {
+        long active =
+                ready.stream().filter(server -> server.role() == Role.ACTIVE).count();
+        Map<BackendId, WeightShare> lowered = new HashMap<>();
+        for (ServerPlan server : ready) {
+            BackendId id = server.backend().id();
+            boolean needed = (server.role() == Role.ACTIVE ? active : ready.size() - active) == 1
+                    || shares.overloaded().isPresent()
+                    || server.caveats().contains(ServerPlan.Caveat.NEEDED);
+            Stream.concat(
+                            Stream.ofNullable(shares.lowered().get(id)),
+                            needed ? Stream.empty() : ramp(server.backend()).stream())
+                    .min(Comparator.comparing(WeightShare::percent))
+                    .ifPresent(share -> lowered.put(id, share));
+        }
+        return lowered;
     }
 
-    private ServerPlan ramped(ServerPlan server) {
-        Optional<Instant> recovered = back(server.backend());
-        if (slowStart.isEmpty() || recovered.isEmpty()) {
-            return server;
-        }
-        Instant now = input.now();
-        slowStart.get().nextStep(recovered.get(), now).ifPresent(again::add);
-        Percent share = slowStart.get().share(recovered.get(), now);
-        return share.equals(Percent.FULL) ? server : server.sharing(share, "slow start: " + share + " of its weight");
+    private ServerPlan weighed(ServerPlan server, int scale, @Nullable WeightShare share) {
+        ServerPlan scaled = scale == 1
+                ? server
+                : server.weighing(new Weight(scale * server.weight().value()));
+        ServerPlan shared = share == null ? scaled : scaled.sharing(share);
+        return shares.overloaded()
+                .map(why -> shared.because("the pool is overloaded: " + why))
+                .orElse(shared);
+    }
+
+    private Optional<WeightShare> ramp(Backend backend) {
+        return input.rules()
+                .slowStart()
+                .map(SlowStart::new)
+                .flatMap(ramp -> back(backend).map(since -> {
+                    ramp.nextStep(since, input.now()).ifPresent(again::add);
+                    return ramp.share(since, input.now());
+                }))
+                .filter(share -> !share.equals(Percent.FULL))
+                .map(share -> new WeightShare(share, "slow start: " + share + " of its weight"));
     }
 
     /** Returns when the backend got sessions again after being down or drained; empty if it never was either. */
@@ -100,35 +113,5 @@ final class PoolWeights {
                         input.held(backend).flatMap(BackendSnapshot::recovered).stream(),
                         Optional.ofNullable(undrained.get(backend.id())).stream())
                 .max(Comparator.naturalOrder());
-    }
-
-    private void applyLatency(List<ServerPlan> pool) {
-        if (latencyShares.isEmpty()) {
-            return;
-        }
-        again.add(input.now().plus(LatencyShares.PACE));
-        Map<Backend, Latency> settled = new HashMap<>();
-        pool.forEach(server -> input.held(server.backend())
-                .map(BackendSnapshot::latency)
-                .filter(Latency::settled)
-                .ifPresent(known -> settled.put(server.backend(), known)));
-        if (settled.size() < 2) {
-            return;
-        }
-        double median = median(
-                settled.values().stream().mapToDouble(Latency::nanos).sorted().toArray());
-        settled.forEach((backend, known) -> latencyShares
-                .get()
-                .next(
-                        known,
-                        median,
-                        Optional.ofNullable(input.before().latency().get(backend.id())),
-                        input.now())
-                .ifPresent(applied -> latency.put(backend.id(), applied)));
-    }
-
-    private static double median(double[] sorted) {
-        int middle = sorted.length / 2;
-        return sorted.length % 2 == 1 ? sorted[middle] : (sorted[middle - 1] + sorted[middle]) / 2;
     }
 }

@@ -35,6 +35,15 @@ public interface Proxies {
             return seen == null ? server.serving() : seen.serving();
         }
 
+        /** Returns the weights of a ready server in the proxy; else, or if no proxy tells, those of the plan and the registry. */
+        public Weights weights(ServerPlan server) {
+            return Optional.ofNullable(servers.get(server.backend().id()))
+                    .filter(_ -> server.admin() == ServerPlan.Admin.READY)
+                    .flatMap(Server::weights)
+                    .orElseGet(() -> new Weights(
+                            server.weight().value(), server.backend().weight().value()));
+        }
+
         /** Returns why the proxy gives the server no sessions although the plan has it ready; else empty. */
         public Optional<Out> out(ServerPlan server) {
             return Optional.ofNullable(servers.get(server.backend().id())).flatMap(Server::out);
@@ -47,7 +56,10 @@ public interface Proxies {
      * @param serving whether new sessions go to it
      * @param out why the proxy itself has taken it out; empty: it has not
      */
-    record Server(boolean serving, Optional<Out> out) {}
+    record Server(boolean serving, Optional<Out> out, Optional<Weights> weights) {}
+
+    /** The weight that a server has in the proxy, and the one in the proxy's file. */
+    record Weights(int now, int written) {}
 
     /**
      * The reason why a proxy gives no sessions to a server that the plan has ready.

@@ -5,8 +5,8 @@ import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
 import org.bolabaden.outrider.config.registry.Backend;
-import org.bolabaden.outrider.config.registry.Percent;
 import org.bolabaden.outrider.config.registry.Weight;
+import org.bolabaden.outrider.health.weights.WeightShare;
 import org.bolabaden.outrider.support.observe.LabelSet;
 import org.bolabaden.outrider.support.observe.Worded;
 
@@ -19,6 +19,7 @@ import org.bolabaden.outrider.support.observe.Worded;
  * @param address where it is reached now; empty if not known yet
  * @param reason why it has this state, in one line for operators
  * @param caveats further facts that the appliers need
+ * @param share the part of its full weight that {@code weight} is; empty if it is all of it
  */
 public record ServerPlan(
         Backend backend,
@@ -27,9 +28,22 @@ public record ServerPlan(
         Role role,
         Optional<InetAddress> address,
         String reason,
-        Set<Caveat> caveats) {
+        Set<Caveat> caveats,
+        Optional<WeightShare> share) {
     public ServerPlan {
         caveats = Set.copyOf(caveats);
+    }
+
+    /** Creates the plan of a server whose weight is not lowered. */
+    public ServerPlan(
+            Backend backend,
+            Admin admin,
+            Weight weight,
+            Role role,
+            Optional<InetAddress> address,
+            String reason,
+            Set<Caveat> caveats) {
+        this(backend, admin, weight, role, address, reason, caveats, Optional.empty());
     }
 
     /** Creates the plan of a server without caveats. */
@@ -46,8 +60,12 @@ public record ServerPlan(
         NEVER_PASSED,
         /** The server's check passes with an answer that Traefik takes for a failure, such as 401. */
         UNUSUAL_ANSWER,
-        /** The server answers more slowly than its pool, so it has only a share of its weight. */
-        SLOW,
+        /** The server's checks time out, but it is alive. */
+        BUSY,
+        /** The server is back without the usual proof, because its peers are busy. */
+        NEEDED,
+        /** The server's pool has a local server, and does not prefer it. */
+        SHARED,
         /** No check of the server has finished yet. */
         UNCHECKED,
         /**
@@ -95,12 +113,20 @@ public record ServerPlan(
 
     /** Returns a copy with the given address. */
     public ServerPlan at(Optional<InetAddress> known) {
-        return new ServerPlan(backend, admin, weight, role, known, reason, caveats);
+        return new ServerPlan(backend, admin, weight, role, known, reason, caveats, share);
     }
 
     /** Returns a copy with only a share of the weight, and the reason for that appended. */
-    ServerPlan sharing(Percent share, String why) {
-        return new ServerPlan(backend, admin, share.of(weight), role, address, reason + "; " + why, caveats);
+    ServerPlan sharing(WeightShare part) {
+        return new ServerPlan(
+                backend,
+                admin,
+                part.percent().of(weight),
+                role,
+                address,
+                reason + "; " + part.why(),
+                caveats,
+                Optional.of(part));
     }
 
     ServerPlan weighing(Weight other) {
@@ -110,12 +136,12 @@ public record ServerPlan(
     ServerPlan with(Caveat caveat) {
         Set<Caveat> more = new HashSet<>(caveats);
         more.add(caveat);
-        return new ServerPlan(backend, admin, weight, role, address, reason, more);
+        return new ServerPlan(backend, admin, weight, role, address, reason, more, share);
     }
 
     /** Returns a copy with the text appended to its reason. */
     ServerPlan because(String why) {
-        return new ServerPlan(backend, admin, weight, role, address, reason + "; " + why, caveats);
+        return new ServerPlan(backend, admin, weight, role, address, reason + "; " + why, caveats, share);
     }
 
     /** Returns a copy that is drained, with the reason for that appended. */

@@ -40,6 +40,25 @@ public record ServicePlan(
         return servers.stream().anyMatch(server -> server.caveats().contains(ServerPlan.Caveat.COUNTED_APART));
     }
 
+    /** Returns true if the service's local servers are to get no more visitors than the others. */
+    public boolean isShared() {
+        return servers.stream().anyMatch(server -> server.caveats().contains(ServerPlan.Caveat.SHARED));
+    }
+
+    public boolean hasLoweredWeight() {
+        return servers.stream().anyMatch(server -> server.share().isPresent());
+    }
+
+    ServicePlan atFullWeights() {
+        return hasLoweredWeight()
+                ? with(servers.stream()
+                        .map(server -> server.weight().value() > 0
+                                ? server.weighing(server.backend().weight())
+                                : server)
+                        .toList())
+                : this;
+    }
+
     /** Why the backend's events are muted; empty: they are not. */
     public Optional<String> muted(BackendId backend) {
         return Optional.ofNullable(muted.get(backend));

@@ -1,48 +1,99 @@
 package org.bolabaden.outrider.plan;
 
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.BackendId;
+import org.bolabaden.outrider.config.registry.ServiceName;
 import org.bolabaden.outrider.support.observe.Event;
+import org.jspecify.annotations.Nullable;
 
-/** Reports the weights that change because a backend answers slowly, or no longer does. Pure. */
+/**
+ * Reports a weight when it is lowered and when it is whole again, with the numbers that the proxy really has. In between it can move
+ * several times a second, so only a half or a double is news. Time is an argument.
+ */
 final class WeightEvents {
-    private WeightEvents() {}
+    private static final Duration PAUSE = Duration.ofSeconds(10);
 
-    static List<Event> between(ServicePlan before, ServicePlan after) {
-        if (!hasSlowServer(before) && !hasSlowServer(after)) {
-            return List.of();
+    private Map<BackendId, Told> told = Map.of();
+
+    private record Told(int weight, int lowest, Instant at) {
+        boolean isOutdatedBy(int now, Instant time) {
+            boolean rested = Duration.between(at, time).abs().compareTo(PAUSE) >= 0;
+            return now != weight && (2 * now <= lowest || (rested && (2 * now <= weight || now >= 2 * weight)));
         }
-        Map<BackendId, ServerPlan> earlier = ready(before)
-                .collect(Collectors.toMap(server -> server.backend().id(), server -> server));
-        return ready(after)
-                .flatMap(now -> change(earlier.getOrDefault(now.backend().id(), now), now))
+    }
+
+    /** Returns the events for a plan that is in force. A server that goes out has an event of its own. */
+    List<Event> after(Plan plan, Supplier<Proxies> proxies, Instant now) {
+        Set<ServiceName> open = told.keySet().stream().map(BackendId::service).collect(Collectors.toSet());
+        List<ServicePlan> pools = plan.services().values().stream()
+                .filter(pool ->
+                        pool.hasLoweredWeight() || open.contains(pool.service().name()))
                 .toList();
-    }
-
-    private static Stream<Event> change(ServerPlan was, ServerPlan now) {
-        if (was.weight().equals(now.weight()) || !(isSlow(was) || isSlow(now))) {
-            return Stream.empty();
+        Proxies real = pools.isEmpty() ? Proxies.SILENT : proxies.get();
+        Map<BackendId, Told> before = told;
+        told = new HashMap<>();
+        List<Event> events = new ArrayList<>();
+        for (ServicePlan pool : pools) {
+            Proxies.Served served = real.served(pool);
+            List<ServerPlan> ready = pool.servers().stream()
+                    .filter(server -> server.admin() == ServerPlan.Admin.READY)
+                    .toList();
+            int others = ready.stream()
+                    .mapToInt(server -> served.weights(server).now())
+                    .max()
+                    .orElse(0);
+            for (ServerPlan server : ready) {
+                follow(
+                                server,
+                                served.weights(server),
+                                others,
+                                before.get(server.backend().id()),
+                                now)
+                        .ifPresent(events::add);
+            }
         }
-        return Stream.of(Event.info("weight_changed")
-                .service(now.backend().id().service())
-                .backend(now.backend().id().endpoint())
-                .change(was.weight().value(), now.weight().value())
-                .reason(isSlow(now) ? now.reason() : "it is no longer slower than the other backends"));
+        return events;
     }
 
-    /** A server that goes out or comes back has an event of its own. */
-    private static Stream<ServerPlan> ready(ServicePlan service) {
-        return service.servers().stream().filter(server -> server.admin() == ServerPlan.Admin.READY);
+    private Optional<Event> follow(
+            ServerPlan server, Proxies.Weights weights, int others, @Nullable Told last, Instant now) {
+        BackendId id = server.backend().id();
+        if (server.share().isEmpty()) {
+            return Optional.ofNullable(last)
+                    .map(was -> event(id, was.weight(), weights.now(), "it has its whole share again"));
+        }
+        if (last != null && !last.isOutdatedBy(weights.now(), now)) {
+            told.put(id, last);
+            return Optional.empty();
+        }
+        if (last == null && weights.now() == weights.written()) {
+            return Optional.empty();
+        }
+        told.put(
+                id,
+                new Told(weights.now(), last == null ? weights.now() : Math.min(last.lowest(), weights.now()), now));
+        String scale = others > weights.written() ? "; the pool's highest weight is " + others : "";
+        return Optional.of(event(
+                id,
+                last == null ? weights.written() : last.weight(),
+                weights.now(),
+                server.share().get().why() + scale));
     }
 
-    private static boolean hasSlowServer(ServicePlan service) {
-        return service.servers().stream().anyMatch(WeightEvents::isSlow);
-    }
-
-    private static boolean isSlow(ServerPlan server) {
-        return server.caveats().contains(ServerPlan.Caveat.SLOW);
+    private static Event event(BackendId id, int from, int to, String why) {
+        return Event.info("weight_changed")
+                .service(id.service())
+                .backend(id.endpoint())
+                .change(from, to)
+                .reason(why);
     }
 }

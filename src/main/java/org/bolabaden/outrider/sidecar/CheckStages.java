@@ -52,15 +52,17 @@ record CheckStages(
         NodeSettings settings = context.settings();
         WitnessChecker witnesses =
                 new WitnessChecker(context.events(), configuration::running, later::health, later::engine);
+        OwnChecks counts =
+                new OwnChecks(configuration::services, configuration.peers().checkNotices());
         HealthTracker health = new HealthTracker(
                 Judgement.of(settings.healthChecks()),
                 context.clock(),
                 () -> ThreadLocalRandom.current().nextDouble(),
                 later::onVerdict,
                 witnesses,
-                later.sharedPacing().orWhileUp(configuration.discovery().view()::pace));
-        OwnChecks counts =
-                new OwnChecks(configuration::services, configuration.peers().checkNotices());
+                later.sharedPacing().orWhileUp(configuration.discovery().view()::pace),
+                new EngineChecks(later::engine, counts));
+
         ProbeMetrics probes = new ProbeMetrics(context.meters(), counts::sent);
         RecentChecks recent = new RecentChecks();
         AddressRule addresses = AddressRule.of(configuration::settings, configuration::services);

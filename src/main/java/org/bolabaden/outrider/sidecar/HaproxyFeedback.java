@@ -3,6 +3,7 @@ package org.bolabaden.outrider.sidecar;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Map;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -11,6 +12,7 @@ import org.bolabaden.outrider.apply.haproxy.HaproxyMetrics;
 import org.bolabaden.outrider.apply.haproxy.PassiveCheckSignal;
 import org.bolabaden.outrider.apply.haproxy.RuntimeSocket;
 import org.bolabaden.outrider.apply.haproxy.ServersInUse;
+import org.bolabaden.outrider.apply.haproxy.TrafficListener;
 import org.bolabaden.outrider.config.registry.BackendId;
 import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.NodeSettings;
@@ -23,7 +25,7 @@ import org.jboss.logging.Logger;
  * Feeds HAProxy's state back to the earlier stages: the servers that it uses when Outrider first sees it, and the
  * backends that fail users' requests.
  */
-final class HaproxyFeedback implements Stage {
+final class HaproxyFeedback implements Stage, TrafficListener {
     // The timeout for reading HAProxy's state at the start. It normally answers, or fails, within a millisecond. If it
     // is slower, the stage that applies plans to HAProxy reads the state later.
     private static final Duration DEADLINE = Duration.ofMillis(250);
@@ -94,11 +96,25 @@ final class HaproxyFeedback implements Stage {
      * Checks a backend at once after users' requests met an error there: as many checks as a verdict needs, within one
      * fast interval.
      */
-    void onTrafficErrors(BackendId backend, PassiveCheckSignal signal) {
+    @Override
+    public void suspected(BackendId backend, PassiveCheckSignal signal) {
         NodeSettings.HealthChecks checks = stages.get().settings().healthChecks();
-        if (checks.passive()) {
+        // A busy backend looks stalled again and again, and more checks would only lengthen its queue.
+        if (checks.passive()
+                && !(signal == PassiveCheckSignal.STALL
+                        && stages.get().health().busy().contains(backend))) {
             metrics.suspected(signal);
             engine.suspect(backend, checks.consecutiveFailures(), checks.succession());
         }
+    }
+
+    @Override
+    public void answered(BackendId backend, Instant after) {
+        stages.get().health().answeredVisitor(backend, after);
+    }
+
+    @Override
+    public void counted() {
+        stages.get().outliers().onHaproxyRead();
     }
 }

@@ -1,12 +1,22 @@
 package org.bolabaden.outrider.sidecar;
 
+import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import org.bolabaden.outrider.apply.haproxy.HaproxyStage;
 import org.bolabaden.outrider.plan.LatestPlan;
+import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.plan.PlanUpdate;
 import org.bolabaden.outrider.plan.Planner;
 import org.bolabaden.outrider.plan.PlannerThread;
+import org.bolabaden.outrider.plan.Proxies;
 import org.bolabaden.outrider.plan.ReplanRequest;
+import org.bolabaden.outrider.plan.ServicePlan;
 import org.bolabaden.outrider.report.stages.Stages;
+import org.bolabaden.outrider.support.time.Deadline;
 
 /**
  * The planning stage: makes a plan for each burst of changes, and publishes it on the {@link PlanChannel}.
@@ -14,9 +24,13 @@ import org.bolabaden.outrider.report.stages.Stages;
  * <p>A plan tells when, if nothing else happens, another could be due; {@link PlannerThread} makes it then.
  */
 final class PlanLoop {
+    private static final Duration FOR_THE_LAST_PLAN = Duration.ofSeconds(2);
+
     private final PlanChannel plans;
     private final Stages stages;
     private final Planner builder;
+    // The files can lag behind the plans, so this stays true once any plan has lowered a weight.
+    private volatile boolean hasLowered;
 
     PlanLoop(PlanChannel plans, Stages stages) {
         this.plans = plans;
@@ -46,7 +60,39 @@ final class PlanLoop {
         }
         stages.otlp().ifPresent(export -> export.planned(update.plan().sequence(), update.lookedAt()));
         stages.healthEvents().planned(planned.plan(), update.plan());
+        if (stages.actual().isEmpty()) {
+            // A HAProxy that answers has its weights reported when it has taken them.
+            stages.healthEvents().weighed(update.plan(), () -> Proxies.SILENT);
+        }
         plans.publish(update);
         planned.set(update);
+        if (update.plan().services().values().stream().anyMatch(ServicePlan::hasLoweredWeight)) {
+            hasLowered = true;
+        }
+    }
+
+    /** Publishes a last plan without lowered weights, which nothing would raise again. The planner's thread must have ended. */
+    void giveWeightsBack() {
+        PlanUpdate last = stages.planned().get().orElse(null);
+        if (last == null || !hasLowered) {
+            return;
+        }
+        Plan full = last.plan().atFullWeights(stages.planned().begin());
+        plans.publish(new PlanUpdate(full, last.running(), last.undecided(), false, Instant.now(), System.nanoTime()));
+        Deadline end = Deadline.after(FOR_THE_LAST_PLAN);
+        while (!end.hasPassed()
+                && stages.haproxy()
+                        .flatMap(HaproxyStage::lastPlan)
+                        .filter(sent -> sent.sequence() < full.sequence())
+                        .isPresent()) {
+            LockSupport.parkNanos(5_000_000);
+        }
+        stages.outputs()
+                .now(false)
+                .toCompletableFuture()
+                .completeOnTimeout(List.of(), FOR_THE_LAST_PLAN.toMillis(), TimeUnit.MILLISECONDS)
+                // The stage reports a failed rendering itself.
+                .exceptionally(_ -> List.of())
+                .join();
     }
 }

@@ -40,15 +40,19 @@ record ProxyStages(
             Optional<OtlpExport> otlp,
             Supplier<Stages> stages) {
         EventLog events = context.events();
-        HaproxyMetrics haproxyMetrics =
-                new HaproxyMetrics(context.meters(), plan -> otlp.ifPresent(export -> export.proven(plan)));
+        HaproxyMetrics haproxyMetrics = new HaproxyMetrics(context.meters(), plan -> {
+            otlp.ifPresent(export -> export.proven(plan));
+            stages.get()
+                    .haproxy()
+                    .flatMap(HaproxyStage::lastPlan)
+                    .ifPresent(applied -> stages.get().healthEvents().weighed(applied, stages.get()::proxies));
+        });
         HaproxyFeedback feedback = new HaproxyFeedback(stages, engine, haproxyMetrics);
         Optional<HaproxyStage> haproxy = HaproxyStage.of(
                 context.settings(),
                 upgraded,
                 events,
-                new HaproxyStage.Listeners(
-                        haproxyMetrics, primaries::noted, feedback::onFirstSeen, feedback::onTrafficErrors));
+                new HaproxyStage.Listeners(haproxyMetrics, primaries::noted, feedback::onFirstSeen, feedback));
         haproxy.ifPresent(stage -> haproxyMetrics.driven(context.meters()));
         Runnable render = () -> stages.get().outputs().look();
         RunningTraefik traefik =

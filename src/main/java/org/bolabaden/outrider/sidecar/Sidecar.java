@@ -20,6 +20,7 @@ import org.bolabaden.outrider.support.systemd.SystemdNotify;
 @ApplicationScoped
 class Sidecar {
     private final RunningStages running;
+    private final PlanLoop planning;
     private final Stages stages;
     private final Vertx web;
     private final Vertx vertx;
@@ -37,6 +38,7 @@ class Sidecar {
             MeterRegistry meters,
             Listener listener) {
         this.running = wiring.running();
+        this.planning = wiring.planning();
         this.stages = stages;
         this.web = web;
         this.vertx = vertx;
@@ -68,6 +70,7 @@ class Sidecar {
         agentCheck.ifPresent(AgentCheck::close);
         listener.close();
         stages.planner().close();
+        planning.giveWeightsBack();
         running.stop();
         vertx.close();
     }

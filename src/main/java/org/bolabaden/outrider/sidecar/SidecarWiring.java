@@ -217,7 +217,10 @@ class SidecarWiring {
         return new OutlierStage(
                 new OutlierStage.Inputs(
                         planned::plan,
-                        checks.health()::of,
+                        checks.health(),
+                        service -> proxies.haproxy()
+                                .filter(stage -> stage.keepsWeights(service))
+                                .isPresent(),
                         () -> proxies.haproxy().flatMap(HaproxyStage::responses),
                         proxies.traefikMetrics()::responses,
                         proxies.traefikMetrics()::readSoon,
@@ -305,6 +308,10 @@ class SidecarWiring {
 
     private static Optional<EventFile> file(NodeSettings.Events wanted) {
         return wanted.file().map(path -> new EventFile(path, wanted.maxSize(), wanted.keep()));
+    }
+
+    PlanLoop planning() {
+        return planning;
     }
 
     RunningStages running() {

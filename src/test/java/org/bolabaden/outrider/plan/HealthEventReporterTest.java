@@ -25,6 +25,7 @@ import org.bolabaden.outrider.health.probe.FailureReason;
 import org.bolabaden.outrider.health.probe.ProbeResult;
 import org.bolabaden.outrider.health.verdicts.CheckInterval;
 import org.bolabaden.outrider.health.verdicts.CheckPacing;
+import org.bolabaden.outrider.health.verdicts.ExtraChecks;
 import org.bolabaden.outrider.health.verdicts.HealthTracker;
 import org.bolabaden.outrider.health.verdicts.HealthTracker.Judgement;
 import org.bolabaden.outrider.health.verdicts.NobodyElsewhere;
@@ -56,7 +57,8 @@ class HealthEventReporterTest {
                                     .backend(change.backend().id().endpoint())
                                     .reason("seen")),
             new NobodyElsewhere(),
-            CheckPacing.CLOSE);
+            CheckPacing.CLOSE,
+            ExtraChecks.NONE);
     private final HealthEventReporter reports = new HealthEventReporter(
             events::add, () -> registry, () -> Drains.NONE, () -> GoneNames.NONE, board, () -> now);
 

@@ -85,7 +85,7 @@ class KeptPoolsTest {
                 () -> situation.panicBelow(50),
                 () -> situation.dependsOn("shop", "site"),
                 () -> situation.serviceWindow("shop", Mode.DRAIN),
-                () -> situation.latencyFloor(10));
+                () -> situation.lowered(BACKENDS.get(1), 10 + (int) (bits % 3)));
         IntStream.range(0, choices.size())
                 .filter(bit -> (bits >> bit & 1) == 1)
                 .forEach(bit -> choices.get(bit).run());
@@ -97,7 +97,6 @@ class KeptPoolsTest {
                 random.nextBoolean()
                         ? before.verdict()
                         : Situation.verdict(Status.values()[random.nextInt(Status.values().length)]),
-                Situation.answersIn(1 + random.nextInt(500)),
                 Optional.of(now).filter(_ -> random.nextBoolean()),
                 List.of(200, 404, 502).get(random.nextInt(3)));
     }

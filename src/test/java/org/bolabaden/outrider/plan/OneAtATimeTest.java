@@ -34,10 +34,11 @@ class OneAtATimeTest {
         }
         PlanInput input = new PlanInput(
                 TestBackends.registry(ledger),
-                PoolRules.NONE,
+                PoolRules.DEFAULT,
                 held,
                 Map.of(),
                 Drains.NONE,
+                Map.of(),
                 PlanCarryOver.NONE,
                 Situation.NOW);
         return Planner.plan(1, input).plan().services().get(ledger.name()).servers();

@@ -33,10 +33,11 @@ class PassedOverTest {
         Backend other = SHOP.backends().getLast();
         PlanInput input = new PlanInput(
                 TestBackends.registry(SHOP),
-                PoolRules.NONE,
+                PoolRules.DEFAULT,
                 Map.of(home.id(), here, other.id(), judged(Status.UP, DecidingRule.FIRST_CHECK, 200)),
                 Map.of(),
                 drains,
+                Map.of(),
                 PlanCarryOver.NONE,
                 NOW);
         return Planner.plan(1, input)

@@ -31,7 +31,6 @@ import org.bolabaden.outrider.health.verdicts.BackendVerdict;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict.Status;
 import org.bolabaden.outrider.health.verdicts.DecidingRule;
 import org.bolabaden.outrider.health.verdicts.Evidence;
-import org.bolabaden.outrider.health.verdicts.Latency;
 import org.bolabaden.outrider.plan.ServerPlan.Admin;
 import org.bolabaden.outrider.plan.ServerPlan.Role;
 import org.junit.jupiter.api.Test;
@@ -54,7 +53,8 @@ class PlannerTest {
     }
 
     private static List<ServerPlan> plan(List<Backend> backends, Map<BackendId, BackendVerdict> verdicts) {
-        return Planner.plan(1, PlanInput.judged(registry(service(backends)), PoolRules.NONE, verdicts, Instant.EPOCH))
+        return Planner.plan(
+                        1, PlanInput.judged(registry(service(backends)), PoolRules.DEFAULT, verdicts, Instant.EPOCH))
                 .plan()
                 .services()
                 .values()
@@ -218,7 +218,7 @@ class PlannerTest {
         Random random = new Random(seed);
         Situation situation = new Situation()
                 .slowStart(Duration.ofSeconds(30))
-                .latencyFloor(20)
+                .lowered(Situation.peer("node1"), 20)
                 .panicBelow(40);
         if (random.nextBoolean()) {
             situation.nodeWindow("node0", random.nextBoolean() ? Mode.DRAIN : Mode.MUTE);
@@ -234,7 +234,6 @@ class PlannerTest {
                     backend,
                     new BackendSnapshot(
                             Situation.verdict(status),
-                            new Latency(random.nextDouble() * 1e8 + 1, random.nextInt(6)),
                             Optional.of(Situation.NOW.minusMillis(random.nextInt(40_000)))
                                     .filter(recently -> status == Status.UP && random.nextBoolean()),
                             0));
@@ -254,12 +253,15 @@ class PlannerTest {
         ServicePlan plan = decision.plan().services().values().iterator().next();
 
         boolean couldServe = false;
+        int heaviest =
+                plan.ready().mapToInt(backend -> backend.weight().value()).max().orElse(0);
+        int scale = plan.hasLoweredWeight() ? Weight.scaleFor(heaviest) : 1;
         for (ServerPlan server : plan.servers()) {
             int full = server.backend().weight().value();
             boolean alive = circumstances.alive(server.backend().id());
             boolean ready = server.admin() == Admin.READY;
             couldServe |= alive && full > 0;
-            assertThat(server.weight().value()).isBetween(ready && full > 0 ? 1 : 0, full);
+            assertThat(server.weight().value()).isBetween(ready && full > 0 ? 1 : 0, full * scale);
             assertThat(server.caveats().contains(ServerPlan.Caveat.AS_IF_UP)).isIn(ready && !alive, ready);
             assertThat(server.caveats().contains(ServerPlan.Caveat.AS_IF_UP))
                     .isIn(false, plan.panic().isPresent());

@@ -25,7 +25,6 @@ import org.bolabaden.outrider.health.sentinel.Epoch;
 import org.bolabaden.outrider.health.sentinel.Primary;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict.Status;
-import org.bolabaden.outrider.health.verdicts.Latency;
 import org.bolabaden.outrider.plan.ServerPlan.Admin;
 import org.bolabaden.outrider.plan.ServerPlan.Role;
 import org.junit.jupiter.api.Test;
@@ -187,14 +186,13 @@ class PrimaryPlanTest {
             BackendVerdict verdict =
                     new BackendVerdict(status, NOW.plusSeconds(random.nextInt(5) - 2), "test", Optional.empty());
             Optional<Instant> recovered = random.nextBoolean() ? Optional.of(NOW.minusSeconds(1)) : Optional.empty();
-            situation.with(
-                    backend, new BackendSnapshot(verdict, new Latency(random.nextInt(1_000) * 1e6, 5), recovered, 0));
+            situation.with(backend, new BackendSnapshot(verdict, recovered, 0));
         }
         if (random.nextBoolean()) {
             situation
                     .panicBelow(1 + random.nextInt(100))
                     .slowStart(Duration.ofSeconds(30))
-                    .latencyFloor(20);
+                    .lowered(Situation.peer("node1"), 20);
         }
         if (random.nextInt(3) == 0) {
             situation.nodeWindow("node0", Mode.DRAIN).serviceWindow("site", Mode.DRAIN);

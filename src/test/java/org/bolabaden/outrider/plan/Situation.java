@@ -16,7 +16,6 @@ import org.bolabaden.outrider.config.registry.Node;
 import org.bolabaden.outrider.config.registry.NodeName;
 import org.bolabaden.outrider.config.registry.Percent;
 import org.bolabaden.outrider.config.registry.PoolRules;
-import org.bolabaden.outrider.config.registry.PoolRules.LatencyWeights;
 import org.bolabaden.outrider.config.registry.PrimarySource;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.Service;
@@ -30,7 +29,8 @@ import org.bolabaden.outrider.health.verdicts.BackendVerdict;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict.Status;
 import org.bolabaden.outrider.health.verdicts.DecidingRule;
 import org.bolabaden.outrider.health.verdicts.Evidence;
-import org.bolabaden.outrider.health.verdicts.Latency;
+import org.bolabaden.outrider.health.weights.PoolShares;
+import org.bolabaden.outrider.health.weights.WeightShare;
 import org.bolabaden.outrider.support.tls.CheckTls;
 
 /**
@@ -47,9 +47,10 @@ public final class Situation {
     private final Map<ServiceName, PrimarySource> sources = new LinkedHashMap<>();
     private final Map<ServiceName, Primary> primaries = new LinkedHashMap<>();
     private final Map<ServiceName, ServiceName> readPools = new LinkedHashMap<>();
-    private PoolRules rules = PoolRules.NONE;
+    private PoolRules rules = PoolRules.DEFAULT;
     private PlanCarryOver before = PlanCarryOver.NONE;
     private Drains drains = Drains.NONE;
+    private Map<ServiceName, PoolShares> shares = Map.of();
     private Instant now = NOW;
 
     public static Backend peer(String node) {
@@ -67,13 +68,8 @@ public final class Situation {
     static BackendSnapshot judged(Status status, DecidingRule rule, int answer) {
         return new BackendSnapshot(
                 new BackendVerdict(status, NOW, "a test says so", Optional.empty(), rule, Evidence.NONE),
-                Latency.UNKNOWN,
                 Optional.empty(),
                 answer);
-    }
-
-    static Latency answersIn(double milliseconds) {
-        return new Latency(milliseconds * 1e6, 5);
     }
 
     Situation with(Backend backend, BackendSnapshot known) {
@@ -109,25 +105,33 @@ public final class Situation {
     }
 
     Situation recovered(Backend backend, Duration ago) {
-        return with(backend, new BackendSnapshot(verdict(Status.UP), Latency.UNKNOWN, Optional.of(NOW.minus(ago)), 0));
+        return with(backend, new BackendSnapshot(verdict(Status.UP), Optional.of(NOW.minus(ago)), 0));
     }
 
-    Situation fast(Backend backend, double milliseconds) {
-        return with(backend, new BackendSnapshot(verdict(Status.UP), answersIn(milliseconds), Optional.empty(), 0));
-    }
-
-    Situation slowStart(Duration time) {
-        rules = new PoolRules(Optional.of(time), rules.latencyWeights(), rules.panic());
+    Situation shares(PoolShares asked) {
+        shares = Map.of(new ServiceName("site"), asked);
         return this;
     }
 
-    Situation latencyFloor(int floor) {
-        rules = new PoolRules(rules.slowStart(), Optional.of(new LatencyWeights(new Percent(floor))), rules.panic());
+    Situation lowered(Backend backend, int percent) {
+        return shares(new PoolShares(
+                Map.of(backend.id(), new WeightShare(new Percent(percent), "slow: 260 ms, the others 52 ms")),
+                Optional.empty(),
+                Optional.empty()));
+    }
+
+    Situation slowStart(Duration time) {
+        rules = new PoolRules(Optional.of(time), rules.latencyWeights(), rules.panic(), true);
+        return this;
+    }
+
+    Situation withoutLocalFirst() {
+        rules = new PoolRules(rules.slowStart(), rules.latencyWeights(), rules.panic(), false);
         return this;
     }
 
     Situation panicBelow(int threshold) {
-        rules = new PoolRules(rules.slowStart(), rules.latencyWeights(), Optional.of(new Percent(threshold)));
+        rules = new PoolRules(rules.slowStart(), rules.latencyWeights(), Optional.of(new Percent(threshold)), true);
         return this;
     }
 
@@ -230,7 +234,7 @@ public final class Situation {
     }
 
     PlanInput circumstances() {
-        return new PlanInput(registry(), rules, held, primaries, drains, before, now);
+        return new PlanInput(registry(), rules, held, primaries, drains, shares, before, now);
     }
 
     EventSilences mutes() {

@@ -36,14 +36,12 @@ class WeightlessTest {
 
     @Test
     void twoOfWhichOneHasNoWeightAreNoPoolToCompareTimesIn() {
-        Situation situation =
-                new Situation().latencyFloor(25).fast(IDLE, 1).fast(OTHER, 1).fast(THIRD, 50);
+        Situation situation = new Situation().up(IDLE, OTHER, THIRD).lowered(THIRD, 25);
 
         assertThat(situation.server(IDLE).weight()).isEqualTo(Weight.ZERO);
         assertThat(new Situation()
-                        .latencyFloor(25)
-                        .fast(IDLE, 1)
-                        .fast(THIRD, 50)
+                        .up(IDLE, THIRD)
+                        .lowered(THIRD, 25)
                         .server(THIRD)
                         .weight())
                 .isEqualTo(Weight.DEFAULT);

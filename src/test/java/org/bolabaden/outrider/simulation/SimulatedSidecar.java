@@ -49,6 +49,7 @@ import org.bolabaden.outrider.health.outliers.Outliers;
 import org.bolabaden.outrider.health.sentinel.Primary;
 import org.bolabaden.outrider.health.verdicts.BackendVerdictChange;
 import org.bolabaden.outrider.health.verdicts.CheckPacing;
+import org.bolabaden.outrider.health.verdicts.ExtraChecks;
 import org.bolabaden.outrider.health.verdicts.HealthEvents;
 import org.bolabaden.outrider.health.verdicts.HealthTracker;
 import org.bolabaden.outrider.health.verdicts.HealthTracker.Judgement;
@@ -114,7 +115,13 @@ public final class SimulatedSidecar {
                 write -> machine.later(HISTORY, write));
         probes = new SimulatedProbes(machine, this::running);
         board = new HealthTracker(
-                judgement(settings), machine.clock(), machine::chance, this::changed, probes, CheckPacing.CLOSE);
+                judgement(settings),
+                machine.clock(),
+                machine::chance,
+                this::changed,
+                probes,
+                CheckPacing.CLOSE,
+                ExtraChecks.NONE);
         peers = new SimulatedPeers(machine, settings.stateDir(), this::planSoon);
         drains = new DrainStage(settings.stateDir(), settings.node(), () -> peers, machine, machine.clock());
         reports = new HealthEventReporter(

@@ -110,6 +110,7 @@ record DesiredState(List<Pool> pools) {
      * Translates the plan for this HAProxy.
      *
      * @param backups tells which of HAProxy's servers stand by for the others
+     * @param foreignWeights the servers whose weights an operator or an agent has set
      * @param checks tells what HAProxy's own checks ask
      */
     static DesiredState of(
@@ -117,11 +118,20 @@ record DesiredState(List<Pool> pools) {
             ServerMapping binding,
             ActualState actual,
             Predicate<ServerRef> backups,
+            Set<ServerRef> foreignWeights,
             ProxyChecks checks,
             UserFiles userFiles) {
         Map<String, List<ServerState>> members = actual.byBackend();
         Translation translation = new Translation(
-                binding, actual, backups, checks, userFiles, binding.surplus(actual), actual.backends(), members);
+                binding,
+                actual,
+                backups,
+                foreignWeights,
+                checks,
+                userFiles,
+                binding.surplus(actual),
+                actual.backends(),
+                members);
         return new DesiredState(Stream.concat(translation.pools(plan), HopBackends.pools(plan, actual))
                 .map(pool -> LastServers.kept(pool, actual, members))
                 .toList());
@@ -139,6 +149,7 @@ record DesiredState(List<Pool> pools) {
             ServerMapping binding,
             ActualState actual,
             Predicate<ServerRef> backups,
+            Set<ServerRef> foreignWeights,
             ProxyChecks checks,
             UserFiles userFiles,
             Map<String, List<ServerRef>> surplus,
@@ -159,7 +170,7 @@ record DesiredState(List<Pool> pools) {
         }
 
         private Pool pool(ServicePlan service, String backend) {
-            boolean hasLocal = service.service().hasLocal() && !service.exclusive();
+            boolean hasLocal = service.service().hasLocal() && !service.exclusive() && !service.isShared();
             String edge = DerivedBackends.edge(backend);
             List<Server> servers = service.servers().stream()
                     .map(server -> server(server, ref(server.backend(), backend, edge), hasLocal))
@@ -175,9 +186,12 @@ record DesiredState(List<Pool> pools) {
                     || !(ofUser || UserWrittenBackends.is(found.values(), asksMoreThanOurs(service, backend)))) {
                 return new Pool(servers, leftOver, service.exclusive(), false);
             }
+            boolean unlisted = members.getOrDefault(backend, List.of()).stream()
+                    .anyMatch(server ->
+                            server.serving() && !found.containsKey(server.ref()) && !backups.test(server.ref()));
             ProxyStats whole = actual.backendStats().get(backend);
-            UserWrittenBackends written =
-                    new UserWrittenBackends(List.copyOf(found.values()), whole == null ? "" : whole.algorithm());
+            UserWrittenBackends written = new UserWrittenBackends(
+                    List.copyOf(found.values()), whole == null ? "" : whole.algorithm(), unlisted);
             return new Pool(
                     servers.stream()
                             .map(server -> asWritten(server, found.get(server.ref()), written, service.exclusive()))
@@ -194,8 +208,13 @@ record DesiredState(List<Pool> pools) {
                     .forEach(plan -> Optional.ofNullable(
                                     binding.servers().get(plan.backend().id()))
                             .flatMap(actual::server)
-                            .ifPresent(state ->
-                                    found.put(state.ref(), new Found(plan, state, backups.test(state.ref())))));
+                            .ifPresent(state -> found.put(
+                                    state.ref(),
+                                    new Found(
+                                            plan,
+                                            state,
+                                            backups.test(state.ref()),
+                                            foreignWeights.contains(state.ref())))));
             return found;
         }
 

@@ -7,13 +7,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.BackendId;
 import org.bolabaden.outrider.config.registry.NodeSettings;
 import org.bolabaden.outrider.config.registry.Proxy;
 import org.bolabaden.outrider.config.registry.Section;
+import org.bolabaden.outrider.config.registry.ServiceName;
 import org.bolabaden.outrider.config.registry.Stage;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.plan.Proxies;
@@ -41,7 +41,7 @@ public final class HaproxyStage implements Stage, CauseSource {
             ApplierListener applier,
             SwitchListener switches,
             RuntimeApplier.FirstMeeting meeting,
-            BiConsumer<BackendId, PassiveCheckSignal> suspicions) {}
+            TrafficListener traffic) {}
 
     private HaproxyStage(
             String socket, NodeSettings settings, boolean upgraded, EventSink events, Listeners listeners) {
@@ -70,7 +70,7 @@ public final class HaproxyStage implements Stage, CauseSource {
                 sessionShutdown,
                 Ticker.SYSTEM);
         unrendered = Steering.unrendered(settings.templates());
-        passiveChecks = new PassiveChecks(runtime, applier, listeners.suspicions(), events);
+        passiveChecks = new PassiveChecks(runtime, applier, listeners.traffic(), events);
         sessions = new SessionCount(runtime, master, applier);
         requests = new HaproxyRequests(runtime, applier);
     }
@@ -138,6 +138,11 @@ public final class HaproxyStage implements Stage, CauseSource {
         return ofSocket.map(List::of).orElseGet(() -> differences(now).toList());
     }
 
+    /** Returns the plan that was sent to HAProxy last. */
+    public Optional<Plan> lastPlan() {
+        return applier.comparison().map(Comparison::plan);
+    }
+
     /** Returns the counter of the clients' requests. */
     public HaproxyRequests requests() {
         return requests;
@@ -146,6 +151,16 @@ public final class HaproxyStage implements Stage, CauseSource {
     /** Returns each backend's HTTP response counts at the last reading; empty if HAProxy did not answer. */
     public Optional<Map<BackendId, ResponseCounts>> responses() {
         return passiveChecks.responses();
+    }
+
+    /** Returns true if the service's backend hashes its clients or has an order, so that its weights must stay. */
+    public boolean keepsWeights(ServiceName service) {
+        return applier.reading()
+                .statistics()
+                .flatMap(read -> Optional.ofNullable(read.binding().backends().get(service))
+                        .map(read.state().backendStats()::get))
+                .filter(backend -> !UserWrittenBackends.spreads(backend.algorithm()))
+                .isPresent();
     }
 
     /** Returns which backends get new sessions from HAProxy. */

@@ -194,4 +194,25 @@ final class OwnServerChanges {
                 .map(ours -> ours == weight)
                 .orElse(weight != 0 && wanted != server.initialWeight());
     }
+
+    /** Returns the servers whose weights an operator or an agent has set. */
+    Set<ServerRef> foreignWeights(ActualState actual) {
+        return actual.servers().values().stream()
+                .filter(server -> server.agentConfigured()
+                        || (server.weight() != server.initialWeight() && !hasOurWeight(server)))
+                .map(ServerState::ref)
+                .collect(Collectors.toSet());
+    }
+
+    boolean hasOurWeight(ServerState server) {
+        return of(server.ref()).weight().equals(Optional.of(server.weight()));
+    }
+
+    /** Returns the servers of the user's own file to which we have given a weight above 0. */
+    List<ServerRef> weighed() {
+        return handWritten().entrySet().stream()
+                .filter(one -> one.getValue().weight().orElse(0) > 0 && !isRendered(one.getKey()))
+                .map(Map.Entry::getKey)
+                .toList();
+    }
 }

@@ -2,17 +2,15 @@ package org.bolabaden.outrider.apply.haproxy;
 
 import java.io.IOException;
 import java.time.Duration;
-import java.util.HashMap;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.BiConsumer;
 import org.bolabaden.outrider.config.registry.BackendId;
 import org.bolabaden.outrider.config.registry.Stage;
 import org.bolabaden.outrider.support.observe.Cadence;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
-import org.bolabaden.outrider.support.observe.Published;
 import org.bolabaden.outrider.support.observe.ResponseCounts;
 import org.bolabaden.outrider.support.observe.Worker;
 
@@ -38,10 +36,11 @@ public final class PassiveChecks implements Stage {
 
     private final CounterReader reader;
     private final RuntimeApplier applier;
-    private final BiConsumer<BackendId, PassiveCheckSignal> suspected;
+    private final TrafficListener listener;
+    private final ServerResponses responses;
     private final PassiveCheckLimit limit = new PassiveCheckLimit();
     private final Worker worker;
-    private final Published<Map<String, ServerCounters>> before = new Published<>(Map.of());
+    private Map<String, ServerCounters> before = Map.of();
     private int unmoved;
     private long pause = SHORTEST_PAUSE;
     private long tookBefore = Long.MAX_VALUE;
@@ -50,16 +49,12 @@ public final class PassiveChecks implements Stage {
      * Creates the watcher of HAProxy's counters; {@link #start()} begins the work.
      *
      * @param applier knows whether HAProxy answers, and which backend each server stands for
-     * @param suspected receives each backend that gives a sign, on the watcher's thread; must not block
      */
-    public PassiveChecks(
-            RuntimeSocket socket,
-            RuntimeApplier applier,
-            BiConsumer<BackendId, PassiveCheckSignal> suspected,
-            EventSink events) {
+    public PassiveChecks(RuntimeSocket socket, RuntimeApplier applier, TrafficListener listener, EventSink events) {
         this.reader = new CounterReader(socket);
         this.applier = applier;
-        this.suspected = suspected;
+        this.listener = listener;
+        this.responses = new ServerResponses(listener);
         this.worker = new Worker(
                 "haproxy-passive-checks",
                 LONGEST_TURN,
@@ -71,17 +66,18 @@ public final class PassiveChecks implements Stage {
 
     private Duration turn() {
         long began = System.nanoTime();
-        Map<String, ServerCounters> earlier = before.get();
+        Map<String, ServerCounters> earlier = before;
         Optional<WorkerInfo> answering = Optional.empty();
         try {
             answering = look(began);
         } catch (IOException gone) {
             applier.workerWatch().failed(gone);
             // The applier reports the outage. The old counters are dropped, since the next worker starts its own.
-            before.set(Map.of());
+            before = Map.of();
         }
         long took = System.nanoTime() - began;
-        unmoved = before.get().equals(earlier) ? Math.min(unmoved + 1, IDLE_READINGS) : 0;
+        responses.read(earlier, before, applier.reading().bound(), Instant.now().minusNanos(took));
+        unmoved = before.equals(earlier) ? Math.min(unmoved + 1, IDLE_READINGS) : 0;
         // One reading that meets a garbage collection would otherwise make the applier ask for the worker itself.
         long quicker = Math.min(took, tookBefore);
         tookBefore = took;
@@ -93,17 +89,18 @@ public final class PassiveChecks implements Stage {
     private Optional<WorkerInfo> look(long now) throws IOException {
         Map<String, BackendId> bound = applier.reading().bound();
         if (bound.isEmpty()) {
-            before.set(Map.of());
+            before = Map.of();
             return Optional.empty();
         }
-        Map<String, ServerCounters> earlier = before.get();
+        Map<String, ServerCounters> earlier = before;
         Optional<SharedReading.Order> order = applier.sharedReading().dueBy(now + pause / 2);
-        before.set(order.isPresent() ? reader.readFor(order.get()) : reader.read(bound.keySet()));
-        before.get().forEach((server, counters) -> {
+        before = order.isPresent() ? reader.readFor(order.get()) : reader.read(bound.keySet());
+        before.forEach((server, counters) -> {
             ServerCounters then = earlier.get(server);
             BackendId backend = bound.get(server);
             if (then != null && backend != null) {
-                limit.worthACheck(backend, then, counters, now).ifPresent(signal -> suspected.accept(backend, signal));
+                limit.worthACheck(backend, then, counters, now)
+                        .ifPresent(signal -> listener.suspected(backend, signal));
             }
         });
         limit.forget(now);
@@ -114,16 +111,7 @@ public final class PassiveChecks implements Stage {
      * Returns the last response counts of the backends that have had HTTP requests, if there is a reading. Thread-safe.
      */
     Optional<Map<BackendId, ResponseCounts>> responses() {
-        Map<String, ServerCounters> read = before.get();
-        Map<String, BackendId> bound = applier.reading().bound();
-        Map<BackendId, ResponseCounts> responses = new HashMap<>();
-        read.forEach((server, counters) -> {
-            BackendId backend = counters.responses().equals(ResponseCounts.NONE) ? null : bound.get(server);
-            if (backend != null) {
-                responses.put(backend, counters.responses());
-            }
-        });
-        return read.isEmpty() || bound.isEmpty() ? Optional.empty() : Optional.of(responses);
+        return responses.counts();
     }
 
     @Override

@@ -39,7 +39,12 @@ final class PlanTranslator {
      *
      * @param addedBackups the backup servers that were added after the statistics were read
      */
-    DesiredState desired(Plan plan, ActualState state, Set<ServerRef> addedBackups, UserFiles userFiles) {
+    DesiredState desired(
+            Plan plan,
+            ActualState state,
+            Set<ServerRef> addedBackups,
+            Set<ServerRef> foreignWeights,
+            UserFiles userFiles) {
         Map<String, String> algorithms = HashMap.newHashMap(state.backendStats().size());
         state.backendStats().forEach((backend, row) -> algorithms.put(backend, row.algorithm()));
         Set<ServerRef> backups = new HashSet<>(addedBackups);
@@ -57,9 +62,10 @@ final class PlanTranslator {
                         state.servers(),
                         algorithms,
                         backups,
+                        foreignWeights,
                         checks.asking(),
                         userFiles),
-                () -> DesiredState.of(plan, mapping, state, backups::contains, checks, userFiles));
+                () -> DesiredState.of(plan, mapping, state, backups::contains, foreignWeights, checks, userFiles));
     }
 
     /** Returns what the mapping takes from a plan: the services, and their backends' addresses. A verdict changes neither. */

@@ -77,7 +77,9 @@ record ServedByHaproxy(
                             serving,
                             serving || server.admin() != Admin.READY
                                     ? Optional.empty()
-                                    : out(service.service(), backend, server, ref)));
+                                    : out(service.service(), backend, server, ref),
+                            actual.flatMap(now -> Optional.ofNullable(ref).flatMap(now::server))
+                                    .map(state -> new Weights(state.weight(), state.initialWeight()))));
         }
         return new Served(servers);
     }

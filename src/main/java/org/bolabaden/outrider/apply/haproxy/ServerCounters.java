@@ -27,7 +27,8 @@ record ServerCounters(
         long connectErrors,
         long responseErrors,
         boolean inRotation,
-        ResponseCounts responses) {
+        ResponseCounts responses,
+        SlidingMean time) {
     /** The command that asks for the statistics of the servers (type 4) of all proxies. */
     static final String QUESTION = "show stat -1 4 -1";
 
@@ -46,6 +47,7 @@ record ServerCounters(
 
     static ServerCounters of(TableRow row) {
         String status = row.text("status");
+        boolean http = row.number("stot") > 0 && row.text("mode").equals("http");
         return new ServerCounters(
                 row.number("scur"),
                 row.number("stot"),
@@ -56,7 +58,10 @@ record ServerCounters(
                 !status.startsWith("DRAIN")
                         && !status.startsWith("MAINT")
                         && !row.text("weight").equals("0"),
-                row.number("stot") > 0 && row.text("mode").equals("http") ? responses(row) : ResponseCounts.NONE);
+                http ? responses(row) : ResponseCounts.NONE,
+                http
+                        ? new SlidingMean(row.number("req_tot"), row.number("hrsp_4xx"), row.number("rtime"))
+                        : SlidingMean.NONE);
     }
 
     /**

@@ -188,14 +188,21 @@ final class ServerDiff {
         UserServerCommands handWritten = new UserServerCommands(limits, exclusive);
         if (!server.ready()) {
             handWritten.out(server, now, phases.out);
-            if (exclusive
-                    && server.admin() == Admin.MAINT
-                    && limits.touched().of(now.ref()).weight().equals(Optional.of(now.weight()))) {
-                phases.last.add(new SetFullWeight(now.ref(), true));
+            if (limits.touched().hasOurWeight(now)) {
+                if (exclusive && server.admin() == Admin.MAINT) {
+                    phases.last.add(new SetFullWeight(now.ref(), true));
+                } else if (!exclusive
+                        && now.weight() > 0
+                        && now.weight() != now.initialWeight()
+                        && !server.is(Caveat.UNCHECKED)) {
+                    // HAProxy's own check may bring it back among weights of another scale.
+                    phases.out.add(new SetFullWeight(now.ref(), true));
+                }
             }
             return;
         }
-        handWritten.ready(server, now, phases.in);
+        ProxyStats row = actual.serverStats().get(now.ref());
+        handWritten.ready(server, now, row != null && ProxyChecks.passed(row), phases.in);
         if (limits.touched().mayWeigh(now, server.weight().value())) {
             weight(server, now).ifPresent(lowers(server, now) ? phases.out::add : phases.prepare::add);
         }

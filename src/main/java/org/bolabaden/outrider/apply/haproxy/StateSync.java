@@ -8,9 +8,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.bolabaden.outrider.apply.haproxy.Command.AddServer;
 import org.bolabaden.outrider.apply.haproxy.Command.HealthUp;
 import org.bolabaden.outrider.plan.Plan;
+import org.bolabaden.outrider.plan.ServicePlan;
 import org.bolabaden.outrider.support.observe.EventSink;
 import org.jspecify.annotations.Nullable;
 
@@ -44,6 +46,7 @@ final class StateSync {
     private final ListeningPorts ports;
     private final PlanTranslator translator = new PlanTranslator(checks);
     private @Nullable ActualState actual;
+    private List<String> steered = List.of();
     private long delivered;
     private boolean refused;
     private volatile @Nullable Comparison comparison;
@@ -176,7 +179,7 @@ final class StateSync {
 
     /** Sends the commands that make HAProxy match the plan, and reads the result back. */
     Outcome converge(Plan plan) throws IOException {
-        ActualState found = actual != null ? actual : refresh();
+        ActualState found = withPresentWeights(plan, actual != null ? actual : refresh());
         DesiredState desired = desired(plan, found);
         SinglePrimaryBackends exclusive = SinglePrimaryBackends.of(desired, changed.userFiles());
         // The session cutter is told before HAProxy, so that it does not cut the server that is about to be offered.
@@ -186,6 +189,19 @@ final class StateSync {
         ActualState now = actual != null ? actual : found;
         switches.observe(exclusive, found, now).forEach(move -> primaryListener.switched(move, sender.counted()));
         return outcome;
+    }
+
+    /** Reads the backends again whose weights are moving, so that no command overwrites what an operator has set since the last reading. */
+    private ActualState withPresentWeights(Plan plan, ActualState last) throws IOException {
+        Set<String> backends = new LinkedHashSet<>(steered);
+        steered = plan.services().values().stream()
+                .filter(ServicePlan::hasLoweredWeight)
+                .flatMap(service -> Stream.ofNullable(
+                        binding().backends().get(service.service().name())))
+                .toList();
+        backends.addAll(steered);
+        backends.retainAll(last.backendStats().keySet());
+        return backends.isEmpty() ? last : readAgain(last, backends);
     }
 
     private Outcome converge(Plan plan, DesiredState first, ActualState found) throws IOException {
@@ -230,7 +246,8 @@ final class StateSync {
     }
 
     private DesiredState desired(Plan plan, ActualState state) {
-        DesiredState desired = translator.desired(plan, state, sender.addedBackups(), changed.userFiles());
+        DesiredState desired = translator.desired(
+                plan, state, sender.addedBackups(), changed.foreignWeights(state), changed.userFiles());
         warnings.observe(plan, binding(), delivered);
         return desired;
     }
@@ -278,6 +295,10 @@ final class StateSync {
     private ActualState readBack(ActualState before, List<Command> sent) throws IOException {
         Set<String> changed = new LinkedHashSet<>();
         sent.forEach(command -> changed.add(command.server().backend()));
+        return readAgain(before, changed);
+    }
+
+    private ActualState readAgain(ActualState before, Set<String> changed) throws IOException {
         boolean all = changed.size() > ActualState.FEW_BACKENDS;
         List<String> questions = new ArrayList<>(List.of("show info"));
         if (all) {
@@ -329,12 +350,24 @@ final class StateSync {
         return rows;
     }
 
-    /** Ends the holds and the pauses of checks that nothing would end once Outrider has stopped. */
+    /** Ends the holds, the weights and the pauses of checks that nothing would end once Outrider has stopped. */
     void handBack() throws IOException {
         List<Command> todo = new ArrayList<>(holds.handBack());
         todo.addAll(sender.resumptions());
         if (!todo.isEmpty()) {
             socket.send(todo);
+        }
+        if (!changed.weighed().isEmpty()) {
+            ActualState now = refresh();
+            sender.send(
+                    changed.weighed().stream()
+                            .filter(ref -> now.server(ref)
+                                    .filter(changed::hasOurWeight)
+                                    .isPresent())
+                            .<Command>map(ref -> new Command.SetFullWeight(ref, true))
+                            .toList(),
+                    now);
+            earlier.file().ifPresent(saved -> saved.save(changed.handWritten()));
         }
     }
 

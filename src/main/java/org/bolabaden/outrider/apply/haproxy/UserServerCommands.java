@@ -22,8 +22,12 @@ import org.bolabaden.outrider.plan.ServerPlan.Caveat;
  * @param exclusive whether the backend has a single primary
  */
 record UserServerCommands(ObservedLimits limits, boolean exclusive) {
-    /** Adds the commands that bring a server in, or let HAProxy's own check bring it in. */
-    void ready(Server server, ServerState now, List<Command> in) {
+    /**
+     * Adds the commands that bring a server in, or let HAProxy's own check bring it in.
+     *
+     * @param passes whether HAProxy's last check of it has passed
+     */
+    void ready(Server server, ServerState now, boolean passes, List<Command> in) {
         if (now.admin() != Admin.READY) {
             if (limits.touched().mayMakeReady(now) || waitsForPromotion(now)) {
                 end(now, in);
@@ -33,7 +37,11 @@ record UserServerCommands(ObservedLimits limits, boolean exclusive) {
         if (now.markedDown() || (now.operational() == 0 && isHeld(now))) {
             resumeChecks(now, in);
             boolean passed = limits.onlyConnects().test(now) && !server.is(Caveat.AS_IF_UP);
-            if (exclusive || passed || !now.checkConfigured()) {
+            boolean needed = passes
+                    && isHeld(now)
+                    && !now.agentConfigured()
+                    && (server.is(Caveat.NEEDED) || server.is(Caveat.BUSY));
+            if (exclusive || passed || needed || !now.checkConfigured()) {
                 in.add(new HealthUp(now.ref()));
             }
         }

@@ -4,7 +4,9 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
+import org.bolabaden.outrider.config.registry.Percent;
 import org.bolabaden.outrider.config.registry.Weight;
+import org.bolabaden.outrider.health.weights.WeightShare;
 import org.bolabaden.outrider.plan.ServerPlan;
 import org.bolabaden.outrider.plan.ServerPlan.Role;
 
@@ -20,16 +22,52 @@ import org.bolabaden.outrider.plan.ServerPlan.Role;
  * all servers must when Outrider is gone. The server on this node is preferred only if the file has no order of its
  * own.
  *
- * @param servers the plan's servers that exist in HAProxy
- * @param algorithm the backend's balancing algorithm; empty if unknown
+ * <p>Most files give every server the weight 1, which cannot be lowered. So while one server has only a share, all weights are raised by
+ * one factor, unless that would take the visitors from a server whose weight is not ours to set.
  */
-record UserWrittenBackends(List<Found> servers, String algorithm) {
+final class UserWrittenBackends {
     // The algorithms that spread sessions by weight alone. The others keep a client on one server, or have an order.
     private static final Set<String> SPREADING = Set.of("roundrobin", "leastconn", "random");
     private static final Weight LEAST = new Weight(1);
 
-    /** One server's plan, its state in HAProxy, and whether it is a {@code backup}. */
-    record Found(ServerPlan plan, ServerState state, boolean backup) {}
+    private final List<Found> servers;
+    private final boolean spreads;
+    private final boolean localFirst;
+    private final boolean registryTells;
+    private final int scale;
+
+    /**
+     * One server's plan, its state in HAProxy, and whether it is a {@code backup}.
+     *
+     * @param foreign true if an operator or an agent has set its weight
+     */
+    record Found(ServerPlan plan, ServerState state, boolean backup, boolean foreign) {}
+
+    /**
+     * Takes the facts of one backend.
+     *
+     * @param servers the plan's servers that exist in HAProxy
+     * @param algorithm the backend's balancing algorithm; empty if unknown
+     * @param unlisted true if a server that the plan lacks gets visitors there too
+     */
+    UserWrittenBackends(List<Found> servers, String algorithm, boolean unlisted) {
+        this.servers = servers;
+        this.spreads = spreads(algorithm);
+        this.localFirst = mayPrefer();
+        this.registryTells = registryTells();
+        boolean raised = spreads
+                && !unlisted
+                && servers.stream().anyMatch(server -> server.plan().share().isPresent())
+                && servers.stream()
+                        .noneMatch(server -> server.foreign() && server.state().serving());
+        this.scale = raised
+                ? Weight.scaleFor(servers.stream().mapToInt(this::full).max().orElseThrow())
+                : 1;
+    }
+
+    static boolean spreads(String algorithm) {
+        return SPREADING.contains(algorithm);
+    }
 
     /**
      * Returns true if the HAProxy backend with these servers was written by hand.
@@ -54,20 +92,27 @@ record UserWrittenBackends(List<Found> servers, String algorithm) {
         if (plan.weight().value() == 0) {
             return Weight.ZERO;
         }
-        boolean localFirst = mayPrefer();
+
         if (localFirst && plan.role() == Role.FALLBACK) {
             return LEAST;
         }
-        int registered = plan.backend().weight().value();
-        int full = localFirst || registryTells() ? registered : server.state().initialWeight();
-        return full == 0
-                ? Weight.ZERO
-                : new Weight(Math.max(1, full * plan.weight().value() / registered));
+        if (!spreads || server.foreign()) {
+            return new Weight(full(server));
+        }
+        return plan.share().map(WeightShare::percent).orElse(Percent.FULL).of(new Weight(scale * full(server)));
+    }
+
+    private int full(Found server) {
+        return localFirst || registryTells
+                ? server.plan().backend().weight().value()
+                : server.state().initialWeight();
     }
 
     /** Returns true if a server on this node can be preferred without changing what the user's file is meant to do. */
     private boolean mayPrefer() {
-        return SPREADING.contains(algorithm)
+        return spreads
+                && servers.stream().anyMatch(server -> !isLocal(server))
+                && servers.stream().noneMatch(server -> server.plan().caveats().contains(ServerPlan.Caveat.SHARED))
                 && servers.stream()
                         .anyMatch(server -> isLocal(server) && server.state().serving())
                 && servers.stream().noneMatch(Found::backup)

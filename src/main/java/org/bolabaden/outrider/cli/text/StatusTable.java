@@ -221,7 +221,7 @@ public final class StatusTable {
     /** Returns the plan's reason if the backend's state or weight differs from what its verdict alone would give. */
     private static String special(Backend backend) {
         boolean ready = backend.state().equals("ready");
-        boolean whole = backend.weight() == backend.fullWeight();
+        boolean whole = backend.share().isEmpty() && (backend.weight() > 0 || backend.fullWeight() == 0);
         return backend.up() == ready && (!ready || whole) ? "" : "; " + backend.planReason();
     }
 

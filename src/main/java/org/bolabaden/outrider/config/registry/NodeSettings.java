@@ -161,7 +161,7 @@ public record NodeSettings(
                 1024,
                 true,
                 HealthRules.DEFAULT,
-                PoolRules.NONE,
+                PoolRules.DEFAULT,
                 Optional.of(FrontDoorRules.DEFAULT));
 
         /**

@@ -32,6 +32,12 @@ public record Percent(int points) implements Comparable<Percent> {
         return weight.value() == 0 ? weight : new Weight(Math.max(1, Math.round(weight.value() * points / 100f)));
     }
 
+    void requireSome(String key) {
+        if (points == 0) {
+            throw new IllegalArgumentException(key + " out of range: " + this + " (1% to 100%)");
+        }
+    }
+
     @Override
     public int compareTo(Percent other) {
         return Integer.compare(points, other.points);

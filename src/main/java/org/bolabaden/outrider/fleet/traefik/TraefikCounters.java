@@ -9,6 +9,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.fleet.traefik.PrometheusText.Sample;
 import org.bolabaden.outrider.support.observe.ResponseCounts;
+import org.bolabaden.outrider.support.observe.ResponseTimes;
 
 /**
  * Traefik's request counters, by service. Pure.
@@ -76,9 +77,19 @@ record TraefikCounters(Map<String, OfService> services, Map<String, ResponseCoun
                             name, counted.getOrDefault(name, OfService.NONE).with(sample)));
             if (sample.name().equals(REQUESTS)) {
                 responses.merge(sample.label("service"), responses(sample), ResponseCounts::plus);
+            } else if (sample.label("protocol").equals("http")) {
+                responses.merge(sample.label("service"), ResponseCounts.NONE.with(times(sample)), ResponseCounts::plus);
             }
         });
         return new TraefikCounters(counted, responses);
+    }
+
+    /** Traefik gives WebSockets, streams of events and gRPC other protocols than {@code http}, so their lengths are not among these. */
+    private static ResponseTimes times(Sample durations) {
+        long count = (long) durations.value();
+        return durations.name().equals(SECONDS)
+                ? new ResponseTimes(0, 0, Double.isFinite(durations.value()) ? durations.value() : 0, 0)
+                : new ResponseTimes(count, durations.label("code").startsWith("4") ? count : 0, 0, 0);
     }
 
     /** Traefik counts a request when it ends, with the code 499 if the visitor has left, and with 0 after an upgrade. */

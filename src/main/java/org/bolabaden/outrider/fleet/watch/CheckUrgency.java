@@ -16,7 +16,8 @@ final class CheckUrgency {
     static Urgency ofWatched(State state, boolean suspected) {
         return switch (state) {
             case State.Falling _ -> Urgency.URGENT;
-            case State.Up _, State.Unpassed _, State.Suspected _ -> suspected ? Urgency.URGENT : Urgency.ROUTINE;
+            case State.Up _, State.Unpassed _, State.Busy _, State.Suspected _ ->
+                suspected ? Urgency.URGENT : Urgency.ROUTINE;
             case State.Unverified _, State.Rising _ -> Urgency.FIRST;
             case State.Down _, State.Absent _ -> Urgency.ROUTINE;
         };

@@ -13,7 +13,8 @@ import org.bolabaden.outrider.support.observe.ResponseCounts;
  * Turns the readings of one proxy's counters into what has happened since the reading before. Time is an argument.
  *
  * <p>HAProxy does not count a hanging request before its own timeout, a minute later. So the requests that have waited
- * through all readings of the last two seconds count as unanswered, until their answers come.
+ * through all readings of the last two seconds count as unanswered, until their answers come. A queue that moves is no such
+ * wait, so the responses of those seconds are taken off.
  *
  * @param <K> what the proxy counts by
  */
@@ -23,7 +24,7 @@ final class CounterGrowth<K> {
     private Map<K, Counter> counters = Map.of();
     private boolean hasReading;
 
-    private record Waiting(Instant at, long requests) {}
+    private record Waiting(Instant at, long requests, long answered) {}
 
     /** Returns the growth of each counter that has any. The first reading only sets the baseline. */
     Map<K, Outcomes> next(Optional<Map<K, ResponseCounts>> reading, Instant now) {
@@ -53,7 +54,7 @@ final class CounterGrowth<K> {
         Counter(ResponseCounts from, Instant now) {
             last = from;
             overdue = from.waiting();
-            waiting.add(new Waiting(now, overdue));
+            waiting.add(new Waiting(now, overdue, from.answered()));
         }
 
         boolean beganAnew(ResponseCounts counts) {
@@ -66,16 +67,19 @@ final class CounterGrowth<K> {
             if (counts.waiting() == 0 && overdue == 0 && counts.equals(last)) {
                 return Outcomes.NONE;
             }
-            waiting.add(new Waiting(now, counts.waiting()));
+            waiting.add(new Waiting(now, counts.waiting(), counts.answered()));
             while (waiting.size() > 1 && !waiting.get(1).at().plus(PATIENCE).isAfter(now)) {
                 waiting.removeFirst();
             }
-            long overdueNow =
-                    waiting.stream().mapToLong(Waiting::requests).min().orElseThrow();
+            long least = waiting.stream().mapToLong(Waiting::requests).min().orElseThrow();
+            long overdueNow = Math.max(
+                    Math.min(overdue, least),
+                    least - (counts.answered() - waiting.getFirst().answered()));
             Outcomes growth = new Outcomes(
                     counts.answered() - last.answered(),
                     counts.failed() - last.failed(),
-                    counts.abandoned() - last.abandoned() + overdueNow - overdue);
+                    counts.abandoned() - last.abandoned() + overdueNow - overdue,
+                    counts.times().since(last.times()));
             last = counts;
             overdue = overdueNow;
             return growth;

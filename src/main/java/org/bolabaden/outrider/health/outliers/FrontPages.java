@@ -36,6 +36,7 @@ record FrontPages(Instant asked, Map<BackendId, String> failing, Set<BackendId> 
     static final FrontPages NOT_ASKED = new FrontPages(Instant.MIN, Map.of(), Set.of());
 
     private static final Duration TIMEOUT = Duration.ofSeconds(3);
+    private static final String LATE = " gets no whole answer in " + TIMEOUT.toSeconds() + " s";
     // A twin counts as better only if it answers this fast, so that a page that is slow everywhere ejects no backend.
     private static final long PROMPT_NANOS = TIMEOUT.dividedBy(2).toNanos();
     // How often Outrider requests the front page from each twin to compare them. A page that fails at random everywhere
@@ -48,6 +49,11 @@ record FrontPages(Instant asked, Map<BackendId, String> failing, Set<BackendId> 
      */
     Optional<String> against(BackendId backend, Set<BackendId> twins) {
         return Collections.disjoint(prompt, twins) ? Optional.empty() : Optional.ofNullable(failing.get(backend));
+    }
+
+    /** Returns true if the backend gave no whole answer, rather than an error. */
+    boolean isLate(BackendId backend) {
+        return failing.getOrDefault(backend, "").endsWith(LATE);
     }
 
     /** Requests the front page from all twins at once. */
@@ -77,12 +83,7 @@ record FrontPages(Instant asked, Map<BackendId, String> failing, Set<BackendId> 
                     futures.stream().map(CompletableFuture::join).toList();
             if (results.stream().allMatch(FrontPages::isFailure)) {
                 int status = results.getFirst().status();
-                failing.put(
-                        backend,
-                        "GET " + path
-                                + (status >= 500
-                                        ? " answers " + status
-                                        : " gets no whole answer in " + TIMEOUT.toSeconds() + " s"));
+                failing.put(backend, "GET " + path + (status >= 500 ? " answers " + status : LATE));
             } else if (results.stream()
                     .allMatch(result -> result.passed() && result.timings().total() < PROMPT_NANOS)) {
                 prompt.add(backend);

@@ -1,5 +1,7 @@
 package org.bolabaden.outrider.health.outliers;
 
+import org.bolabaden.outrider.support.observe.ResponseTimes;
+
 /**
  * What became of some visitors' requests.
  *
@@ -7,11 +9,19 @@ package org.bolabaden.outrider.health.outliers;
  * @param unanswered requests that visitors gave up or still wait for; a late answer takes one back, so a short span can
  *     have fewer than 0
  */
-record Outcomes(long answered, long failed, long unanswered) {
+record Outcomes(long answered, long failed, long unanswered, ResponseTimes times) {
     static final Outcomes NONE = new Outcomes(0, 0, 0);
 
+    Outcomes(long answered, long failed, long unanswered) {
+        this(answered, failed, unanswered, ResponseTimes.NONE);
+    }
+
     Outcomes plus(Outcomes other) {
-        return new Outcomes(answered + other.answered, failed + other.failed, unanswered + other.unanswered);
+        return new Outcomes(
+                answered + other.answered,
+                failed + other.failed,
+                unanswered + other.unanswered,
+                times.plus(other.times));
     }
 
     long bad() {

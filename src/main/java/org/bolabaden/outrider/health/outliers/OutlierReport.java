@@ -3,7 +3,6 @@ package org.bolabaden.outrider.health.outliers;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -11,6 +10,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.bolabaden.outrider.config.registry.BackendId;
 import org.bolabaden.outrider.config.registry.ServiceName;
 import org.bolabaden.outrider.health.outliers.Suspicion.Ejection;
@@ -41,12 +41,12 @@ record OutlierReport(
         return report;
     }
 
-    Outliers forPlan() {
-        Map<BackendId, String> ejected = new HashMap<>();
-        Map<BackendId, String> onTrial = new HashMap<>();
-        suspicions.forEach((backend, suspicion) ->
-                (suspicion instanceof Ejection ? ejected : onTrial).put(backend, suspicion.evidence()));
-        return new Outliers(ejected, onTrial, countedApart);
+    /** Returns the evidence against each backend that is in that state. */
+    Map<BackendId, String> having(Class<? extends Suspicion> kind) {
+        return suspicions.entrySet().stream()
+                .filter(one -> kind.isInstance(one.getValue()))
+                .collect(Collectors.toMap(
+                        Map.Entry::getKey, one -> one.getValue().evidence()));
     }
 
     /** The backends that were ejected and are not trusted again yet, with the evidence. */

@@ -11,18 +11,20 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.BackendId;
 import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.DiscoveredRoute;
+import org.bolabaden.outrider.config.registry.NodeSettings;
 import org.bolabaden.outrider.config.registry.Section;
 import org.bolabaden.outrider.config.registry.ServiceName;
 import org.bolabaden.outrider.config.registry.Stage;
 import org.bolabaden.outrider.health.probe.ProbeResult;
-import org.bolabaden.outrider.health.verdicts.BackendHealth;
+import org.bolabaden.outrider.health.verdicts.HealthTracker;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.cause.CauseSource;
 import org.bolabaden.outrider.support.observe.Cadence;
@@ -31,11 +33,12 @@ import org.bolabaden.outrider.support.observe.EventSink;
 import org.bolabaden.outrider.support.observe.ResponseCounts;
 import org.bolabaden.outrider.support.observe.SampledMeters;
 import org.bolabaden.outrider.support.observe.Worker;
+import org.bolabaden.outrider.support.time.Deadline;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Looks at the proxies' counters once a second on a thread of its own, and keeps a {@link ServiceWatch} for each site
- * that has visitors.
+ * that has visitors. The weights of a pool with many visitors follow each reading of HAProxy.
  */
 public final class OutlierStage implements Stage, CauseSource {
     private static final Duration PACE = Duration.ofSeconds(1);
@@ -50,12 +53,19 @@ public final class OutlierStage implements Stage, CauseSource {
     private Optional<Map<String, ResponseCounts>> routerCounts = Optional.empty();
     private final Map<ServiceName, ServiceWatch> watches = new HashMap<>();
     private final Map<ServiceName, CompletableFuture<FrontPages>> asking = new HashMap<>();
-    private volatile boolean enabled = true;
+    private final SteeredPools pools;
+    private Deadline nextWatch = Deadline.now();
+    private Instant traefikMovedAt = Instant.EPOCH;
+    private volatile NodeSettings.HealthChecks settings = NodeSettings.HealthChecks.DEFAULT;
+    private volatile boolean lively;
+    private volatile Outliers outliers = Outliers.NONE;
+    private volatile Map<ServiceName, String> overloaded = Map.of();
     private volatile OutlierReport report = OutlierReport.NOTHING;
 
     /**
      * The sources that the outlier stage reads. None of these may block.
      *
+     * @param keepsWeights tells the services whose clients a change of weights would reshuffle
      * @param haproxy the latest counters of HAProxy's servers; empty: there are none
      * @param traefik the latest counters of Traefik's services, by their full names
      * @param routers the services under which Traefik counts the requests of each router of another provider
@@ -64,7 +74,8 @@ public final class OutlierStage implements Stage, CauseSource {
      */
     public record Inputs(
             Supplier<Rotation> rotation,
-            Function<BackendId, Optional<BackendHealth>> health,
+            HealthTracker health,
+            Predicate<ServiceName> keepsWeights,
             Supplier<Optional<Map<BackendId, ResponseCounts>>> haproxy,
             Supplier<Optional<Map<String, ResponseCounts>>> traefik,
             Runnable readTraefikSoon,
@@ -86,6 +97,7 @@ public final class OutlierStage implements Stage, CauseSource {
     /** Creates the stage. It runs {@code replan} whenever {@link #outliers()} has changed. */
     public OutlierStage(Inputs inputs, Runnable replan, EventSink events) {
         this.inputs = inputs;
+        this.pools = new SteeredPools(inputs);
         this.replan = replan;
         this.events = events;
         this.worker = new Worker(
@@ -104,7 +116,14 @@ public final class OutlierStage implements Stage, CauseSource {
 
     @Override
     public void configure(Configuration running) {
-        enabled = running.settings().healthChecks().passive();
+        settings = running.settings().healthChecks();
+    }
+
+    /** Tells the stage that HAProxy's counters were read. Never blocks. */
+    public void onHaproxyRead() {
+        if (lively) {
+            worker.wake();
+        }
     }
 
     /** Returns a monotonic time, since a jump of the wall clock must neither end nor prolong an ejection. */
@@ -115,21 +134,42 @@ public final class OutlierStage implements Stage, CauseSource {
     private Duration turn() {
         Instant now = watchTime();
         Rotation rotation = inputs.rotation().get();
+        boolean due = nextWatch.hasPassed();
+        if (due) {
+            nextWatch = Deadline.after(watch(rotation, now));
+        }
+        pools.step(rotation, report.suspicions(), settings, due, now);
+        lively = pools.anyIsLively(now);
+        overloaded = pools.overloaded();
+        Outliers next = pools.forPlan(report, now);
+        if (!next.equals(outliers)) {
+            outliers = next;
+            replan.run();
+        }
+        if (next.shares().isEmpty()
+                && inputs.health().busy().isEmpty()
+                && watches.values().stream().allMatch(watch -> watch.isCalm(now))) {
+            worker.mayRest();
+        }
+        return nextWatch.remaining();
+    }
+
+    /** Judges the sites' failures, and returns the pause until the next time. */
+    private Duration watch(Rotation rotation, Instant now) {
         count(rotation, now);
         watches.keySet()
-                .removeIf(service -> !enabled || !isSite(rotation.services().get(service)));
+                .removeIf(service ->
+                        !settings.passive() || !isSite(rotation.services().get(service)));
         asking.keySet().retainAll(watches.keySet());
-        watches.forEach((service, watch) ->
-                judge(watch, Twins.of(Objects.requireNonNull(rotation.services().get(service)), inputs.health()), now));
+        watches.forEach((service, watch) -> judge(
+                watch, Twins.of(Objects.requireNonNull(rotation.services().get(service)), inputs.health()::of), now));
         watches.values().removeIf(watch -> watch.isIdle(now));
         publish(OutlierReport.of(watches, now), rotation);
         if (watches.values().stream().anyMatch(watch -> watch.isInAHurry(now))) {
             inputs.readTraefikSoon().run();
             return PACE.dividedBy(2);
         }
-        if (watches.values().stream().allMatch(watch -> watch.isCalm(now))) {
-            worker.mayRest();
-        }
+
         return Cadence.pause(PACE);
     }
 
@@ -139,13 +179,24 @@ public final class OutlierStage implements Stage, CauseSource {
 
     private void count(Rotation rotation, Instant now) {
         haproxy.next(inputs.haproxy().get(), now).forEach((backend, outcomes) -> count(Set.of(backend), outcomes, now));
-        traefik.next(inputs.traefik().get(), rotation, inputs.routers(), now)
-                .forEach(counted -> count(counted.backends(), counted.outcomes(), now));
+        countInTraefik(traefik.next(inputs.traefik().get(), rotation, inputs.routers(), now), now);
         Optional<Map<String, ResponseCounts>> routers = inputs.routerCounts().get();
         if (!routers.equals(routerCounts)) {
             routerCounts = routers;
             suspectMiddlewares(middlewares.next(routers, inputs.traefik().get(), inputs.routers(), now), rotation, now);
         }
+    }
+
+    private void countInTraefik(List<TraefikOutcomes.Counted> grown, Instant now) {
+        for (TraefikOutcomes.Counted counted : grown) {
+            count(counted.backends(), counted.outcomes(), now);
+            pools.countInTraefik(counted, now);
+            if (counted.backends().size() == 1 && counted.outcomes().answered() > 0) {
+                inputs.health().answeredVisitor(counted.backends().iterator().next(), traefikMovedAt);
+            }
+        }
+        // The reading may have waited for this turn.
+        traefikMovedAt = grown.isEmpty() ? traefikMovedAt : Instant.now().minus(PACE);
     }
 
     /** A guard that fails keeps its visitors out, so they move only to copies whose guards have the same names. */
@@ -186,9 +237,7 @@ public final class OutlierStage implements Stage, CauseSource {
     private void publish(OutlierReport next, Rotation rotation) {
         OutlierReport before = report;
         report = next;
-        if (!next.forPlan().equals(before.forPlan())) {
-            replan.run();
-        }
+
         next.eventsSince(before)
                 .forEach(event -> events.emit(event.service()
                         .map(service -> rotation.services().get(new ServiceName(service)))
@@ -198,15 +247,19 @@ public final class OutlierStage implements Stage, CauseSource {
     }
 
     /**
-     * Returns which backends the next plan must take out, or give a small share, because visitors' requests fail there.
+     * Returns which backends the next plan must take out, or give less weight, because of what visitors get there.
      */
     public Outliers outliers() {
-        return report.forPlan();
+        return outliers;
     }
 
     @Override
     public List<Cause> causes(Instant now) {
-        return report.causes(now, watchTime());
+        return Stream.concat(
+                        report.causes(now, watchTime()).stream(),
+                        overloaded.entrySet().stream()
+                                .map(pool -> SteeredPools.overload(pool.getKey(), pool.getValue(), now)))
+                .toList();
     }
 
     /** Adds the gauges, which have series only for ejected backends and failing services. */

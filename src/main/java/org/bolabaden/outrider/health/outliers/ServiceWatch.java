@@ -163,18 +163,28 @@ final class ServiceWatch {
                         .isPresent();
         boolean fresh = pages.asked().plus(BETWEEN_FRONT_PAGES).isAfter(now)
                 && !pages.asked().plus(GRACE).isAfter(now);
-        if (!confirmed || !fresh) {
+        if (!confirmed || !fresh || isOnlyBusy(backend)) {
             return Optional.empty();
         }
         return pages.against(backend, trusted)
                 .map(how -> new Ejection(now, ejections + 1, true, how + ", while another copy serves that page"));
     }
 
+    /** Returns true if the backend's front page came too late, while it answered most of its visitors. */
+    private boolean isOnlyBusy(BackendId backend) {
+        Outcomes meanwhile = recent.since(pages.asked(), Set.of(backend));
+        return pages.isLate(backend) && meanwhile.answered() >= SUSPICIOUS_FAILURES && meanwhile.badShare() < 0.5;
+    }
+
     private Optional<Suspicion> trial(BackendId backend, Set<BackendId> trusted, Instant now) {
         Outcomes own = recent.latest(LATEST, Set.of(backend));
         boolean worse = isSuspicious(own)
                 && own.badShare() > 2 * recent.latest(LATEST, trusted).badShare();
-        return worse && now.isAfter(nextTrial)
+        // Long polls that begin together look like a hang, but only for a moment.
+        boolean lasting = own.failed() > 0
+                || own.answered() == 0
+                || !now.isBefore(suspiciousSince.orElse(now).plus(GRACE));
+        return worse && lasting && now.isAfter(nextTrial)
                 ? Optional.of(new Trial(suspiciousSince.orElse(now), now, 0, own.toString()))
                 : Optional.empty();
     }
@@ -190,7 +200,8 @@ final class ServiceWatch {
             nextTrial = now.plus(BETWEEN_VAIN_TRIALS);
             return Optional.empty();
         }
-        return trial.acquits(own, now) ? Optional.empty() : Optional.of(trial);
+        Outcomes lately = own.requests() > LATEST ? recent.latest(LATEST, Set.of(backend)) : own;
+        return trial.acquits(lately, now) ? Optional.empty() : Optional.of(trial);
     }
 
     private Optional<Suspicion> afterEjection(

@@ -20,6 +20,8 @@ sealed interface Suspicion {
     record Trial(Instant suspected, Instant since, int ejections, String evidence) implements Suspicion {
         private static final int FAILURES_NEEDED = 4;
         private static final int REQUESTS_NEEDED = 10;
+        // A backend that serves most of its requests only loses weight, which the pool can take back when it needs it.
+        private static final double EJECTED_SHARE = 0.5;
         // To be ejected, a suspected backend must fail at this many times its twins' rate. While they are compared it
         // gets a twelfth of the requests. So if a quarter of all requests would fail anywhere, the twins fail at more
         // than an eighth of its rate, and it is not blamed.
@@ -31,7 +33,7 @@ sealed interface Suspicion {
          */
         static boolean convicts(Outcomes suspect, Outcomes twins) {
             return suspect.bad() >= FAILURES_NEEDED
-                    && suspect.badShare() >= ServiceWatch.SUSPICIOUS_SHARE
+                    && suspect.badShare() >= EJECTED_SHARE
                     && twins.requests() >= Math.max(REQUESTS_NEEDED, 2 * suspect.requests())
                     && suspect.badShare() >= TIMES_WORSE * twins.badShare();
         }

@@ -146,6 +146,13 @@ final class CheckSchedule {
         }
     }
 
+    /** Completes the future with the result of a check that starts now, whether or not another of that backend runs. */
+    void beside(PreparedCheck plan, CompletableFuture<ProbeResult> future, long now) {
+        ScheduledCheck target = new ScheduledCheck(plan, false);
+        target.askers.add(future);
+        schedule(target, now);
+    }
+
     /**
      * Rounds a due time down so that several checks share it, by at most a sixty-fourth of the delay. Waking up for a
      * check costs more than the check.

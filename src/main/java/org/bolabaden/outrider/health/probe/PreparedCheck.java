@@ -55,9 +55,25 @@ final class PreparedCheck {
             @Nullable TlsPeer tls,
             @Nullable ExternalCommand command,
             List<PreparedCheck> parts) {
+        this(
+                backend,
+                conversations,
+                tls,
+                command,
+                parts,
+                backend.check().schedule().timeout());
+    }
+
+    private PreparedCheck(
+            Backend backend,
+            Prober.@Nullable Source conversations,
+            @Nullable TlsPeer tls,
+            @Nullable ExternalCommand command,
+            List<PreparedCheck> parts,
+            Duration timeout) {
         this.backend = backend;
         this.intervalNanos = backend.check().schedule().interval().toNanos();
-        this.timeoutNanos = backend.check().schedule().timeout().toNanos();
+        this.timeoutNanos = timeout.toNanos();
         this.patienceNanos =
                 backend.check().schedule().patience().map(Duration::toNanos).orElse(-1L);
         this.address = backend.check().common().of(backend.address());
@@ -115,6 +131,17 @@ final class PreparedCheck {
                 yield new PreparedCheck(backend, http2 ? new Http2Source(http, scheme) : http, tls);
             }
         };
+    }
+
+    /** Returns the same check with another timeout. */
+    PreparedCheck within(Duration timeout) {
+        return new PreparedCheck(
+                backend,
+                conversations,
+                tls,
+                command,
+                parts.stream().map(part -> part.within(timeout)).toList(),
+                timeout);
     }
 
     /** Whether Outrider chose this check itself, and no file describes it. */

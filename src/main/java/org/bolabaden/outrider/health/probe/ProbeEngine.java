@@ -12,6 +12,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.BackendId;
@@ -171,16 +172,33 @@ public final class ProbeEngine implements Stage {
      *     are waiting already, or when the schedule has the backend with another check
      */
     public CompletionStage<ProbeResult> probeOnce(Backend backend) {
+        return single(
+                PreparedCheck.of(backend, settings),
+                (plan, future) -> loop.roster().once(plan, future, loop.now()));
+    }
+
+    /** Checks a backend once beside its regular checks, and waits that long for its answer. It fails as {@link #probeOnce} does. */
+    public CompletionStage<ProbeResult> probePatiently(Backend backend, Duration patience) {
+        if (singleChecks.size() >= settings.maxConcurrent() / 8) {
+            return CompletableFuture.failedFuture(
+                    new RejectedExecutionException("long checks would hold up the others"));
+        }
+        return single(
+                PreparedCheck.of(backend, settings).within(patience),
+                (plan, future) -> loop.roster().beside(plan, future, loop.now()));
+    }
+
+    private CompletionStage<ProbeResult> single(
+            PreparedCheck plan, BiConsumer<PreparedCheck, CompletableFuture<ProbeResult>> start) {
         if (singleChecks.size() >= MOST_SINGLE_CHECKS) {
             return CompletableFuture.failedFuture(
                     new RejectedExecutionException("already " + MOST_SINGLE_CHECKS + " single checks under way"));
         }
-        PreparedCheck plan = PreparedCheck.of(backend, settings);
         CompletableFuture<ProbeResult> future = new CompletableFuture<>();
         long number = asked.incrementAndGet();
         singleChecks.put(number, future);
         CompletableFuture<ProbeResult> answer = future.whenComplete((result, failure) -> singleChecks.remove(number));
-        loop.post(() -> loop.roster().once(plan, future, loop.now()));
+        loop.post(() -> start.accept(plan, future));
         if (!thread.isAlive()) {
             future.cancel(false);
         }

@@ -2,6 +2,7 @@ package org.bolabaden.outrider.health.verdicts;
 
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import org.bolabaden.outrider.config.registry.HealthRules.FlapDamping;
@@ -73,6 +74,13 @@ public record BackendHealth(
          */
         record Unpassed() implements State {}
 
+        /**
+         * The backend stays in rotation although enough checks timed out ({@link BusyWatch}).
+         *
+         * @param proven false while it has given no sign of life
+         */
+        record Busy(boolean proven) implements State {}
+
         /** The backend's node has no container for it now. The next check decides at once, as a first check does. */
         record Absent() implements State {}
 
@@ -90,7 +98,7 @@ public record BackendHealth(
         default State next(boolean passed, Thresholds thresholds) {
             return switch (this) {
                 case Unverified _, Suspected _, Absent _ -> passed ? new Up() : new Down();
-                case Up _, Unpassed _ -> passed ? new Up() : failed(1, thresholds);
+                case Up _, Unpassed _, Busy _ -> passed ? new Up() : failed(1, thresholds);
                 case Falling falling -> passed ? new Up() : failed(falling.failures + 1, thresholds);
                 case Down _ -> passed ? passed(1, thresholds) : this;
                 case Rising rising -> passed ? passed(rising.passes + 1, thresholds) : new Down();
@@ -118,7 +126,7 @@ public record BackendHealth(
             return switch (this) {
                 case Unverified _ -> BackendVerdict.Status.UNVERIFIED;
                 case Absent _ -> BackendVerdict.Status.ABSENT;
-                case Up _, Falling _, Suspected _, Unpassed _ -> BackendVerdict.Status.UP;
+                case Up _, Falling _, Suspected _, Unpassed _, Busy _ -> BackendVerdict.Status.UP;
                 case Down _, Rising _ -> BackendVerdict.Status.DOWN;
             };
         }
@@ -233,7 +241,8 @@ public record BackendHealth(
         if (served && rules.credit().excuses(result)) {
             return moved(state.excused(rules.thresholds()), Optional.empty(), result, finished, rules);
         }
-        State next = state.next(result.passed(), rules.thresholds());
+        boolean stillSilent = state instanceof State.Busy && BusyWatch.isLate(result);
+        State next = stillSilent ? new State.Down() : state.next(result.passed(), rules.thresholds());
         Optional<TimeoutStreak> streak = Optional.empty();
         if (rules.guarded() && state.status() == BackendVerdict.Status.UP && ReachabilityEvidence.silent(result)) {
             TimeoutStreak silent = silence.orElseGet(() -> TimeoutStreak.begun(finished, verdict));
@@ -280,6 +289,7 @@ public record BackendHealth(
                 && state instanceof State.Up
                 && verdict.up()
                 && !verdict.adopted()
+                && verdict.rule() != DecidingRule.NEEDED
                 && !flap.heldDown()
                 && verdict.address().isPresent()
                 && result.address().isPresent()
@@ -289,13 +299,56 @@ public record BackendHealth(
     private BackendHealth moved(
             State next, Optional<TimeoutStreak> streak, ProbeResult result, Instant now, Rules rules) {
         Latency measured = next.status() == BackendVerdict.Status.DOWN ? Latency.UNKNOWN : latency.after(result);
-        FlapPenalty flapped = flap.after(FlapPenalty.Step.of(state, next), now, rules.flap());
+        FlapPenalty flapped = flap.after(flapStep(next, result, now), now, rules.flap());
         BackendVerdict judged = new BackendVerdictRules(this, next, flapped, result, rules).at(now);
         judged = judged.at(address(result, judged));
         Transitions counted = transitions.and(verdict.status(), judged.status());
         boolean credited = rules.credit().proven();
         boolean serves = next.status() == BackendVerdict.Status.UP || (served && !credited);
         return new BackendHealth(next, judged, Optional.of(result), counted, measured, flapped, streak, serves);
+    }
+
+    /** A backend that only paused is not flapping. Whether a hang was a pause shows when it ends. */
+    private FlapPenalty.Step flapStep(State next, ProbeResult result, Instant now) {
+        FlapPenalty.Step step = FlapPenalty.Step.of(state, next);
+        return switch (step) {
+            case NEAR_MISS ->
+                BusyWatch.isLate(result) || last.filter(BusyWatch::isLate).isPresent() ? FlapPenalty.Step.NONE : step;
+            case FELL -> BusyWatch.isLate(result) ? FlapPenalty.Step.PAUSED : step;
+            case ROSE -> hangs() ? FlapPenalty.Step.afterHang(Duration.between(verdict.since(), now)) : step;
+            default -> step;
+        };
+    }
+
+    /** Returns true if the backend is down because it took connections and did not answer in time. */
+    boolean hangs() {
+        return verdict.status() == BackendVerdict.Status.DOWN
+                && verdict.evidence()
+                        .lastFailure()
+                        .filter(why -> why.kind().equals(FailureReason.Kind.RESPONSE_TIMEOUT))
+                        .isPresent();
+    }
+
+    /** Returns the health of a backend that serves because of its pool's load, whatever its checks in a row say. */
+    BackendHealth serving(State next, ProbeResult result, Instant now, DecidingRule rule, String reason) {
+        BackendVerdict judged = verdict.up() && verdict.reason().equals(reason)
+                ? verdict
+                : new BackendVerdict(
+                        BackendVerdict.Status.UP,
+                        verdict.up() ? verdict.since() : now,
+                        reason,
+                        verdict.address(),
+                        rule,
+                        new Evidence(1, result.failure().or(verdict.evidence()::lastFailure), 0, Optional.empty()));
+        return new BackendHealth(
+                next,
+                judged.at(address(result, judged)),
+                Optional.of(result),
+                transitions.and(verdict.status(), judged.status()),
+                latency,
+                flap.heldDown() ? FlapPenalty.NONE : flap,
+                Optional.empty(),
+                true);
     }
 
     private Optional<InetAddress> address(ProbeResult result, BackendVerdict judged) {

@@ -61,6 +61,9 @@ record BackendVerdictRules(
             if (status == Status.ABSENT && !absence().equals(was.reason())) {
                 return verdict(status, now, absence(), DecidingRule.ABSENT, 1);
             }
+            if (result.passed() && (was.rule() == DecidingRule.BUSY || was.rule() == DecidingRule.NEEDED)) {
+                return verdict(status, now, "its checks pass in time again", DecidingRule.RISE, 1);
+            }
             return was.adopted() && result.passed() ? confirmed(was, now) : was;
         }
         return switch (status) {

@@ -50,6 +50,7 @@ public record CheckInterval(Duration fast, double jitter, Optional<SlowPace> slo
         }
         return switch (state) {
             case State.Absent absent when lasting.compareTo(RESTART) < 0 -> shortest;
+            case State.Busy busy when !busy.proven() -> half(interval, shortest, random);
             case State.Suspected suspected -> half(interval, shortest, random);
             case State.Down down -> {
                 Duration half = half(interval, shortest, random);

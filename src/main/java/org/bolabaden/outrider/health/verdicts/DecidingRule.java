@@ -12,6 +12,10 @@ public enum DecidingRule implements Worded {
     RISE,
     /** The backend flaps: see {@link FlapPenalty}. */
     FLAP,
+    /** The backend's checks time out, but it is alive: see {@link BusyWatch}. */
+    BUSY,
+    /** One passed check brought the backend back, because its peers are busy. */
+    NEEDED,
     /** No other host answers either, so the previous verdict stays: see {@link TimeoutStreak}. */
     ISOLATION,
     /**

@@ -46,12 +46,22 @@ public record FlapPenalty(double penalty, Instant at, Duration halfLife, Optiona
         /** The backend went down. */
         FELL(CHANGE),
         /** The backend came up. */
-        ROSE(CHANGE);
+        ROSE(CHANGE),
+        /** The backend went down because it answered too late. */
+        PAUSED(0),
+        /** The backend came up after a hang that was no short pause, and pays for both changes. */
+        WOKE(2 * CHANGE);
+
+        private static final Duration SHORT_PAUSE = Duration.ofSeconds(5);
 
         private final double cost;
 
         Step(double cost) {
             this.cost = cost;
+        }
+
+        static Step afterHang(Duration out) {
+            return out.compareTo(SHORT_PAUSE) <= 0 ? NONE : WOKE;
         }
 
         static Step of(State before, State after) {
@@ -81,7 +91,7 @@ public record FlapPenalty(double penalty, Instant at, Duration halfLife, Optiona
         FlapDamping damping = rules.get();
         double next = Math.min(damping.ceiling(), penalty(now) + step.cost);
         Optional<Instant> held = next >= damping.reuse() ? heldDownSince : Optional.empty();
-        if (heldDownSince.isEmpty() && step == Step.FELL && next >= damping.suppress()) {
+        if (heldDownSince.isEmpty() && (step == Step.FELL || step == Step.PAUSED) && next >= damping.suppress()) {
             held = Optional.of(now);
         }
         return new FlapPenalty(next, now, damping.halfLife(), held);

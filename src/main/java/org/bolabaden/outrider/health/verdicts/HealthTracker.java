@@ -27,6 +27,7 @@ import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.HealthRules;
 import org.bolabaden.outrider.config.registry.NodeSettings;
 import org.bolabaden.outrider.config.registry.Registry;
+import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.ServiceName;
 import org.bolabaden.outrider.config.registry.Stage;
 import org.bolabaden.outrider.health.probe.FailureReason;
@@ -51,6 +52,7 @@ public final class HealthTracker implements ProbeListener, Stage {
     private final ReachabilityCheck reachability;
     private final CheckPacing pacing;
     private final IsolationWatch watch;
+    private final BusyWatch busyWatch;
     private final Map<BackendId, BackendHealth> health = new ConcurrentHashMap<>();
     // The count rises after each write that may have changed a status.
     private final AtomicLong statusChanges = new AtomicLong();
@@ -106,18 +108,24 @@ public final class HealthTracker implements ProbeListener, Stage {
             DoubleSupplier random,
             Consumer<BackendVerdictChange> listener,
             ReachabilityCheck reachability,
-            CheckPacing pacing) {
+            CheckPacing pacing,
+            ExtraChecks extra) {
         this.judgement = judgement;
         this.clock = clock;
         this.random = random;
         this.listener = listener;
         this.reachability = reachability;
         this.pacing = pacing;
+        this.busyWatch = new BusyWatch(extra, clock, health);
         this.watch = new IsolationWatch(reachability);
     }
 
     /** Sets the backends that are judged. Those that stay keep their health; new ones start unverified. */
-    public synchronized void replace(List<Backend> backends) {
+    public void replace(List<Backend> backends) {
+        replace(backends, Set.of());
+    }
+
+    private synchronized void replace(List<Backend> backends, Set<ServiceName> unpooled) {
         Map<BackendId, Backend> next = new HashMap<>();
         for (Backend backend : backends) {
             next.put(backend.id(), backend);
@@ -130,6 +138,7 @@ public final class HealthTracker implements ProbeListener, Stage {
         listed = next;
         health.keySet().retainAll(next.keySet());
         statusChanges.incrementAndGet();
+        busyWatch.replace(backends, unpooled);
         watch.retain(next.keySet(), clock.instant());
     }
 
@@ -172,7 +181,13 @@ public final class HealthTracker implements ProbeListener, Stage {
     @Override
     public void configure(Configuration running) {
         configure(Judgement.of(running.settings().healthChecks()));
-        replace(running.registry().backends());
+        replace(
+                running.registry().backends(),
+                running.registry().services().values().stream()
+                        .filter(service ->
+                                service.isExclusive() || service.copies().takesTurns())
+                        .map(Service::name)
+                        .collect(Collectors.toSet()));
     }
 
     /** Uses these settings for verdicts from the next check on. */
@@ -209,7 +224,8 @@ public final class HealthTracker implements ProbeListener, Stage {
             passed.add(Asked.of(backend));
         }
         FailureWeight weight = result.passed() ? FailureWeight.FULL : failureWeight(backend);
-        BackendHealth after = before.after(result, now, judgement.rules(elsewhere, weight));
+        BackendHealth after = busyWatch.review(
+                backend, before, before.after(result, now, judgement.rules(elsewhere, weight)), result, now);
         put(backend, before, after);
         if (elsewhere && (after.failedWithoutEvidence() || before.failedWithoutEvidence())) {
             watch.judged(id, after, now, this::hosts);
@@ -261,6 +277,16 @@ public final class HealthTracker implements ProbeListener, Stage {
                 .flatMap(known -> failed.failure())
                 .filter(FailureReason::isTimeout)
                 .map(any -> after);
+    }
+
+    /** Records that the backend has answered a visitor at some time after the given one. Any thread may call it, and none waits. */
+    public void answeredVisitor(BackendId backend, Instant after) {
+        busyWatch.answered(backend, after);
+    }
+
+    /** Returns the backends that serve although their checks time out. */
+    public Set<BackendId> busy() {
+        return busyWatch.busy();
     }
 
     /** Records that another host answered, a backend or a witness. Any thread may call it. */

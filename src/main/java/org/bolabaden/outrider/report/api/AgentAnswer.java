@@ -82,6 +82,9 @@ final class AgentAnswer {
     }
 
     private static long share(ServerPlan server) {
+        if (server.share().isPresent()) {
+            return server.share().get().percent().points();
+        }
         int full = server.backend().weight().value();
         return full == 0
                 ? WHOLE

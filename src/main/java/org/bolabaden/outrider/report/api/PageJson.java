@@ -239,7 +239,7 @@ final class PageJson {
                     served.serving(server),
                     served.out(server).map(Proxies.Out::reason),
                     server.role() == ServerPlan.Role.FALLBACK,
-                    server.weight().value(),
+                    served.weights(server).now(),
                     verdict.map(known -> stages.history().since(id, known).toEpochMilli()),
                     checked.flatMap(BackendHealth::last)
                             .flatMap(ProbeResult::failure)

@@ -83,6 +83,7 @@ final class PassedServiceJson {
                 (copy.chosen() ? ServerPlan.Role.ACTIVE : ServerPlan.Role.FALLBACK).word(),
                 copy.chosen() ? weight : 0,
                 weight,
+                Optional.empty(),
                 copy.serves(),
                 Optional.empty(),
                 Optional.empty(),

@@ -68,11 +68,12 @@ public final class ServiceJson {
      * @param since since when it has that status
      * @param reason the verdict's rule and evidence, for people
      * @param rule which rule made the verdict: {@code first_check}, {@code fall}, {@code rise}, {@code flap},
-     *     {@code isolation}, {@code adopted}, or {@code owner} for a passed name
+     *     {@code busy}, {@code needed}, {@code isolation}, {@code adopted}, or {@code owner} for a passed name
      * @param evidence the facts that the rule used, as they were then
      * @param flapPenalty what is left of its penalty for flapping
-     * @param weight what the plan gives it
+     * @param weight the weight that it has in its proxy
      * @param fullWeight what the registry gives it
+     * @param share the percentage of its usual share of the visitors that the plan leaves it; absent if it has all
      * @param serving whether new sessions go to it now, according to the proxy
      * @param out why the proxy gives it none although the plan has it ready; absent if the proxy does use it, or the
      *     plan does not have it ready
@@ -92,6 +93,7 @@ public final class ServiceJson {
             String role,
             int weight,
             int fullWeight,
+            Optional<Integer> share,
             boolean serving,
             Optional<Proxies.Out> out,
             Optional<Instant> since,
@@ -252,8 +254,9 @@ public final class ServiceJson {
                 verdict.status().word(),
                 server.admin().word(),
                 server.role().word(),
-                server.weight().value(),
+                served.weights(server).now(),
                 backend.weight().value(),
+                server.share().map(share -> share.percent().points()),
                 served.serving(server),
                 served.out(server),
                 known.map(any ->
@@ -306,7 +309,7 @@ public final class ServiceJson {
                 server.backend().id().endpoint().toString(),
                 server.backend().node().value(),
                 server.admin().word(),
-                server.weight().value(),
+                served.weights(server).now(),
                 server.role().word(),
                 served.serving(server),
                 server.reason(),

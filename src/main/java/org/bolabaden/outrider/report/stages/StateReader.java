@@ -18,6 +18,7 @@ import org.bolabaden.outrider.fleet.peers.Peers;
 import org.bolabaden.outrider.fleet.watch.CopyCondition;
 import org.bolabaden.outrider.health.budget.EdgeBudgets;
 import org.bolabaden.outrider.health.budget.EdgeSpeed;
+import org.bolabaden.outrider.health.outliers.SteeredPools;
 import org.bolabaden.outrider.health.replicas.ReplicaWatch;
 import org.bolabaden.outrider.health.sentinel.DataLoss;
 import org.bolabaden.outrider.health.verdicts.BackendHealth;
@@ -39,7 +40,7 @@ final class StateReader {
 
     // The stages' causes of these kinds are measured. All others are the work of a finder, unless they degrade.
     private static final Set<String> MEASURED =
-            Set.of("failing", "outlier", "routers", ReplicaWatch.KIND, FailingParts.KIND);
+            Set.of("failing", "outlier", SteeredPools.OVERLOADED, "routers", ReplicaWatch.KIND, FailingParts.KIND);
 
     private final Stages stages;
     private final Instant now = Instant.now();

@@ -8,11 +8,23 @@ package org.bolabaden.outrider.support.observe;
  * @param abandoned requests whose clients left before a response came, where the proxy counts them
  * @param waiting requests that have no response so far, where the proxy reports them; this number also falls
  */
-public record ResponseCounts(long answered, long failed, long abandoned, long waiting) {
+public record ResponseCounts(long answered, long failed, long abandoned, long waiting, ResponseTimes times) {
     public static final ResponseCounts NONE = new ResponseCounts(0, 0, 0, 0);
+
+    public ResponseCounts(long answered, long failed, long abandoned, long waiting) {
+        this(answered, failed, abandoned, waiting, ResponseTimes.NONE);
+    }
+
+    public ResponseCounts with(ResponseTimes known) {
+        return new ResponseCounts(answered, failed, abandoned, waiting, known);
+    }
 
     public ResponseCounts plus(ResponseCounts other) {
         return new ResponseCounts(
-                answered + other.answered, failed + other.failed, abandoned + other.abandoned, waiting + other.waiting);
+                answered + other.answered,
+                failed + other.failed,
+                abandoned + other.abandoned,
+                waiting + other.waiting,
+                times.plus(other.times));
     }
 }

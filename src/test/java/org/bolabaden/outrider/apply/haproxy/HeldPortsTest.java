@@ -145,7 +145,7 @@ class HeldPortsTest {
                 "",
                 false,
                 false,
-                new CheckModel("tcp", "", "", "", "", "", false, 2000, 500),
+                new CheckModel("tcp", "", "", "", "", "", false, 2000, 500, false),
                 new TlsModel(""),
                 List.of(),
                 new PoolModel("peers", true, List.of()),

@@ -87,7 +87,8 @@ class LastServersPropertyTest {
             ServerMapping binding = ServerMatcher.bind(
                     List.of(TestBackends.service(backends)), ServerMatcher::literal, now, ServerMapping.NONE);
             ServerDiff.difference(
-                            DesiredState.of(plan, binding, now, now::backup, new ProxyChecks(), UserFiles.NONE),
+                            DesiredState.of(
+                                    plan, binding, now, now::backup, Set.of(), new ProxyChecks(), UserFiles.NONE),
                             now,
                             new ObservedLimits(
                                     Set.of(),

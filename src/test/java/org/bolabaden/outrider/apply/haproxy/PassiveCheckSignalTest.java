@@ -16,42 +16,48 @@ import org.junit.jupiter.api.Test;
 class PassiveCheckSignalTest {
     private static final BackendId BACKEND = new BackendId(new ServiceName("a"), new Endpoint("h", 1));
     private static final ServerCounters BEFORE =
-            new ServerCounters(2, 10, 1_000, 5_000, 3, 4, true, ResponseCounts.NONE);
+            new ServerCounters(2, 10, 1_000, 5_000, 3, 4, true, ResponseCounts.NONE, SlidingMean.NONE);
 
     @Test
     void risingConnectionErrorsTriggerACheck() {
         assertThat(PassiveCheckSignal.between(
-                        BEFORE, new ServerCounters(2, 11, 1_100, 5_500, 4, 4, true, ResponseCounts.NONE)))
+                        BEFORE,
+                        new ServerCounters(2, 11, 1_100, 5_500, 4, 4, true, ResponseCounts.NONE, SlidingMean.NONE)))
                 .contains(PassiveCheckSignal.CONNECT_ERRORS);
     }
 
     @Test
     void risingResponseErrorsTriggerACheck() {
         assertThat(PassiveCheckSignal.between(
-                        BEFORE, new ServerCounters(2, 11, 1_100, 5_500, 3, 5, true, ResponseCounts.NONE)))
+                        BEFORE,
+                        new ServerCounters(2, 11, 1_100, 5_500, 3, 5, true, ResponseCounts.NONE, SlidingMean.NONE)))
                 .contains(PassiveCheckSignal.RESPONSE_ERRORS);
     }
 
     @Test
     void requestsWithoutAByteInReturnAreAStall() {
         assertThat(PassiveCheckSignal.between(
-                        BEFORE, new ServerCounters(4, 12, 1_200, 5_000, 3, 4, true, ResponseCounts.NONE)))
+                        BEFORE,
+                        new ServerCounters(4, 12, 1_200, 5_000, 3, 4, true, ResponseCounts.NONE, SlidingMean.NONE)))
                 .contains(PassiveCheckSignal.STALL);
     }
 
     @Test
     void answeredTrafficTriggersNoCheck() {
         assertThat(PassiveCheckSignal.between(
-                        BEFORE, new ServerCounters(4, 12, 1_200, 5_001, 3, 4, true, ResponseCounts.NONE)))
+                        BEFORE,
+                        new ServerCounters(4, 12, 1_200, 5_001, 3, 4, true, ResponseCounts.NONE, SlidingMean.NONE)))
                 .isEmpty();
     }
 
     @Test
     void aRequestThatHasOnlyJustComeTriggersNoCheck() {
-        ServerCounters idle = new ServerCounters(0, 10, 1_000, 5_000, 3, 4, true, ResponseCounts.NONE);
+        ServerCounters idle =
+                new ServerCounters(0, 10, 1_000, 5_000, 3, 4, true, ResponseCounts.NONE, SlidingMean.NONE);
 
         assertThat(PassiveCheckSignal.between(
-                        idle, new ServerCounters(1, 11, 1_100, 5_000, 3, 4, true, ResponseCounts.NONE)))
+                        idle,
+                        new ServerCounters(1, 11, 1_100, 5_000, 3, 4, true, ResponseCounts.NONE, SlidingMean.NONE)))
                 .isEmpty();
     }
 
@@ -62,7 +68,8 @@ class PassiveCheckSignalTest {
 
     @Test
     void anotherWorkerBeginsAnew() {
-        assertThat(PassiveCheckSignal.between(BEFORE, new ServerCounters(1, 1, 10, 0, 9, 9, true, ResponseCounts.NONE)))
+        assertThat(PassiveCheckSignal.between(
+                        BEFORE, new ServerCounters(1, 1, 10, 0, 9, 9, true, ResponseCounts.NONE, SlidingMean.NONE)))
                 .isEqualTo(Optional.empty());
     }
 
@@ -98,8 +105,10 @@ class PassiveCheckSignalTest {
     @Test
     void aServerThatWentOutOfRotationIsAskedAtOnceAtItsNextFault() {
         PassiveCheckLimit suspicions = new PassiveCheckLimit();
-        ServerCounters failing = new ServerCounters(2, 11, 1_100, 5_500, 4, 4, true, ResponseCounts.NONE);
-        ServerCounters out = new ServerCounters(2, 11, 1_100, 5_500, 4, 4, false, ResponseCounts.NONE);
+        ServerCounters failing =
+                new ServerCounters(2, 11, 1_100, 5_500, 4, 4, true, ResponseCounts.NONE, SlidingMean.NONE);
+        ServerCounters out =
+                new ServerCounters(2, 11, 1_100, 5_500, 4, 4, false, ResponseCounts.NONE, SlidingMean.NONE);
         assertThat(suspicions.worthACheck(BACKEND, BEFORE, failing, 0)).isPresent();
         assertThat(suspicions.worthACheck(BACKEND, BEFORE, failing, 1)).isEmpty();
 

@@ -63,9 +63,9 @@ class PlanTranslatorTest {
     @Test
     void aReadingWithoutNewsIsNotTranslatedAgain() {
         Plan plan = plan(2);
-        DesiredState first = translator.desired(plan, reading(2, UP, 1), Set.of(), UserFiles.NONE);
+        DesiredState first = translator.desired(plan, reading(2, UP, 1), Set.of(), Set.of(), UserFiles.NONE);
 
-        assertThat(translator.desired(plan, reading(2, UP, 3), Set.of(), UserFiles.NONE))
+        assertThat(translator.desired(plan, reading(2, UP, 3), Set.of(), Set.of(), UserFiles.NONE))
                 .isSameAs(first);
     }
 
@@ -74,14 +74,14 @@ class PlanTranslatorTest {
         Plan plan = plan(1);
         ActualState reading = reading(1, UP, 1);
         assertThat(translator
-                        .desired(plan, reading, Set.of(), UserFiles.NONE)
+                        .desired(plan, reading, Set.of(), Set.of(), UserFiles.NONE)
                         .byRef()
                         .get(PEER)
                         .weight())
                 .isEqualTo(Weight.ZERO);
 
         assertThat(translator
-                        .desired(plan, reading, Set.of(PEER), UserFiles.NONE)
+                        .desired(plan, reading, Set.of(PEER), Set.of(), UserFiles.NONE)
                         .byRef()
                         .get(PEER)
                         .weight())
@@ -104,8 +104,8 @@ class PlanTranslatorTest {
         return IntStream.range(0, 3)
                 .mapToLong(_ -> {
                     long began = threads.getCurrentThreadCpuTime();
-                    DesiredState desired =
-                            new PlanTranslator(new ProxyChecks()).desired(plan, reading, Set.of(), UserFiles.NONE);
+                    DesiredState desired = new PlanTranslator(new ProxyChecks())
+                            .desired(plan, reading, Set.of(), Set.of(), UserFiles.NONE);
                     assertThat(desired.pools()).hasSize(2 * services);
                     return threads.getCurrentThreadCpuTime() - began;
                 })

@@ -16,10 +16,12 @@ import org.bolabaden.outrider.config.registry.BackendId;
 import org.bolabaden.outrider.config.registry.Balance;
 import org.bolabaden.outrider.config.registry.Check;
 import org.bolabaden.outrider.config.registry.NodeName;
+import org.bolabaden.outrider.config.registry.Percent;
 import org.bolabaden.outrider.config.registry.Section;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.ServiceName;
 import org.bolabaden.outrider.config.registry.Weight;
+import org.bolabaden.outrider.health.weights.WeightShare;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.plan.ServerPlan;
 import org.bolabaden.outrider.plan.ServerPlan.Admin;
@@ -67,6 +69,20 @@ final class Plans {
 
     Plans ready(String host, int port, String address) {
         return server(host, port, Admin.READY, 100, Role.ACTIVE, Optional.of(InetAddress.ofLiteral(address)));
+    }
+
+    Plans lowered(String host, int port, int percent) {
+        services.get(service)
+                .add(new ServerPlan(
+                        backend(host, port, Optional.empty()),
+                        Admin.READY,
+                        new Weight(percent),
+                        Role.ACTIVE,
+                        Optional.empty(),
+                        "test",
+                        Set.of(),
+                        Optional.of(new WeightShare(new Percent(percent), "slow"))));
+        return this;
     }
 
     Plans asIfUp(String host, int port) {

@@ -89,7 +89,7 @@ final class RenderedHaproxy implements AutoCloseable {
         return Planner.plan(
                         1,
                         PlanInput.judged(
-                                registry, PoolRules.NONE, verdicts, named(registry), Drains.NONE, Instant.EPOCH))
+                                registry, PoolRules.DEFAULT, verdicts, named(registry), Drains.NONE, Instant.EPOCH))
                 .plan();
     }
 

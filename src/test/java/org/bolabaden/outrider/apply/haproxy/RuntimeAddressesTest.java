@@ -27,7 +27,7 @@ class RuntimeAddressesTest {
                         1,
                         PlanInput.judged(
                                 TestBackends.registry(TestBackends.service(NODE1)),
-                                PoolRules.NONE,
+                                PoolRules.DEFAULT,
                                 Map.of(),
                                 Instant.EPOCH))
                 .plan();

@@ -17,6 +17,7 @@ import org.bolabaden.outrider.config.registry.BackendId;
 import org.bolabaden.outrider.config.registry.NodeSettings;
 import org.bolabaden.outrider.config.registry.ServiceName;
 import org.bolabaden.outrider.health.verdicts.CheckPacing;
+import org.bolabaden.outrider.health.verdicts.ExtraChecks;
 import org.bolabaden.outrider.health.verdicts.HealthTracker;
 import org.bolabaden.outrider.health.verdicts.HealthTracker.Judgement;
 import org.bolabaden.outrider.health.verdicts.NobodyElsewhere;
@@ -71,7 +72,8 @@ class SeriesCountTest {
                 () -> 0.5,
                 change -> {},
                 new NobodyElsewhere(),
-                CheckPacing.CLOSE);
+                CheckPacing.CLOSE,
+                ExtraChecks.NONE);
         board.replace(plan.services().values().stream()
                 .flatMap(service -> service.servers().stream().map(ServerPlan::backend))
                 .toList());

@@ -158,7 +158,7 @@ class ServerDiffPropertyTest {
                 .toList();
         ServerMapping binding = ServerMatcher.bind(services, ServerMatcher::literal, actual, ServerMapping.NONE);
         return ServerDiff.difference(
-                DesiredState.of(plan, binding, actual, actual::backup, new ProxyChecks(), UserFiles.NONE),
+                DesiredState.of(plan, binding, actual, actual::backup, Set.of(), new ProxyChecks(), UserFiles.NONE),
                 actual,
                 quirks);
     }

@@ -106,7 +106,7 @@ class OutputStageTest {
                         1,
                         PlanInput.judged(
                                 registry,
-                                PoolRules.NONE,
+                                PoolRules.DEFAULT,
                                 verdicts,
                                 Map.of(new ServiceName("redis"), offered),
                                 Drains.NONE,

@@ -76,7 +76,8 @@ class OutputsWithoutSocketTest {
         Map<ServiceName, Primary> primaries =
                 Map.of(chosen.service(), new Primary.Offered(chosen, Instant.EPOCH, Optional.empty(), "test"));
         Plan plan = Planner.plan(
-                        1, PlanInput.judged(registry, PoolRules.NONE, verdicts, primaries, Drains.NONE, Instant.EPOCH))
+                        1,
+                        PlanInput.judged(registry, PoolRules.DEFAULT, verdicts, primaries, Drains.NONE, Instant.EPOCH))
                 .plan();
         node.model = TemplateModelBuilder.of("1", registry.version(), files.settings(), plan, true);
     }

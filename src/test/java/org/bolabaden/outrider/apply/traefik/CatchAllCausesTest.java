@@ -64,7 +64,8 @@ class CatchAllCausesTest {
                 .collect(Collectors.toMap(
                         Backend::id, _ -> new BackendVerdict(Status.UP, Instant.EPOCH, "test", Optional.empty())));
         Plan plan = Planner.plan(
-                        1, PlanInput.judged(registry, PoolRules.NONE, verdicts, Map.of(), Drains.NONE, Instant.EPOCH))
+                        1,
+                        PlanInput.judged(registry, PoolRules.DEFAULT, verdicts, Map.of(), Drains.NONE, Instant.EPOCH))
                 .plan();
         RunningTraefik traefik = RunningTraefik.asked(node);
         Template only = node.templates().getFirst();

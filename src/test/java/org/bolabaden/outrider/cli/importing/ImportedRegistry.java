@@ -70,7 +70,8 @@ final class ImportedRegistry {
         BackendVerdict up = new BackendVerdict(BackendVerdict.Status.UP, Instant.EPOCH, "test", Optional.empty());
         var verdicts = registry.backends().stream().collect(Collectors.toMap(Backend::id, _ -> up));
         Plan plan = Planner.plan(
-                        1, PlanInput.judged(registry, PoolRules.NONE, verdicts, Map.of(), Drains.NONE, Instant.EPOCH))
+                        1,
+                        PlanInput.judged(registry, PoolRules.DEFAULT, verdicts, Map.of(), Drains.NONE, Instant.EPOCH))
                 .plan();
         var models = TemplateModelBuilder.of(settings, "v", plan, RunningTraefik.asked(settings));
         List<String> files = new ArrayList<>();

@@ -104,7 +104,7 @@ class SiteKindsTest {
         BackendVerdict up = new BackendVerdict(BackendVerdict.Status.UP, Instant.EPOCH, "test", Optional.empty());
         PlanInput input = PlanInput.judged(
                 registry,
-                PoolRules.NONE,
+                PoolRules.DEFAULT,
                 registry.backends().stream().collect(Collectors.toMap(Backend::id, backend -> up)),
                 Map.of(),
                 Drains.NONE,

@@ -42,4 +42,11 @@ class CounterGrowthTest {
         assertThat(overdue).hasToString("4 of 4 requests got no answer");
         assertThat(overdue.plus(aSecondLater(4, 0, 0))).isEqualTo(new Outcomes(4, 0, 0));
     }
+
+    @Test
+    void aQueueThatMovesLeavesNoRequestUnanswered() {
+        for (int second = 0; second < 10; second++) {
+            assertThat(aSecondLater(20L * second, 0, 4L * second).unanswered()).isZero();
+        }
+    }
 }

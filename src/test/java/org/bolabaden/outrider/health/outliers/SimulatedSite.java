@@ -7,16 +7,20 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.BackendId;
 import org.bolabaden.outrider.config.registry.TestBackends;
+import org.bolabaden.outrider.health.weights.WeightController;
+import org.bolabaden.outrider.health.weights.WeightShare;
 
 /** One site behind a proxy that deals requests by weight and in turn, with a {@link ServiceWatch} that looks once a second. */
 final class SimulatedSite {
     private final ServiceWatch watch = new ServiceWatch();
+    private final SteeredPool steered = new SteeredPool(Instant.EPOCH);
     private final List<Backend> backends;
     private final Map<Backend, Integer> credit = new HashMap<>();
     private final Set<Backend> down = new HashSet<>();
@@ -51,6 +55,7 @@ final class SimulatedSite {
                 Backend chosen = deal();
                 int bad = failing.test(chosen, requests++) ? 1 : 0;
                 watch.count(now, Set.of(chosen.id()), new Outcomes(1 - bad, bad, 0));
+                steered.countInHaproxy(chosen.id(), new Outcomes(1 - bad, bad, 0));
                 failed += bad;
             }
             look();
@@ -59,7 +64,17 @@ final class SimulatedSite {
     }
 
     private void look() {
-        watch.judge(new Twins(TestBackends.service(backends), up().toList(), Set.of()), now);
+        Twins twins = new Twins(TestBackends.service(backends), up().toList(), Set.of());
+        watch.judge(twins, now);
+        steered.step(
+                new SteeredPool.Facts(
+                        twins,
+                        watch.suspicions(),
+                        Set.of(),
+                        Map.of(),
+                        new WeightController.Rules(Optional.empty(), true),
+                        true),
+                now);
         everEjected.addAll(report().ejected().keySet());
         if (watch.wantsFrontPages()) {
             watch.take(new FrontPages(
@@ -73,15 +88,17 @@ final class SimulatedSite {
 
     /** Smooth weighted round robin; a local backend serves alone. */
     private Backend deal() {
-        Outliers outliers = report().forPlan();
-        List<Backend> serving =
-                up().filter(one -> !outliers.ejected().containsKey(one.id())).toList();
+        OutlierReport report = report();
+        List<Backend> serving = up().filter(
+                        one -> !report.having(Suspicion.Ejection.class).containsKey(one.id()))
+                .toList();
         List<Backend> pool = serving.stream().anyMatch(Backend::local)
                 ? serving.stream().filter(Backend::local).toList()
                 : serving;
         int total = 0;
         for (Backend backend : pool) {
-            int weight = outliers.onTrial().containsKey(backend.id()) ? 9 : 100;
+            WeightShare share = steered.shares().lowered().get(backend.id());
+            int weight = share == null ? 100 : share.percent().points();
             credit.merge(backend, weight, Integer::sum);
             total += weight;
         }

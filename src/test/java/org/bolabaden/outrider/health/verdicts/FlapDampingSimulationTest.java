@@ -48,7 +48,8 @@ class FlapDampingSimulationTest {
                     random::nextDouble,
                     tally::count,
                     new NobodyElsewhere(),
-                    CheckPacing.CLOSE);
+                    CheckPacing.CLOSE,
+                    ExtraChecks.NONE);
             board.replace(List.of(backend));
         }
 

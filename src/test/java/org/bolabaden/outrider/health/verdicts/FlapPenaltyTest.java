@@ -122,7 +122,7 @@ class FlapPenaltyTest {
             now = now.plusMillis(moment.millis());
             FlapPenalty next = flap.after(moment.step(), now, Optional.of(RULES));
             if (!flap.heldDown() && next.heldDown()) {
-                assertThat(moment.step()).isEqualTo(Step.FELL);
+                assertThat(moment.step()).isIn(Step.FELL, Step.PAUSED);
                 assertThat(next.penalty(now)).isGreaterThanOrEqualTo(RULES.suppress());
             }
             assertThat(next.heldDown() && next.penalty(now) < RULES.reuse()).isFalse();

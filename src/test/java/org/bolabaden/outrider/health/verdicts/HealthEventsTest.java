@@ -32,7 +32,8 @@ class HealthEventsTest {
             () -> 0.5,
             change -> events.of(change).ifPresent(told::add),
             new NobodyElsewhere(),
-            CheckPacing.CLOSE);
+            CheckPacing.CLOSE,
+            ExtraChecks.NONE);
 
     HealthEventsTest() {
         board.replace(List.of(BACKEND));

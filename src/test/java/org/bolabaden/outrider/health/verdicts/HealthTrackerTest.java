@@ -38,7 +38,13 @@ class HealthTrackerTest {
     private final List<BackendVerdictChange> changes = new ArrayList<>();
     private Optional<Duration> pace = Optional.empty();
     private final HealthTracker board = new HealthTracker(
-            JUDGEMENT, InstantSource.fixed(NOW), () -> 0.5, changes::add, new NobodyElsewhere(), (_, _) -> pace);
+            JUDGEMENT,
+            InstantSource.fixed(NOW),
+            () -> 0.5,
+            changes::add,
+            new NobodyElsewhere(),
+            (_, _) -> pace,
+            ExtraChecks.NONE);
 
     private static ProbeResult result(Optional<FailureReason> failure, String address) {
         InetSocketAddress where = new InetSocketAddress(

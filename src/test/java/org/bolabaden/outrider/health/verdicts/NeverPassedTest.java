@@ -40,7 +40,13 @@ class NeverPassedTest {
 
     private final List<BackendVerdictChange> changes = new ArrayList<>();
     private final HealthTracker board = new HealthTracker(
-            JUDGEMENT, InstantSource.fixed(NOW), () -> 0.5, changes::add, new NobodyElsewhere(), CheckPacing.CLOSE);
+            JUDGEMENT,
+            InstantSource.fixed(NOW),
+            () -> 0.5,
+            changes::add,
+            new NobodyElsewhere(),
+            CheckPacing.CLOSE,
+            ExtraChecks.NONE);
 
     private static Backend asked(Backend backend, String path) {
         Check check = new Check.Http(

@@ -70,7 +70,13 @@ final class SimulatedNetwork implements ReachabilityCheck {
     SimulatedNetwork(long seed, Judgement judgement, List<Backend> backends) {
         random = new Random(seed);
         board = new HealthTracker(
-                judgement, () -> time(now), random::nextDouble, this::changed, this, CheckPacing.CLOSE);
+                judgement,
+                () -> time(now),
+                random::nextDouble,
+                this::changed,
+                this,
+                CheckPacing.CLOSE,
+                ExtraChecks.NONE);
         board.replace(backends);
         backends.forEach(backend -> {
             Target target = new Target(backend);

@@ -192,7 +192,8 @@ final class HostOutrider {
             host.events.addAll(SimulatedDecisions.events(before, last));
         }
         host.apply(Planner.plan(
-                        0, PlanInput.judged(registry(), PoolRules.NONE, verdicts, Map.of(), host.drains(), host.now()))
+                        0,
+                        PlanInput.judged(registry(), PoolRules.DEFAULT, verdicts, Map.of(), host.drains(), host.now()))
                 .plan());
     }
 

@@ -7,7 +7,7 @@ import java.util.stream.Stream;
 /**
  * A pool of a service's servers.
  *
- * @param name {@code local}, {@code peers}, {@code primary}, or {@code all} if visitors stay with their server
+ * @param name {@code local}, {@code peers}, {@code primary}, {@code shared} if no local server is preferred, or {@code all} if visitors stay with their server
  * @param up whether one of its servers may serve
  * @param servers the servers that may serve. If none may, all that have a weight in the registry, and if none has, all
  *     servers, so that the pool is never empty. Only the pool {@code primary} is empty while there is no primary
@@ -16,6 +16,7 @@ import java.util.stream.Stream;
 @RegisterForReflection
 public record PoolModel(String name, boolean up, List<ServerModel> servers, boolean apart) implements ModelPart {
     static final String ALL = "all";
+    static final String SHARED = "shared";
     // With sticky sessions, a local server's weight is multiplied by this, so that it gets nearly all new clients. The
     // other servers cannot be mere backups: Traefik would not send them the clients that have their cookie.
     private static final int LOCAL_FIRST = 100_000;

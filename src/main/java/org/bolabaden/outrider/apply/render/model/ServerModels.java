@@ -44,6 +44,18 @@ final class ServerModels {
         return local.up() || !peers.up() ? List.of(local, peers) : List.of(peers, local);
     }
 
+    /** Returns one pool of all servers. The local pool stays beside it, since other nodes ask for that one by the direct host. */
+    static List<PoolModel> sharedPools(Service service, List<ServerModel> servers) {
+        PoolModel all = pool(PoolModel.SHARED, servers);
+        return service.site().sticky()
+                ? List.of(all)
+                : List.of(
+                        all,
+                        pool(
+                                "local",
+                                servers.stream().filter(ServerModel::local).toList()));
+    }
+
     /** Returns true for a site whose proxy must not fall back on another copy by its own checks. */
     static boolean hasChosenCopy(Service service) {
         return service.copies().takesTurns()

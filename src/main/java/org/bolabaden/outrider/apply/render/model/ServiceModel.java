@@ -75,7 +75,7 @@ public record ServiceModel(
         if (!check.suitsTraefik()) {
             return null;
         }
-        return second != null && second.up() ? second.and(held()) : first.up() ? first.and(held()) : null;
+        return second != null && second.up() && !shared() ? second.and(held()) : first.up() ? first.and(held()) : null;
     }
 
     /** No other copy is a last resort for a primary, or for a copy that has the turn. */
@@ -92,9 +92,14 @@ public record ServiceModel(
     public boolean spare() {
         return (second != null && second.up())
                 || !held().isEmpty()
-                || (first.name().equals(PoolModel.ALL)
+                || ((first.name().equals(PoolModel.ALL) || shared())
                         && first.up()
                         && first.servers().size() > 1);
+    }
+
+    /** Whether its local servers share the visitors with the others. */
+    public boolean shared() {
+        return first.name().equals(PoolModel.SHARED);
     }
 
     /** Whether the service has more than one pool to ask, one after the other. */
@@ -195,7 +200,8 @@ public record ServiceModel(
             // depend only on whether there is such a server.
             fixed.add(ServerModel.ANY);
         }
-        return with(fixed, new PoolModel("", true, List.of()), null, notBound);
+        // Only a reload turns a backup server into an ordinary one.
+        return with(fixed, new PoolModel(shared() ? PoolModel.SHARED : "", true, List.of()), null, notBound);
     }
 
     /** Returns a copy with other servers and pools and with default routers, of which HAProxy knows nothing. */

@@ -222,11 +222,14 @@ public final class TemplateModelBuilder {
     private static ServiceModel service(ServicePlan plan, String directHost, SiteModel site, RoutersModel routers) {
         Service service = plan.service();
         boolean primary = service.isExclusive();
-        boolean localFirst = isLocalFirst(service);
+        boolean localFirst = isLocalFirst(service) && !plan.isShared();
         List<ServerModel> servers = ServerModels.servers(plan, localFirst);
-        List<PoolModel> pools = ServerModels.pools(service, servers).stream()
-                .map(pool -> plan.countedApart() ? pool.countedApart() : pool)
-                .toList();
+        List<PoolModel> pools = (plan.isShared()
+                        ? ServerModels.sharedPools(service, servers)
+                        : ServerModels.pools(service, servers))
+                .stream()
+                        .map(pool -> plan.countedApart() ? pool.countedApart() : pool)
+                        .toList();
         return new ServiceModel(
                 service.name().value(),
                 service.aliases(),
@@ -293,7 +296,7 @@ public final class TemplateModelBuilder {
                 : service.backends().getFirst().check();
         long interval = check.schedule().interval().toMillis();
         long timeout = check.schedule().timeout().toMillis();
-        CheckModel connection = new CheckModel("tcp", "", "", "", "", "", false, interval, timeout);
+        CheckModel connection = new CheckModel("tcp", "", "", "", "", "", false, interval, timeout, false);
         if (has(plan, Caveat.NEVER_PASSED)) {
             return connection;
         }
@@ -320,7 +323,8 @@ public final class TemplateModelBuilder {
                         http.expect().body().orElse(""),
                         http.expect().status().equals(StatusRanges.ANY_ANSWER) && !has(plan, Caveat.UNUSUAL_ANSWER),
                         interval,
-                        timeout);
+                        timeout,
+                        has(plan, Caveat.BUSY));
             default -> connection;
         };
     }

@@ -71,7 +71,7 @@ final class HealthChecksSchema {
     private static final Key<Boolean> PASSIVE = Key.optional(
                     "passive",
                     Scalars.onOrOff(true, false),
-                    "Check a backend at once when HAProxy's counters show errors, and take out a backend that fails visitors' requests while another copy does not.")
+                    "Check a backend at once when HAProxy's counters show errors, and spare a backend that fails visitors' requests while another copy does not.")
             .byDefault(STANDARD.passive(), "on");
 
     static final Schema<HealthChecks> FORM = MappingSchema.of(

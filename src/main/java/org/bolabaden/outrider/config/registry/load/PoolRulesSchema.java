@@ -21,7 +21,7 @@ final class PoolRulesSchema {
             "floor",
             Scalars.PERCENT,
             LatencyWeights.DEFAULT.floor(),
-            "The smallest share of its weight that a backend keeps.");
+            "The smallest share of its weight that a slow backend keeps.");
     private static final Key<Optional<LatencyWeights>> LATENCY_WEIGHTS = Key.optional(
                     "latency_weights",
                     new EitherSchema<>(
@@ -30,18 +30,24 @@ final class PoolRulesSchema {
                             MappingSchema.of(
                                     "a mapping such as {floor: 25%}",
                                     List.of(FLOOR), fields -> Optional.of(new LatencyWeights(fields.value(FLOOR))))),
-                    "Give slower backends less traffic.")
-            .byDefault(Optional.empty(), "off");
+                    "Give less traffic to a backend that answers visitors more slowly than the others.")
+            .byDefault(Optional.of(LatencyWeights.DEFAULT), "on");
+    private static final Key<Boolean> LOCAL_FIRST = Key.optional(
+                    "local_first",
+                    Scalars.onOrOff(true, false),
+                    "Prefer a backend on this node while it keeps up. Containers with Traefik's labels are always preferred.")
+            .byDefault(true, "on");
     private static final Key<Percent> PANIC = Key.optional(
             "panic",
             Scalars.PERCENT,
             "When a smaller share of a service's backends is up, all of them serve. Default: off.");
 
-    static final List<Key<?>> KEYS = List.of(SLOW_START, LATENCY_WEIGHTS, PANIC);
+    static final List<Key<?>> KEYS = List.of(SLOW_START, LATENCY_WEIGHTS, LOCAL_FIRST, PANIC);
 
     private PoolRulesSchema() {}
 
     static PoolRules build(Fields fields) {
-        return new PoolRules(fields.get(SLOW_START), fields.value(LATENCY_WEIGHTS), fields.get(PANIC));
+        return new PoolRules(
+                fields.get(SLOW_START), fields.value(LATENCY_WEIGHTS), fields.get(PANIC), fields.value(LOCAL_FIRST));
     }
 }

@@ -57,7 +57,7 @@ public final class TestModels {
                 "",
                 false,
                 false,
-                new CheckModel("tcp", "", "", "", "", "", false, 2000, 500),
+                new CheckModel("tcp", "", "", "", "", "", false, 2000, 500, false),
                 new TlsModel(""),
                 List.of(server),
                 new PoolModel("peers", true, List.of(server)),

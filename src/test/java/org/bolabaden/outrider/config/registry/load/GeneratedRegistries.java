@@ -116,7 +116,7 @@ public final class GeneratedRegistries {
                         seed,
                         PlanInput.judged(
                                 registry,
-                                PoolRules.NONE,
+                                PoolRules.DEFAULT,
                                 verdicts,
                                 primaries(registry, random),
                                 Drains.NONE,

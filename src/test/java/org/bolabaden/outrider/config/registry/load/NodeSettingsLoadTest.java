@@ -104,7 +104,8 @@ class NodeSettingsLoadTest {
                 .isEqualTo(new PoolRules(
                         Optional.of(Duration.ofSeconds(30)),
                         Optional.of(new PoolRules.LatencyWeights(new Percent(40))),
-                        Optional.of(new Percent(30))));
+                        Optional.of(new Percent(30)),
+                        true));
         assertThat(latencyWeights("on")).contains(PoolRules.LatencyWeights.DEFAULT);
         assertThat(latencyWeights("true")).contains(PoolRules.LatencyWeights.DEFAULT);
         assertThat(latencyWeights("{}")).contains(PoolRules.LatencyWeights.DEFAULT);
@@ -124,7 +125,8 @@ class NodeSettingsLoadTest {
                 .isEqualTo(new PoolRules(
                         Optional.empty(),
                         Optional.of(new PoolRules.LatencyWeights(new Percent(10))),
-                        Optional.of(new Percent(55))));
+                        Optional.of(new Percent(55)),
+                        true));
     }
 
     private Optional<PoolRules.LatencyWeights> latencyWeights(String written) throws ConfigurationException {

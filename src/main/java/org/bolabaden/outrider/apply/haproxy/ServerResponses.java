@@ -1,0 +1,60 @@
+package org.bolabaden.outrider.apply.haproxy;
+
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import org.bolabaden.outrider.config.registry.BackendId;
+import org.bolabaden.outrider.support.observe.Published;
+import org.bolabaden.outrider.support.observe.ResponseCounts;
+import org.bolabaden.outrider.support.observe.ResponseTimes;
+
+/** Adds up what each backend's visitors got, from successive readings of HAProxy's counters. One thread writes, and any may read. */
+final class ServerResponses {
+    private final TrafficListener listener;
+    private final Published<Optional<Map<BackendId, ResponseCounts>>> counts = new Published<>(Optional.empty());
+    private Optional<Map<BackendId, ResponseCounts>> last = Optional.empty();
+    private Instant lastAt = Instant.EPOCH;
+
+    ServerResponses(TrafficListener listener) {
+        this.listener = listener;
+    }
+
+    /** Takes a reading and the one before it. Both are by {@code backend/server}, and empty if HAProxy did not answer. */
+    void read(
+            Map<String, ServerCounters> earlier,
+            Map<String, ServerCounters> now,
+            Map<String, BackendId> bound,
+            Instant at) {
+        Map<BackendId, ResponseCounts> next = new HashMap<>();
+        now.forEach((server, counters) -> {
+            BackendId backend = counters.responses().equals(ResponseCounts.NONE) ? null : bound.get(server);
+            if (backend != null) {
+                next.put(backend, added(backend, earlier.getOrDefault(server, counters), counters));
+            }
+        });
+        last = now.isEmpty() || bound.isEmpty() ? Optional.empty() : Optional.of(next);
+        lastAt = at;
+        counts.set(last);
+        listener.counted();
+    }
+
+    private ResponseCounts added(BackendId backend, ServerCounters before, ServerCounters now) {
+        if (now.responses().answered() > before.responses().answered()) {
+            listener.answered(backend, lastAt);
+        }
+        boolean newWorker = now.time().responses() < before.time().responses();
+        ResponseTimes sum =
+                last.map(all -> all.get(backend)).map(ResponseCounts::times).orElse(ResponseTimes.NONE);
+        return now.responses()
+                .with(
+                        newWorker
+                                ? now.time().since(SlidingMean.NONE)
+                                : sum.plus(now.time().since(before.time())));
+    }
+
+    /** Returns the counts of the backends that have had HTTP requests; empty without a reading. */
+    Optional<Map<BackendId, ResponseCounts>> counts() {
+        return counts.get();
+    }
+}

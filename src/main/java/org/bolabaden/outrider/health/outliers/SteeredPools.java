@@ -1,0 +1,121 @@
+package org.bolabaden.outrider.health.outliers;
+
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.BackendId;
+import org.bolabaden.outrider.config.registry.NodeSettings;
+import org.bolabaden.outrider.config.registry.PoolRules;
+import org.bolabaden.outrider.config.registry.ServiceName;
+import org.bolabaden.outrider.health.weights.PoolShares;
+import org.bolabaden.outrider.health.weights.WeightController;
+import org.bolabaden.outrider.support.cause.Cause;
+import org.bolabaden.outrider.support.observe.ResponseCounts;
+import org.jspecify.annotations.Nullable;
+
+/** Keeps a {@link SteeredPool} for each service that has visitors or a busy backend. Confined to the thread of the {@link OutlierStage}. */
+public final class SteeredPools {
+    /** The kind of the cause of a pool that is overloaded as a whole. */
+    public static final String OVERLOADED = "overloaded";
+
+    private static final WeightController.Rules FIXED = new WeightController.Rules(Optional.empty(), false);
+
+    private final OutlierStage.Inputs inputs;
+    private final CounterGrowth<BackendId> haproxy = new CounterGrowth<>();
+    private final Map<ServiceName, SteeredPool> pools = new HashMap<>();
+
+    SteeredPools(OutlierStage.Inputs inputs) {
+        this.inputs = inputs;
+    }
+
+    void countInTraefik(TraefikOutcomes.Counted counted, Instant now) {
+        pool(counted.backends().iterator().next(), now).countInTraefik(counted.backends(), counted.outcomes(), now);
+    }
+
+    private SteeredPool pool(BackendId backend, Instant now) {
+        return pools.computeIfAbsent(backend.service(), _ -> new SteeredPool(now.minusSeconds(1)));
+    }
+
+    /**
+     * Takes HAProxy's latest counters, and has the controllers make a step.
+     *
+     * @param all false to leave out the pools with few visitors
+     */
+    void step(
+            Rotation rotation,
+            Map<BackendId, Suspicion> suspicions,
+            NodeSettings.HealthChecks settings,
+            boolean all,
+            Instant now) {
+        Optional<Map<BackendId, ResponseCounts>> counts = inputs.haproxy().get();
+        haproxy.next(counts, now)
+                .forEach((backend, outcomes) -> pool(backend, now).countInHaproxy(backend, outcomes));
+        Set<BackendId> busy = inputs.health().busy();
+        Stream.concat(busy.stream(), suspicions.keySet().stream()).forEach(backend -> pool(backend, now));
+        pools.keySet().removeIf(service -> !isPool(rotation.services().get(service)));
+        WeightController.Rules rules = new WeightController.Rules(
+                settings.pool().latencyWeights().map(PoolRules.LatencyWeights::floor), settings.passive());
+        pools.forEach((service, pool) -> {
+            if (all || pool.isLively(now)) {
+                Twins twins =
+                        Twins.of(Objects.requireNonNull(rotation.services().get(service)), inputs.health()::of);
+                pool.step(
+                        new SteeredPool.Facts(
+                                twins,
+                                suspicions,
+                                busy,
+                                counts.orElse(Map.of()),
+                                inputs.keepsWeights().test(service) ? FIXED : rules,
+                                settings.pool().localFirst()),
+                        now);
+            }
+        });
+        pools.values().removeIf(pool -> all && pool.isIdle(now));
+    }
+
+    private static boolean isPool(Rotation.@Nullable Members service) {
+        return service != null && !service.exclusive();
+    }
+
+    boolean anyIsLively(Instant now) {
+        return pools.values().stream().anyMatch(pool -> pool.isLively(now));
+    }
+
+    /** Returns what the next plan must do about these pools and about the report's backends. */
+    Outliers forPlan(OutlierReport report, Instant now) {
+        Map<ServiceName, PoolShares> shares = new HashMap<>();
+        Set<ServiceName> apart = new HashSet<>(report.countedApart());
+        pools.forEach((service, pool) -> {
+            if (!pool.isCalm()) {
+                shares.put(service, pool.shares());
+            }
+            if (pool.isCountedApart(now)) {
+                apart.add(service);
+            }
+        });
+        return new Outliers(report.having(Suspicion.Ejection.class), shares, apart);
+    }
+
+    /** Returns the evidence for each pool that is certainly overloaded. */
+    Map<ServiceName, String> overloaded() {
+        Map<ServiceName, String> overloaded = new TreeMap<>();
+        pools.forEach((service, pool) -> pool.provenOverload().ifPresent(why -> overloaded.put(service, why)));
+        return overloaded;
+    }
+
+    static Cause overload(ServiceName service, String evidence, Instant now) {
+        return Cause.ofService(
+                OVERLOADED,
+                service.value(),
+                service + " is overloaded",
+                "all its backends are slow, and stay in service: " + evidence,
+                "Add a backend or more workers, or look at what they all wait for, such as a database.",
+                now);
+    }
+}

@@ -1,0 +1,75 @@
+package org.bolabaden.outrider.health.weights;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
+
+/** Drawn farms, each once with the controller and once without it. {@code -Doutrider.farms} draws more, from {@code -Doutrider.farms.seed} on. */
+class DrawnFarmsTest {
+    private static final long FIRST = Long.getLong("outrider.farms.seed", 0);
+    private static final List<Result> RESULTS = LongStream.range(
+                    FIRST, FIRST + Integer.getInteger("outrider.farms", 150))
+            .mapToObj(Result::of)
+            .toList();
+
+    private record Result(long seed, Farm farm, double ratio, double unrest, double steering) {
+        static Result of(long seed) {
+            Farm farm = Farm.drawn(seed);
+            FarmRun steered = FarmRun.steered(farm, seed);
+            return new Result(
+                    seed,
+                    farm,
+                    steered.cost() / FarmRun.alone(farm, seed).cost(),
+                    steered.unrest(),
+                    steered.steering());
+        }
+    }
+
+    @Test
+    void steeredIsNeverClearlyWorseAndOnTheWholeMuchBetter() {
+        double mean = Math.exp(RESULTS.stream()
+                .mapToDouble(result -> Math.log(result.ratio()))
+                .average()
+                .orElseThrow());
+        List<Result> worse =
+                RESULTS.stream().filter(result -> result.ratio() > 1.1).toList();
+        System.out.printf(
+                "%d farms: steered costs %.2f times unsteered; over 1.1 times in %d, and %.2f times at worst%n",
+                RESULTS.size(),
+                mean,
+                worse.size(),
+                RESULTS.stream().mapToDouble(Result::ratio).max().orElseThrow());
+
+        assertThat(worse).hasSizeLessThanOrEqualTo(RESULTS.size() / 50).noneMatch(result -> result.ratio() > 1.25);
+        assertThat(mean).isLessThan(0.8);
+    }
+
+    @Test
+    void theWeightsSettle() {
+        assertThat(RESULTS)
+                .filteredOn(result -> result.unrest() > 0.15)
+                .hasSizeLessThanOrEqualTo(RESULTS.size() / 50)
+                .noneMatch(result -> result.unrest() > 0.25);
+    }
+
+    /** With one or two workers, a long request makes a real queue now and then. */
+    @Test
+    void aFarmWithoutAFaultAndWithWorkersToSpareKeepsItsWeights() {
+        assertThat(RESULTS)
+                .filteredOn(result -> result.farm().fault().servers() == 0
+                        && result.farm().workers() >= 4
+                        && result.farm().load() < 0.6)
+                .isNotEmpty()
+                .allMatch(result -> result.steering() == 0);
+    }
+
+    @Test
+    void aFewVisitorsAMinuteMoveNothing() {
+        assertThat(RESULTS)
+                .filteredOn(result -> result.farm().rate() < 0.1)
+                .isNotEmpty()
+                .allMatch(result -> result.steering() == 0);
+    }
+}

@@ -1,0 +1,143 @@
+package org.bolabaden.outrider.health.weights;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.PriorityQueue;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** What the visitors of a {@link Farm} get in a simulated run, from the start of its fault on. */
+public final class FarmRun {
+    /** A failed request counts as this many seconds, and no request as more: by then its visitor has left. */
+    public static final double PATIENCE = 5;
+
+    private final Farm farm;
+    private final List<SimulatedBalancer> balancers;
+    private final List<PriorityQueue<Double>> workersFreeAt;
+    private final PriorityQueue<Answer> coming = new PriorityQueue<>(Comparator.comparingDouble(Answer::at));
+    private final List<Moment> moments = new ArrayList<>();
+    private double waited;
+    private int requests;
+    private int failed;
+
+    private record Answer(double at, Farm.Request request, int server, boolean failed) {}
+
+    /** The first balancer at one step. */
+    record Moment(double at, int[] weights, PoolShares shares) {}
+
+    private FarmRun(Farm farm, boolean firstIsLocal) {
+        this.farm = farm;
+        balancers = Stream.generate(() -> new SimulatedBalancer(farm, firstIsLocal))
+                .limit(farm.balancers())
+                .toList();
+        workersFreeAt = Stream.generate(() -> new PriorityQueue<>(Collections.nCopies(farm.workers(), 0.0)))
+                .limit(farm.servers())
+                .toList();
+    }
+
+    public static FarmRun alone(Farm farm, long seed) {
+        return new FarmRun(farm, false).run(farm.requests(seed), Double.POSITIVE_INFINITY);
+    }
+
+    public static FarmRun steered(Farm farm, long seed) {
+        return steered(farm, farm.requests(seed), false);
+    }
+
+    static FarmRun steered(Farm farm, List<Farm.Request> requests, boolean firstIsLocal) {
+        return new FarmRun(farm, firstIsLocal).run(requests, farm.rate() / farm.balancers() < 5 ? 1 : 0.1);
+    }
+
+    /** Runs with readings and weights that take as long as Traefik's do. */
+    static FarmRun steeredSlowly(Farm farm, long seed) {
+        return new FarmRun(farm, false).run(farm.requests(seed), 2);
+    }
+
+    private FarmRun run(List<Farm.Request> all, double pace) {
+        double nextStep = pace;
+        for (Farm.Request request : all) {
+            for (; nextStep <= request.at(); nextStep += pace) {
+                answerUntil(nextStep);
+                List<PoolShares> decided = balancers.stream()
+                        .map(one -> one.step(Duration.ofMillis(Math.round(pace * 1e3))))
+                        .toList();
+                moments.add(new Moment(nextStep, balancers.getFirst().weights(), decided.getFirst()));
+            }
+            answerUntil(request.at());
+            send(request);
+        }
+        return this;
+    }
+
+    private void send(Farm.Request request) {
+        int server = balancers.get(request.balancer()).choose();
+        double start = Math.max(request.at(), workersFreeAt.get(server).remove());
+        double end = start + farm.cost(request, server, start);
+        boolean fails = farm.fails(request, server, start);
+        workersFreeAt.get(server).add(end);
+        coming.add(new Answer(end, request, server, fails));
+        if (request.at() >= farm.fault().from()) {
+            boolean lost = fails || end - request.at() > PATIENCE;
+            requests++;
+            failed += lost ? 1 : 0;
+            waited += lost ? PATIENCE : end - request.at();
+        }
+    }
+
+    private void answerUntil(double time) {
+        while (!coming.isEmpty() && coming.peek().at() <= time) {
+            Answer answer = coming.remove();
+            balancers
+                    .get(answer.request().balancer())
+                    .answered(answer.server(), answer.at() - answer.request().at(), answer.failed());
+        }
+    }
+
+    /** Returns the visitors' mean seconds, with {@link #PATIENCE} for each failure. */
+    public double cost() {
+        return waited / Math.max(1, requests);
+    }
+
+    public int failed() {
+        return failed;
+    }
+
+    List<Moment> between(double from, double until) {
+        return moments.stream()
+                .filter(moment -> moment.at() >= from && moment.at() < until)
+                .toList();
+    }
+
+    /** Returns the share of the run in which any weight was lowered. */
+    double steering() {
+        return moments.stream()
+                .mapToInt(moment -> moment.shares().lowered().isEmpty() ? 0 : 1)
+                .average()
+                .orElse(0);
+    }
+
+    /** Returns which part of the visitors, on average over the run's last quarter, went elsewhere than that quarter's mean weights say. */
+    double unrest() {
+        List<double[]> splits = between(0.75 * farm.seconds(), farm.seconds()).stream()
+                .map(moment -> split(moment.weights()))
+                .toList();
+        double moved = 0;
+        for (int server = 0; server < farm.servers(); server++) {
+            int at = server;
+            double mean =
+                    splits.stream().mapToDouble(split -> split[at]).average().orElse(0);
+            moved += splits.stream()
+                    .mapToDouble(split -> Math.abs(split[at] - mean))
+                    .average()
+                    .orElse(0);
+        }
+        return moved / 2;
+    }
+
+    private static double[] split(int[] weights) {
+        double total = IntStream.of(weights).sum();
+        return IntStream.of(weights).mapToDouble(weight -> weight / total).toArray();
+    }
+}

@@ -1,0 +1,110 @@
+package org.bolabaden.outrider.health.weights;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import org.bolabaden.outrider.apply.haproxy.SlidingMean;
+import org.bolabaden.outrider.config.registry.BackendId;
+import org.bolabaden.outrider.config.registry.PoolRules;
+import org.bolabaden.outrider.config.registry.TestBackends;
+import org.bolabaden.outrider.support.observe.ResponseTimes;
+
+/** A HAProxy as far as weights go, with its rounded sliding means, and the controller that reads them. */
+final class SimulatedBalancer {
+    static final WeightController.Rules DEFAULTS =
+            new WeightController.Rules(Optional.of(PoolRules.LatencyWeights.DEFAULT.floor()), true);
+
+    private final WeightController controller = new WeightController();
+    private final List<Server> servers;
+    private final boolean leastconn;
+    private final boolean firstIsLocal;
+    private PoolShares decided = PoolShares.NONE;
+
+    private static final class Server {
+        BackendId id;
+        int weight = 100;
+        int credit;
+        int open;
+        long responses;
+        long failed;
+        long sum;
+        SlidingMean read = SlidingMean.NONE;
+
+        Server(int number) {
+            id = TestBackends.peer("shop", "node" + number, 80).id();
+        }
+
+        PoolMember news(boolean local, boolean tellsWaiting) {
+            SlidingMean now = new SlidingMean(responses, 0, Math.ceilDiv(sum, Math.clamp(responses, 1, 512)));
+            ResponseTimes times = now.since(read);
+            PoolMember news = new PoolMember(
+                    id,
+                    local,
+                    false,
+                    Optional.empty(),
+                    times.responses() - failed,
+                    failed,
+                    times,
+                    tellsWaiting ? open : 0);
+            read = now;
+            failed = 0;
+            return news;
+        }
+    }
+
+    SimulatedBalancer(Farm farm, boolean firstIsLocal) {
+        this.servers = IntStream.range(0, farm.servers()).mapToObj(Server::new).toList();
+        this.leastconn = farm.leastconn();
+        this.firstIsLocal = firstIsLocal;
+    }
+
+    /** Chooses by smooth weighted round robin, with leastconn among the servers that have the fewest requests for their weight. */
+    int choose() {
+        int candidates = firstIsLocal && decided.localShares().isEmpty() ? 1 : servers.size();
+        int best = 0;
+        int total = 0;
+        for (int at = 0; at < candidates; at++) {
+            Server server = servers.get(at);
+            server.credit += leastconn ? 1 : server.weight;
+            total += server.weight;
+            int order = Double.compare(key(server), key(servers.get(best)));
+            best = order < 0 || (order == 0 && server.credit > servers.get(best).credit) ? at : best;
+        }
+        Server chosen = servers.get(best);
+        chosen.credit = leastconn ? 0 : chosen.credit - total;
+        chosen.open++;
+        return best;
+    }
+
+    private double key(Server server) {
+        return leastconn && server.open > 0 ? (server.open + 1.0) / server.weight : 0;
+    }
+
+    void answered(int number, double seconds, boolean failed) {
+        Server server = servers.get(number);
+        server.open--;
+        server.responses++;
+        server.failed += failed ? 1 : 0;
+        server.sum += Math.round(seconds * 1e3) - (server.responses > 512 ? Math.ceilDiv(server.sum, 512) : 0);
+    }
+
+    /** Makes a step. A slow proxy, as Traefik is, tells of no waiting requests, and takes the weights one step late. */
+    PoolShares step(Duration elapsed) {
+        boolean prompt = elapsed.toSeconds() < 2;
+        PoolShares before = decided;
+        List<PoolMember> news = servers.stream()
+                .map(server -> server.news(firstIsLocal && server == servers.getFirst(), prompt))
+                .toList();
+        decided = controller.step(news, DEFAULTS, elapsed, Duration.ZERO);
+        for (Server server : servers) {
+            WeightShare share = (prompt ? decided : before).lowered().get(server.id);
+            server.weight = share == null ? 100 : share.percent().points();
+        }
+        return decided;
+    }
+
+    int[] weights() {
+        return servers.stream().mapToInt(server -> server.weight).toArray();
+    }
+}
