@@ -40,9 +40,20 @@ public final class WebServer implements AutoCloseable {
 
     WebServer(NamespaceSockets sockets, InetSocketAddress address, Handler handler, Optional<SSLSocketFactory> tls)
             throws IOException {
+        this(sockets.server(), address, handler, tls);
+    }
+
+    /** Listens on this machine's own loopback. */
+    public WebServer(String loopback, int port, Handler handler) throws IOException {
+        this(ServerSocketChannel.open(), new InetSocketAddress(loopback, port), handler, Optional.empty());
+    }
+
+    private WebServer(
+            ServerSocketChannel listener, InetSocketAddress address, Handler handler, Optional<SSLSocketFactory> tls)
+            throws IOException {
         this.tls = tls;
         this.handler = handler;
-        listener = sockets.server();
+        this.listener = listener;
         listener.setOption(StandardSocketOptions.SO_REUSEADDR, true).bind(address, 1024);
         acceptor = Thread.startVirtualThread(this::accept);
     }
