@@ -72,6 +72,7 @@ public final class ExplainCommand extends JsonCommand {
         Optional<NameJson> visit = steps;
         if (visit.isPresent() && response instanceof ObjectNode fields) {
             fields.set("steps", Json.tree(visit.get().steps()));
+            visit.get().curl().ifPresent(command -> fields.put("curl", command));
         }
         return tell(response, !service.serving().isEmpty(), terminal -> {
             StatusTable.printIsolation(terminal, cut);

@@ -23,6 +23,10 @@ public final class StepsText {
                     });
             step.next().ifPresent(remedy -> terminal.say("    → " + remedy));
         }
+        name.curl().ifPresent(command -> {
+            terminal.say(terminal.strong("To read the answer's text, run this on this node:"));
+            terminal.say("  " + command);
+        });
     }
 
     private static String label(VisitorStep step) {

@@ -22,9 +22,10 @@ import org.bolabaden.outrider.support.cause.VisitorStep;
  * The steps that a visitor of one name takes at this node, as JSON. This is public API: change it only on purpose.
  *
  * @param service the service that gets the requests; absent if the name has become none
+ * @param curl the command that repeats this node's own request; absent unless that has got a bad answer
  */
 @RegisterForReflection(targets = {NameJson.class, StepResult.class, StepResult.Result.class, VisitorStep.class})
-public record NameJson(String name, Optional<String> service, List<StepResult> steps) {
+public record NameJson(String name, Optional<String> service, List<StepResult> steps, Optional<String> curl) {
 
     private static final Duration LOOKUP = Duration.ofMillis(700);
 
@@ -50,7 +51,7 @@ public record NameJson(String name, Optional<String> service, List<StepResult> s
             if (!steps.isWanted()) {
                 throw noService;
             }
-            return new NameJson(typed, Optional.empty(), lookedUp(typed, steps, stages));
+            return new NameJson(typed, Optional.empty(), lookedUp(typed, steps, stages), steps.curl());
         }
         boolean isOneOfItsHosts = plan.service().section() == Section.HTTP
                 && plan.service().route().isEmpty()
@@ -65,10 +66,9 @@ public record NameJson(String name, Optional<String> service, List<StepResult> s
 
     private static NameJson of(String host, Optional<Destination> to, JudgedState judged, Stages stages)
             throws InterruptedException {
+        VisitorSteps steps = new VisitorSteps(judged.state(), judged.overview(), host, to);
         return new NameJson(
-                host,
-                to.map(one -> one.service().name().value()),
-                lookedUp(host, new VisitorSteps(judged.state(), judged.overview(), host, to), stages));
+                host, to.map(one -> one.service().name().value()), lookedUp(host, steps, stages), steps.curl());
     }
 
     private static List<StepResult> lookedUp(String host, VisitorSteps steps, Stages stages)

@@ -39,11 +39,22 @@ record OwnVisit(Endpoint address, Scheme scheme, String host, String path, List<
                         || (path.equals("/") && !start.isEmpty() && location.equals(start)));
     }
 
+    /** Returns the shell command that repeats this HTTP request and prints the answer. */
+    String curl() {
+        return "curl -gik --noproxy '*' --connect-to " + quoted("::" + address) + " " + quoted(url());
+    }
+
+    private static String quoted(String word) {
+        return "'" + word.replace("'", "'\\''") + "'";
+    }
+
     /** Leaves the query out, since that of a check may hold a key. */
+    private String url() {
+        return scheme.word() + "://" + host + path.replaceFirst("[?].*", "");
+    }
+
     @Override
     public String toString() {
-        return scheme == Scheme.TCP
-                ? "a connection to " + address
-                : "GET " + scheme.word() + "://" + host + path.replaceFirst("[?].*", "") + " at " + address;
+        return scheme == Scheme.TCP ? "a connection to " + address : "GET " + url() + " at " + address;
     }
 }

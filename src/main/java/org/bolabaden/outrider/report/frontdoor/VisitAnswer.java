@@ -4,21 +4,17 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import org.bolabaden.outrider.config.registry.Hops;
-import org.bolabaden.outrider.support.observe.PrintableText;
 
 /**
  * What an {@link OwnVisit} got, and what that shows. Pure.
  *
  * @param status 0 without an HTTP answer
- * @param words continues a sentence whose subject is the request
+ * @param words continues a sentence whose subject is the request. It has none of the answer's text, since an error page may show
+ *     the application's secrets, and these words go into messages.
  */
 record VisitAnswer(Kind kind, int status, String words) {
 
-    private static final int LONGEST = 100;
     private static final Pattern MARKUP = Pattern.compile("(?is)<(style|script)\\b.*?(?:</\\1>|$)|<[^>]*(?:>|$)");
-    // An application's error may quote its own settings, of which Outrider knows nothing.
-    private static final Pattern SECRET = Pattern.compile(
-            "(?i)(?<=://)\\S*@|(?:pass|pwd|secret|token|key|auth|cookie)[\\w\"']* ?[=:].*|[\\w+/=-]{20,}");
     private static final Pattern WANTS_TLS = Pattern.compile("(?i)\\b(?:https(?!:)|ssl|tls)\\b");
 
     enum Kind {
@@ -62,9 +58,9 @@ record VisitAnswer(Kind kind, int status, String words) {
                     case 421 -> Kind.UNCLEAR;
                     default -> status > 505 ? Kind.UNCLEAR : Kind.ANSWERED;
                 };
-        String shown = PrintableText.line(SECRET.matcher(text).replaceAll("…"), LONGEST);
+        boolean wantsTls = status == 400 && kind == Kind.FAILED;
         return new VisitAnswer(
-                kind, status, "is answered with " + status + (shown.isEmpty() ? "" : ": \"" + shown + "\""));
+                kind, status, "is answered with " + status + (wantsTls ? ", which speaks of HTTPS" : ""));
     }
 
     /** Returns true for a good answer that a login, a redirecting middleware or the kernel can give for a dead application. */

@@ -281,13 +281,13 @@ final class WayRecord {
         VisitorStep step =
                 answer.hadNoConnection() && !way.is(Trait.DIRECT) ? VisitorStep.ROUTER : VisitorStep.CONTAINER;
         String seen = visit + " " + answer.words();
+        WayEvidence known = way.known().shownBy(answer.status() == 0 ? "" : visit.curl());
         if (!isFailure(visit, answer)) {
-            return way.known().with(Result.UNVERIFIED, step, seen, VisitRemedies.toVerify(way, answer));
+            return known.with(Result.UNVERIFIED, step, seen, VisitRemedies.toVerify(way, answer));
         }
         return answeredAt.isBefore(badSince.plus(LASTING))
                 ? pending()
-                : way.known()
-                        .with(served ? Result.PARTLY_FAILED : Result.FAILED, step, seen, VisitRemedies.ofFailure(way));
+                : known.with(served ? Result.PARTLY_FAILED : Result.FAILED, step, seen, VisitRemedies.ofFailure(way));
     }
 
     private WayEvidence ofGoodAnswer(OwnVisit visit, VisitAnswer answer, Instant now) {

@@ -85,7 +85,8 @@ final class NameEvidence {
                         VisitorStep.CONTAINER,
                         "on " + first.node() + ", " + first.fault().why(),
                         first.fault().next(),
-                        ""));
+                        "",
+                        own.curl()));
     }
 
     private static WayEvidence unplanned(WayEvidence own) {

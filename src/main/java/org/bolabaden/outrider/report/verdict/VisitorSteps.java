@@ -83,6 +83,11 @@ public final class VisitorSteps {
                 .toList();
     }
 
+    /** Returns the command that shows the text of the bad answer that this node's own request has got. */
+    public Optional<String> curl() {
+        return way.map(WayEvidence::curl).filter(command -> !command.isEmpty());
+    }
+
     private Optional<WayEvidence> failedVisit() {
         return way.filter(seen -> verdict.causes().stream()
                 .anyMatch(cause ->

@@ -11,9 +11,17 @@ import org.bolabaden.outrider.support.cause.VisitorStep;
  * @param seen the request and its answer, or why there is none
  * @param next what to do; empty if nothing
  * @param passes the middlewares and addresses on the way, as a sentence; empty if they are not known
+ * @param curl the command that shows the text of a bad answer; empty without such an answer
  */
 public record WayEvidence(
-        String name, String host, Result result, VisitorStep step, String seen, String next, String passes) {
+        String name,
+        String host,
+        Result result,
+        VisitorStep step,
+        String seen,
+        String next,
+        String passes,
+        String curl) {
 
     /** The kind of the causes and faults that a failed request makes. */
     public static final String KIND = "visit";
@@ -40,6 +48,12 @@ public record WayEvidence(
         }
     }
 
+    /** Creates evidence that has no answer to show. */
+    public WayEvidence(
+            String name, String host, Result result, VisitorStep step, String seen, String next, String passes) {
+        this(name, host, result, step, seen, next, passes, "");
+    }
+
     /** Returns evidence about the proxy's part of the way, which needs no remedy. */
     public static WayEvidence of(String name, String host, Result result, String seen) {
         return new WayEvidence(name, host, result, VisitorStep.ROUTER, seen, "", "");
@@ -47,7 +61,12 @@ public record WayEvidence(
 
     /** Returns other evidence for the same way. */
     public WayEvidence with(Result other, VisitorStep at, String words, String remedy) {
-        return new WayEvidence(name, host, other, at, words, remedy, passes);
+        return new WayEvidence(name, host, other, at, words, remedy, passes, curl);
+    }
+
+    /** Returns this evidence with the command that shows the answer's text. */
+    public WayEvidence shownBy(String command) {
+        return new WayEvidence(name, host, result, step, seen, next, passes, command);
     }
 
     /** Returns what was seen, and what lies on the way. */

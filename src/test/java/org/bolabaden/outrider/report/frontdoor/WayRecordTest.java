@@ -200,13 +200,20 @@ class WayRecordTest {
     }
 
     @Test
-    void anAnswerIsQuotedAsOneLineWithoutMarkupAndSecrets() {
-        String words = answer(500, "<style>p {}</style><p>no\n\u001b[31mpostgres://ann:hunter2@db, Password: tulip</p>")
-                .words();
+    void anAnswerIsToldByItsStatusWithoutItsText() {
+        assertThat(answer(500, "<td>DB_PASSWORD</td><td>tulip</td>").words()).isEqualTo("is answered with 500");
+        assertThat(answer(400, "tulip needs TLS").words()).isEqualTo("is answered with 400, which speaks of HTTPS");
+    }
 
-        assertThat(words)
-                .contains("500", "postgres://…db")
-                .doesNotContain("hunter2", "tulip", "<", "{", "\n", "\u001b");
+    @Test
+    void theCommandThatRepeatsARequestIsQuotedAndHasNoQuery() {
+        assertThat(OwnVisit.request(new Endpoint("::1", 8443), true, "shop", "/it's$HOME?key=tulip")
+                        .curl())
+                .endsWith(" --connect-to '::[::1]:8443' 'https://shop/it'\\''s$HOME'");
+    }
+
+    @Test
+    void aServerIsNamedWithoutItsLoginAndQuery() {
         assertThat(WayWords.of(List.of(), List.of("http://ann:hunter2@db:80/x?key=1")))
                 .isEqualTo("Requests go to http://db:80");
     }

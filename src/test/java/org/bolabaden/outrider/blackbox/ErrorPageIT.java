@@ -1,0 +1,95 @@
+package org.bolabaden.outrider.blackbox;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpServer;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.bolabaden.outrider.apply.haproxy.HaproxyProcess;
+import org.bolabaden.outrider.apply.haproxy.HaproxyVersion;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** An application passes its check, and shows its password to the requests that come through HAProxy. */
+class ErrorPageIT {
+    private static final String PASSWORD = "walnut";
+
+    private final List<String> messages = new CopyOnWriteArrayList<>();
+    private volatile boolean broken;
+    private HttpServer server;
+
+    @BeforeEach
+    void startTheApplicationAndThePhone() throws IOException {
+        server = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+        server.createContext("/", this::answer);
+        server.start();
+    }
+
+    @AfterEach
+    void stop() {
+        server.stop(0);
+    }
+
+    private void answer(HttpExchange exchange) throws IOException {
+        try (exchange) {
+            if (exchange.getRequestMethod().equals("POST")) {
+                messages.add(new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8));
+            }
+            boolean fails = broken && exchange.getRequestHeaders().containsKey("X-Forwarded-For");
+            byte[] page = (fails ? "<p>ann cannot log in with " + PASSWORD : "{}").getBytes(StandardCharsets.UTF_8);
+            exchange.sendResponseHeaders(fails ? 503 : 200, page.length);
+            exchange.getResponseBody().write(page);
+        }
+    }
+
+    @Test
+    void onlyTheStatusIsToldAndExplainPrintsTheCommandThatShowsThePage(@TempDir Path directory) {
+        String address = "127.0.0.1:" + server.getAddress().getPort();
+        try (HaproxyProcess haproxy = HaproxyProcess.of(HaproxyVersion.V3_2)
+                        .backend("shop", "mode http", "option forwardfor", "server one " + address)
+                        .httpFrontend("web", "shop")
+                        .start();
+                Sidecar sidecar = new Sidecar(directory)) {
+            sidecar.services("http: {shop: {check: {path: /}, backends: ['%s']}}".formatted(address))
+                    .watcher("""
+                            haproxy: {socket: '%s', config: '%s'}
+                            notify: [{name: phone, ntfy: {url: 'http://%s/alarms'}}]
+                            """.formatted(haproxy.socket(), haproxy.file(), address))
+                    .start();
+            await().atMost(Sidecar.PATIENCE)
+                    .untilAsserted(() ->
+                            assertThat(sidecar.get("/api/v1/overview").body()).contains("All is well"));
+            assertThat(explain(sidecar)).doesNotContain("curl");
+
+            broken = true;
+            shell("curl -s --noproxy '*' 'http://127.0.0.1:" + haproxy.port("web") + "/?[1-20]'");
+
+            await().atMost(Sidecar.PATIENCE.multipliedBy(2))
+                    .untilAsserted(() -> assertThat(messages).anyMatch(text -> text.contains("answered with 503")));
+            assertThat(messages.toString() + sidecar.events()).doesNotContain(PASSWORD);
+            assertThat(List.of("/", "/api/v1/overview", "/api/v1/status", "/api/v1/incidents"))
+                    .allSatisfy(route -> assertThat(sidecar.get(route, "*/*").body())
+                            .contains("shop")
+                            .doesNotContain(PASSWORD));
+            String explained = explain(sidecar);
+            assertThat(explained).contains("  curl ").doesNotContain(PASSWORD);
+            assertThat(shell(explained.substring(explained.indexOf("  curl ")))).contains("503", PASSWORD);
+        }
+    }
+
+    private static String explain(Sidecar sidecar) {
+        return Artefact.runIn(sidecar.directory(), "explain", "shop").out();
+    }
+
+    private static String shell(String command) {
+        return Artefact.ended(List.of("sh", "-c", command)).out();
+    }
+}
