@@ -80,8 +80,8 @@ public record ProxyStats(
     }
 
     /**
-     * Describes the last check, such as {@code L7STS 503 (HTTP status check returned code <503>)}, or the agent-check
-     * if that took the server out.
+     * Describes the last check, such as {@code L7STS 503 (Layer7 wrong status)}, or the agent-check
+     * if that took the server out. At layer 7, {@code last_chk} may repeat the server's own text, so it is left out.
      *
      * @param printable the descriptions of earlier rows, since most servers have the same
      */
@@ -93,7 +93,9 @@ public record ProxyStats(
         }
         String code = row.text(agent ? "agent_code" : "check_code");
         String text = row.text(agent ? "last_agt" : "last_chk");
-        String why = text.isBlank() ? row.text(agent ? "agent_desc" : "check_desc") : text;
+        String why = text.isBlank() || (!agent && status.contains("L7"))
+                ? row.text(agent ? "agent_desc" : "check_desc")
+                : text;
         String said = (agent ? "agent-check " : "") + status + (code.isEmpty() || code.equals("0") ? "" : " " + code);
         return printable.computeIfAbsent(
                 why.isBlank() ? said : said + " (" + why + ")", whole -> PrintableText.line(whole, LONGEST_REASON));

@@ -86,4 +86,16 @@ class RepliesTest {
         return new ServerState(
                 new ServerRef("be", "a"), Optional.empty(), 1, 2, adminBits, 1, 1, Optional.empty(), 0, 0, 0);
     }
+
+    @Test
+    void theTextOfAServersAnswerToHaproxysCheckIsLeftOut() throws Exception {
+        String table = """
+                # pxname,svname,type,status,weight,bck,scur,stot,econ,check_status,check_code,last_chk,check_desc
+                web,one,2,DOWN,1,0,0,0,0,L7STS,500,no login with walnut,Layer7 wrong status
+                """;
+
+        assertThat(ProxyStats.parse(table).toString())
+                .contains("L7STS 500 (Layer7 wrong status)")
+                .doesNotContain("walnut");
+    }
 }
