@@ -9,8 +9,7 @@ enum PlantedFault {
     /** HAProxy does not tell the owner who the visitor is. */
     NO_PROXY_SOURCE(Hop.PROXY, " send-proxy-v2", "", PlantedFault::showsANodeAsClient),
     /** HAProxy takes the first address of X-Forwarded-For, which the visitor wrote, and not the one that Traefik appended. */
-    FORGED_HEADER_BELIEVED(
-            Hop.PROXY, "req\\.hdr\\(x-forwarded-for,-1\\)", "req.hdr(x-forwarded-for,1)", PlantedFault::isEasier),
+    FORGED_HEADER_BELIEVED(Hop.PROXY, "word\\(-1,", "word(1,", PlantedFault::isEasier),
     /** The routers for other nodes' containers stand above all labels. */
     WRONG_PRIORITY(Hop.PROXY, "priority: (?=\\d)", "priority: 90", PlantedFault::missesTheContainer),
     /** The first node does not repeat the owner's list of addresses. */

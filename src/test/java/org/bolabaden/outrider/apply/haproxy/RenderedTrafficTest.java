@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.bolabaden.outrider.apply.haproxy.RenderedHaproxy.get;
 
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -72,6 +73,47 @@ class RenderedTrafficTest {
                     .contains("x-forwarded-for: 127.0.0.1\n")
                     .contains("\nhost: one.example.org\n");
             assertThat(haproxy.read().worker().pid()).isPositive();
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aHostThatABackendCouldReadAsAGuardedOneIsRefused(HaproxyVersion version) throws Exception {
+        try (RenderedHaproxy _ = web.haproxy(version, """
+                http:
+                  staff.example.org: {allow: [10.8.0.0/24], backends: ['localhost:%1$d']}
+                  open.example.org: {aliases: ['*.example.org', '*'], backends: ['localhost:%1$d']}
+                """.formatted(web.local.port()))) {
+            assertThat(get(web.port, "staff.example.org", "/")).startsWith("HTTP/1.1 403 ");
+            assertThat(get(web.port, "staff.example.org:", "/")).matches("(?s)HTTP/1.1 40[03] .*");
+            assertThat(List.of("open.example.org:80", "a_b.example.org.", "127.0.0.1", "[::1]", "[::1]:80"))
+                    .allSatisfy(host -> assertThat(get(web.port, host, "/")).startsWith("HTTP/1.1 200 "));
+            assertThat(List.of(
+                            "staff.example.org,open.example.org",
+                            "staff.example.org:80, open.example.org",
+                            "staff.example.org:open.example.org",
+                            "staff.example.org:80:80",
+                            "staff.example.org \"",
+                            "open@staff.example.org"))
+                    .allSatisfy(host -> assertThat(get(web.port, host, "/")).startsWith("HTTP/1.1 400 "));
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aForgedForwardedHostDoesNotPassBesideATrueOne(HaproxyVersion version) throws Exception {
+        try (RenderedHaproxy _ = web.haproxy(version, """
+                http:
+                  one.example.org: {backends: ['localhost:%d']}
+                """.formatted(web.local.port()))) {
+            assertThat(List.of(", ", "\r\nX-Forwarded-Host: "))
+                    .allSatisfy(between -> assertThat(get(
+                                    web.port,
+                                    "one.node1.example.org",
+                                    "/",
+                                    "X-Forwarded-Host: forged.example" + between + "one.example.org"))
+                            .startsWith("HTTP/1.1 200 ")
+                            .doesNotContain("forged"));
         }
     }
 

@@ -68,7 +68,8 @@ class HopInHaproxyTest {
                 lines.add("http-request return status %1$d if { req.hdr(%2$s) %1$d }".formatted(status, name));
             }
             lines.add("http-request return content-type text/plain string " + name
-                    + " hdr visitor %[src] hdr link %[fc_src_port]");
+                    + " hdr visitor %[src] hdr link %[fc_src_port]"
+                    + " hdr chain %[req.fhdr(x-forwarded-for)] hdr site %[req.fhdr(x-outrider-for)]");
             builder.section("frontend " + name, lines);
         });
         owners = builder.start();
@@ -97,6 +98,35 @@ class HopInHaproxyTest {
             assertThat(statuses("POST", status)).containsOnly("200", status);
         }
         assertThat(statuses("GET", "500")).containsOnly("200", "500");
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void theSourceIsTheAddressThatTraefikAppendedWhateverStandsBeforeIt(HaproxyVersion version) throws Exception {
+        start(version, PORTS.get("alder"));
+
+        for (String sent : List.of("10.8.0.50", "10.8.0.50 \"", "10.8.0.50 \", 203.0.113.9", "\"", "\"a\\", "a,,b")) {
+            for (String appended : List.of(VISITOR, "2001:db8::7")) {
+                HttpMessage answer = ask(connect(), "GET", NODE, Map.of("X-Forwarded-For", sent + ", " + appended));
+
+                assertThat(answer.header("visitor")).as(sent).isEqualTo(appended);
+                assertThat(answer.header("chain")).isEqualTo(sent);
+            }
+        }
+        assertThat(ask(connect(), "GET", NODE, Map.of()).header("chain")).isEmpty();
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void theHostEndsAtItsColonAsItDoesForTraefik(HaproxyVersion version) throws Exception {
+        start(version, PORTS.get("alder"));
+
+        HttpMessage answer = ask(connect(), "GET", NODE, Map.of("Host", "shop.test:1,other.test"));
+
+        assertThat(answer)
+                .satisfiesAnyOf(
+                        passed -> assertThat(passed.header("site")).isEqualTo("shop.test"),
+                        refused -> assertThat(refused.firstLine()).contains(" 400 "));
     }
 
     private List<String> statuses(String method, String ofAlder) throws IOException {

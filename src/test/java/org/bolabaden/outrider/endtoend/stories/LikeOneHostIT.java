@@ -102,6 +102,7 @@ class LikeOneHostIT {
         assertLikeAtTheOwner(Visit.of(url));
         assertLikeAtTheOwner(Visit.of(url).loggedIn());
         assertLikeAtTheOwner(Visit.of(url).with("X-Forwarded-For", Source.LAN.address()));
+        assertLikeAtTheOwner(Visit.of(url).with("X-Forwarded-For", Source.LAN.address() + " \", 203.0.113.9"));
     }
 
     @ParameterizedTest

@@ -105,7 +105,7 @@ final class HaproxySite {
                 : "{ var(txn.host) -m str " + one.host() + " }";
         // Redirect to a full URL even within the same host: a browser would take a bare path that begins with two
         // slashes for another host.
-        String to = Quoting.haproxy((one.staysAtTheHost() ? "%[ssl_fc,iif(https,http)]://%[req.hdr(host)]" : "")
+        String to = Quoting.haproxy((one.staysAtTheHost() ? "%[ssl_fc,iif(https,http)]://%[req.fhdr(host)]" : "")
                 + one.to().replace("%", "%%") + "%[pathq,bytes(" + one.path().length() + ")]");
         rules.add("http-request redirect code 301 location " + to + " if METH_GET " + when);
         rules.add("http-request redirect code 308 location " + to + " if " + when);
