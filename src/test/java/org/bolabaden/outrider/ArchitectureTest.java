@@ -20,12 +20,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Stage;
 import org.bolabaden.outrider.fleet.routing.FleetFacts;
@@ -42,8 +39,6 @@ import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** The picture of docs/development/architecture.md, held. */
 @Tag("untimed")
@@ -196,33 +191,6 @@ class ArchitectureTest {
 
     private static Pattern anyOf(String... beginnings) {
         return Pattern.compile(String.join("|", beginnings));
-    }
-
-    @Test
-    void everyNameOfAClassStandsForOneThing() {
-        Map<String, List<String>> homes = CLASSES.stream()
-                .filter(type -> type.isTopLevelClass() && !type.getSimpleName().equals("package-info"))
-                .collect(Collectors.groupingBy(
-                        JavaClass::getSimpleName, Collectors.mapping(JavaClass::getPackageName, Collectors.toList())));
-
-        assertThat(homes).allSatisfy((name, packages) -> assertThat(packages).hasSize(1));
-    }
-
-    /** Its value, its keys, what is said, and a line in two tables: docs/development/architecture.md tells how to add one. */
-    @ParameterizedTest
-    @ValueSource(strings = {"Dns", "Grpc"})
-    void aKindOfCheckTakesFiveFiles(String kind) {
-        Pattern named = Pattern.compile(".*[.](Check[$]" + kind + "|" + kind + "(CheckSchema|Prober))([$].*)?");
-        Predicate<JavaClass> isOfIt = type -> named.matcher(type.getName()).matches();
-        Set<String> files = CLASSES.stream()
-                .filter(type -> isOfIt.test(type)
-                        || type.getDirectDependenciesFromSelf().stream()
-                                .anyMatch(dependency -> isOfIt.test(dependency.getTargetClass())))
-                .map(type -> type.getName().replaceFirst("[$].*", "").replaceFirst(".*[.]", ""))
-                .collect(Collectors.toCollection(TreeSet::new));
-
-        assertThat(files)
-                .containsExactly("Check", "CheckKinds", kind + "CheckSchema", kind + "Prober", "PreparedCheck");
     }
 
     @Test

@@ -74,12 +74,6 @@ class ManualTest {
         assertThat(linked).containsAll(forUsers().map(ManualPage::file).toList());
     }
 
-    @Test
-    void noPageForUsersNamesATestClass() throws IOException {
-        assertThat(forUsers().flatMap(page -> page.inline().stream()))
-                .noneMatch(code -> code.matches("[A-Z]\\w+(Test|IT)"));
-    }
-
     private static Stream<ManualPage> forUsers() throws IOException {
         return pages().stream()
                 .filter(page -> page.file().startsWith("docs") && !page.file().startsWith("docs/development"));

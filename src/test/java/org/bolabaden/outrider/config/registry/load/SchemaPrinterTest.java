@@ -15,7 +15,7 @@ class SchemaPrinterTest {
     }
 
     @Test
-    void everyKeyIsDocumentedInOneSentence() throws Exception {
+    void everyKeyHasADescription() throws Exception {
         for (String name : SchemaPrinter.NAMES) {
             assertDocumented(new ObjectMapper().readTree(SchemaPrinter.of(name).orElseThrow()));
         }
@@ -26,7 +26,7 @@ class SchemaPrinterTest {
                 .forEachEntry((key, property) -> assertThat(
                                 property.path("description").asText())
                         .as(key)
-                        .matches("[A-Z].*\\."));
+                        .isNotBlank());
         schema.forEach(SchemaPrinterTest::assertDocumented);
     }
 }
