@@ -54,6 +54,7 @@ class FailureStories {
     }
 
     private static void startAll(Node node) {
+        node.host().reboot();
         STACK.forEach(what -> node.program(what).start());
         node.startSidecar();
     }

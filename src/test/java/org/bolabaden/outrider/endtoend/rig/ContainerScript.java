@@ -82,6 +82,7 @@ public final class ContainerScript {
         writeNetworkFiles();
         mountVolumes(secrets);
         addImage(image);
+        mountBootId();
         service.path("ulimits").properties().forEach(limit -> limit(limit.getKey(), limit.getValue()));
         String directory = service.path("working_dir").asText("/");
         lines.add("mkdir -p \"$root\"" + quoted(directory));
@@ -183,6 +184,13 @@ public final class ContainerScript {
                 .forEach(path -> lines.add(call("bind", path.toString(), path.toString(), "ro")));
         Programs.listed().ifPresent(links -> lines.add(call("bind", links, links, "ro")));
         image.onPath().forEach(program -> lines.add("ln -s " + quoted(program.toString()) + " \"$root\"/opt/bin/"));
+    }
+
+    private void mountBootId() {
+        Path id = host.resolve(FleetNode.BOOT_ID);
+        if (Files.exists(id)) {
+            lines.add(call("bind", id.toString(), FleetNode.KERNELS_BOOT_ID, "ro"));
+        }
     }
 
     private void limit(String name, JsonNode limit) {

@@ -10,11 +10,18 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
 import org.bolabaden.outrider.blackbox.Namespaces;
 
 /** One host with a private and a public address. Its applications and its login server run from the beginning. */
 public final class FleetNode {
+    /** A host that was rebooted has its boot id in this file of its directory. Until then it has the machine's. */
+    static final String BOOT_ID = "boot_id";
+
+    static final String KERNELS_BOOT_ID = "/proc/sys/kernel/random/boot_id";
+
     private static final int TLS_PORT = 9043;
 
     private final Fleet fleet;
@@ -177,6 +184,23 @@ public final class FleetNode {
         };
         programs.add(program);
         return program;
+    }
+
+    /** Kills Outrider and the proxies, and gives the host a new boot id. The test starts them in the order that it wants. */
+    public void reboot() {
+        List.of(outrider, haproxy, traefik).forEach(Daemon::kill);
+        write(BOOT_ID, UUID.randomUUID() + "\n");
+    }
+
+    /** Wraps a command that runs in no container, so that it reads this host's boot id. */
+    List<String> withBootId(List<String> command) {
+        Path id = directory.resolve(BOOT_ID);
+        if (!Files.exists(id)) {
+            return command;
+        }
+        String script = "mount -n --bind \"$0\" " + KERNELS_BOOT_ID + " && exec \"$@\"";
+        return Stream.concat(Stream.of("unshare", "--mount", "sh", "-c", script, id.toString()), command.stream())
+                .toList();
     }
 
     /** A client on the node itself, such as a tunnel at 127.0.0.1; the test closes it. */

@@ -153,6 +153,8 @@ public final class NodeOutrider extends Daemon {
     @Override
     List<String> prepare() {
         runsThisBuild = program.equals(Artefact.command());
-        return node().isInstalled() ? node().installed().command("outrider", image(), "run") : command("run");
+        return node().isInstalled()
+                ? node().installed().command("outrider", image(), "run")
+                : node().withBootId(command("run"));
     }
 }

@@ -27,7 +27,6 @@ import org.bolabaden.outrider.endtoend.rig.Visit;
 import org.bolabaden.outrider.endtoend.rig.Visitor;
 import org.bolabaden.outrider.endtoend.rig.WebServer;
 import org.bolabaden.outrider.released.ReleasedProgram;
-import org.bolabaden.outrider.support.process.BootId;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
@@ -262,11 +261,11 @@ class HoldersIT {
 
     @Test
     @Order(5)
-    void afterABootTheHoldersNodeRefusesItsClientsUntilItHearsTheOtherNode() throws IOException {
+    void afterABootTheHoldersNodeRefusesItsClientsUntilItHearsTheOtherNode() {
         fleet.nodes().forEach(node -> node.outrider().stop());
-        Path holders = alder.installed().path("/var/lib/bolabaden/outrider/holders.json");
-        Files.writeString(holders, Files.readString(holders).replace(BootId.read(), "an earlier boot"));
-        alder.haproxy().restart();
+        alder.reboot();
+        alder.traefik().start();
+        alder.haproxy().start();
         assertThat(isServed(alder, VAULT.atPort())).isFalse();
 
         alder.outrider().start();

@@ -49,6 +49,7 @@ class ReleasedHoldersIT {
     static void boot(Path release) throws IOException {
         fleet = Fleet.installed(directories.resolve(release.getFileName()), 4);
         fleet.nodes().forEach(node -> giveState(node, release.resolve("holders/" + node)));
+        fleet.nodes().forEach(FleetNode::reboot);
         nodes = new ContestedFleet(fleet);
         nodes.runHolders();
         nodes.runRivals();

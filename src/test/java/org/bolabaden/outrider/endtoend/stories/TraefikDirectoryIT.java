@@ -35,8 +35,7 @@ class TraefikDirectoryIT {
             PassedSites.awaitServed(fleet, alder, "store", birch);
             Reports.eventually(() -> assertThat(alder.outrider().rendered()).exists());
 
-            alder.outrider().kill();
-            alder.traefik().kill();
+            alder.reboot();
             Files.delete(alder.outrider().rendered());
             alder.outrider().start();
             Reports.eventually(() -> assertThat(alder.outrider().rendered()).exists());
