@@ -5,7 +5,7 @@ ACCEPTANCE=SanityChecklist,FailureStories,Certificates
 # Test machines are shared, so a failed test gets a second try. The summary names it, because it still needs a fix.
 AGAIN=(-Dsurefire.rerunFailingTestsCount=1 -Dfailsafe.rerunFailingTestsCount=1)
 NO_ANALYSIS=-Danalysis=-parameters
-NO_GRAALVM="no native-image; set GRAALVM_HOME to a GraalVM or Mandrel for JDK $JDK_LEAST"
+NO_GRAALVM="no native-image; set GRAALVM_HOME to a GraalVM or Mandrel for JDK $JDK_VERSION"
 
 # Use file locks, because several Maven processes download into one local repository at the same time.
 export MAVEN_ARGS="${MAVEN_ARGS:-} -Daether.syncContext.named.factory=file-lock -Daether.syncContext.named.nameMapper=file-gav"
