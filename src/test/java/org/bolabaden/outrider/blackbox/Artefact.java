@@ -28,8 +28,7 @@ public final class Artefact {
     }
 
     public static List<String> command(String... arguments) {
-        Path build = Path.of(System.getProperty("outrider.build.directory", "target"))
-                .toAbsolutePath();
+        Path build = build();
         List<String> command = new ArrayList<>();
         if (isNative()) {
             command.add(build.resolve("outrider").toString());
@@ -41,6 +40,30 @@ public final class Artefact {
         }
         command.addAll(List.of(arguments));
         return command;
+    }
+
+    private static Path build() {
+        return Path.of(System.getProperty("outrider.build.directory", "target")).toAbsolutePath();
+    }
+
+    /**
+     * A wrapper that runs a command as that user and group. The checkout may be closed to them, so the JVM gets its jars by a mount of
+     * its own. The native executable is opened with root's rights.
+     */
+    public static String[] asUser(int id) {
+        List<String> words = new ArrayList<>();
+        if (!isNative()) {
+            String script = "mount -n --bind \"$0\" /var/opt && exec \"${@/#\"$0\"//var/opt}\"";
+            words.addAll(List.of(
+                    "unshare",
+                    "--mount",
+                    "bash",
+                    "-c",
+                    script,
+                    build().resolve("quarkus-app").toString()));
+        }
+        words.addAll(List.of("setpriv", "--reuid=" + id, "--regid=" + id, "--clear-groups"));
+        return words.toArray(String[]::new);
     }
 
     /** Runs a command that ends by itself, within a minute. */

@@ -83,8 +83,7 @@ class CommandSocketIT {
 
     private Artefact.Ended runAsStranger(String... words) {
         assumeTrue(isRoot(), "only root runs a command as somebody else");
-        return Artefact.through(
-                List.of("setpriv", "--reuid", STRANGER, "--regid", STRANGER, "--clear-groups"), directory, words);
+        return Artefact.through(List.of(Artefact.asUser(Integer.parseInt(STRANGER))), directory, words);
     }
 
     private static boolean isRoot() {

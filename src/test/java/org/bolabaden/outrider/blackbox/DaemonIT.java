@@ -100,7 +100,7 @@ class DaemonIT {
         Files.writeString(closed.resolve("more/wiki.yaml"), service("wiki"));
         chmod(closed, "rwx------");
         sidecar.services("include: ['*.part', 'closed/more/*.yaml']\n" + service("shop"))
-                .through("setpriv", "--reuid", STRANGER, "--regid", STRANGER, "--clear-groups")
+                .through(Artefact.asUser(Integer.parseInt(STRANGER)))
                 .start();
 
         chmod(deliverUnreadable("blog"), "rw-r--r--");

@@ -77,8 +77,7 @@ class SocketMistakesIT {
         restartWith("stats socket " + socket + " mode 660 gid 99 level admin");
         Files.setPosixFilePermissions(socket.getParent(), PosixFilePermissions.fromString("rwx------"));
         Files.setAttribute(directory, "unix:uid", IMAGE_USER);
-        sidecar.through("setpriv", "--reuid=" + IMAGE_USER, "--regid=" + IMAGE_USER, "--clear-groups")
-                .start();
+        sidecar.through(Artefact.asUser(IMAGE_USER)).start();
         String closed = "closed to Outrider's user";
 
         assertThat(awaitCause(closed, "no permission to enter")).contains("'chmod a+x " + socket.getParent() + "'");

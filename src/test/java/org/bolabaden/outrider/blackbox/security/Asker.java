@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import org.bolabaden.outrider.blackbox.Artefact;
 import org.bolabaden.outrider.blackbox.DescribedAnswers;
 import org.bolabaden.outrider.blackbox.Namespaces;
 import org.bolabaden.outrider.blackbox.Sidecar;
@@ -71,7 +72,7 @@ record Asker(Namespaces network, String host, int user) {
     Process start(List<String> command) throws IOException {
         List<String> own = new ArrayList<>();
         if (user != ROOT) {
-            own.addAll(List.of("setpriv", "--reuid=" + user, "--regid=" + user, "--clear-groups"));
+            own.addAll(List.of(Artefact.asUser(user)));
         }
         own.addAll(command);
         return new ProcessBuilder(network.on(host, own))
