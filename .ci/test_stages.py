@@ -82,6 +82,19 @@ class Skipped(unittest.TestCase):
         self.assertEqual(printed(f"{self.SKIP}{stages}; print_skipped"), ["verify: no test was skipped"])
 
 
+class Slowest(unittest.TestCase):
+    def test_the_ten_slowest_classes_of_all_stages_are_named(self) -> None:
+        line = "[INFO] Tests run: 3, Failures: 0, Errors: 0, Skipped: 0, Time elapsed: {} -- in org.bolabaden.outrider.{}\n"
+        log = "".join(line.format(f"{seconds}.25 s", f"plan.Of{seconds}Test") for seconds in range(12))
+        failed = line.format("1,204 s <<< FAILURE!", "oracle.OracleIT")
+        lines = printed(f'{{ stage unit printf %s "$1"; stage native echo "{failed}"; }} >/dev/null; print_slowest', log)
+        self.assertEqual(lines[:2], ["verify: slowest: 1204 s  native: OracleIT", "verify: slowest:   11 s  unit: Of11Test"])
+        self.assertEqual(len(lines), 10)
+
+    def test_a_run_without_tests_names_none(self) -> None:
+        self.assertEqual(printed("stage build true; print_slowest"), [])
+
+
 class Count(unittest.TestCase):
     # Prints Surefire's totals for RUN FAILED SKIPPED, and fails as Maven does.
     TESTS = 'tests() { echo "[INFO] Tests run: $1, Failures: 0, Errors: $2, Skipped: $3"; [ $2 = 0 ]; }; '

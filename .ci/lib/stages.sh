@@ -4,6 +4,8 @@
 summary=()
 second_tries=()
 skipped=()
+# "SECONDS STAGE CLASS" for each test class that has run.
+class_times=()
 failed=no
 # With "yes", a stage shows nothing of its log but the errors.
 quiet=no
@@ -37,6 +39,7 @@ attempt() { # NAME COMMAND...
     while IFS= read -r test; do
         skipped+=("$name: $test")
     done < <(sort -u "$(skipped_file "$name")")
+    mapfile -t -O ${#class_times[@]} class_times < <(sed -nE "s/.*Time elapsed: ([0-9,]+)[.0-9]* s.* -- in ([a-z0-9]+\.)*/\1 $name /p" "$log" | tr -d ,)
     [ $outcome = passed ]
 }
 
@@ -65,6 +68,10 @@ print_skipped() {
     else
         printf 'verify: skipped: %s\n' "${skipped[@]}"
     fi
+}
+
+print_slowest() {
+    printf '%s\n' "${class_times[@]}" | sort -rn | awk 'NF && NR <= 10 { printf "verify: slowest: %4d s  %s: %s\n", $1, $2, $3 }'
 }
 
 print_second_tries() {
@@ -101,6 +108,7 @@ failed_tests() { # NAME
 
 print_summary() {
     printf '\n'
+    print_slowest
     printf 'verify: %s\n' "${summary[@]}"
     print_skipped
     print_second_tries
