@@ -206,6 +206,7 @@ if [ $DRY = no ]; then
     if [ $START = yes ]; then
         COMPOSE_ENV=${SETTINGS[BOLABADEN_ETC]}/.env
         if runs_outrider && ! is_built; then must "Outrider's image cannot be had, and what runs goes on" build_images; fi
+        pull_missing_pins "$(pinned_images)"
         must "the containers are not all as they should be" start_containers
         WRITE=yes add_docker_address
         rm -f "$(unfinished)"

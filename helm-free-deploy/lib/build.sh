@@ -21,6 +21,7 @@ maven_jvm() { sed -n 's/^ENV MAVEN_OPTS="\(.*\)"$/\1/p' "$(dockerfile_of jvm)"; 
 compile() { # KIND DIRECTORY
     local need=${BUILD_MEMORY[$CHOSEN]} with_swap
     with_swap=$((MEMORY_CAP > need ? MEMORY_CAP : need))
+    has_image "$(compiler_image "$1")" || pull_pin "$(compiler_image "$1")" || return
     docker create --name $BUILD_CONTAINER --label traefik.enable=false --user 0 --workdir /code --entrypoint sh \
         --memory "${MEMORY_CAP}m" --memory-swap "${with_swap}m" --cpu-shares 2 --oom-score-adj 1000 \
         --env HOME=/root --env MALLOC_ARENA_MAX=2 --env MAVEN_OPTS="$(maven_jvm)" \

@@ -1,7 +1,7 @@
 # shellcheck shell=bash
 # Outrider's image: a published one if node.env names it, else built from the checkout or from an executable. Sourced by containers.sh.
 
-for part in capacity choice build; do
+for part in capacity choice pulls build; do
     # shellcheck source=/dev/null
     . "$(dirname "${BASH_SOURCE[0]}")/$part.sh"
 done
@@ -102,27 +102,40 @@ how_to_get_image() {
     fi
 }
 
-PULL_REMEDY="let Docker reach that registry; if its limit of pulls is used up: sudo docker login. Then run this again"
-
-pull_missing() { # IMAGES
-    local image
-    for image in $1; do
-        has_image "$image" || docker pull "$image" || step_failed "the image $image cannot be pulled" "$PULL_REMEDY"
-    done
+# Prints the pinned images that the node runs.
+pinned_images() {
+    compose config --images | sort -u | grep -xFf <(sed -n 's/^ *image: \(docker\.io.*\)/\1/p' "$HERE/compose.yaml") || true
+    if is_beside; then haproxy_image; fi
 }
 
-# Prints the pinned images that the node runs or the CHOSEN build needs. The native compiler's is left out, since the node can do without it.
-needed_images() {
-    compose config --images | grep -xFf <(sed -n 's/^ *image: \(docker\.io.*\)/\1/p' "$HERE/compose.yaml") || true
-    if is_beside; then haproxy_image; fi
-    sed -n 's/^FROM \(docker\.io[^ ]*\).*/\1/p' "$(dockerfile_of "${CHOSEN#*_}")"
+# Prints the images that Outrider's is built on. The native compiler's is left out, since the node can do without it.
+build_bases() { # KIND
+    haproxy_image
+    sed -n 's/^FROM \(docker\.io[^ ]*\).*/\1/p' "$(dockerfile_of "$1")"
+}
+
+# Prints the images that an upgrade pulls again: the pins that a release line stands in for, and the bases of a build, whose tags move.
+moving_images() {
+    local image kind
+    for image in $(pinned_images); do
+        if is_replaced_pin "$image"; then echo "$image"; fi
+    done
+    if runs_outrider && ! is_published && ! is_built; then
+        for kind in $(allowed_kinds); do build_bases "$kind"; done
+        if is_replaced_pin "$(compiler_image native)"; then compiler_image native; fi
+    fi
+}
+
+pull_for_upgrade() {
+    pull_again "$(moving_images | sort -u)"
+    pull_missing_pins "$(pinned_images)"
 }
 
 # Makes the base image by the best of these builds that fits. If the native one fails, it goes on with the JVM build where that is allowed.
 build_best() { # KINDS
     local exit=0
     choose_build "$1" || return
-    pull_missing "$(needed_images)"
+    pull_missing_pins "$(pinned_images) $(build_bases "${CHOSEN#*_}")"
     build_base_image || exit=$?
     if [[ $exit == @(0|130) || $CHOSEN == *_jvm ]]; then return $exit; fi
     [[ $1 == *jvm ]] || step_failed "the native build failed" "remove the cause, or give --build jvm${OUTRIDER_EXECUTABLE:+ in place of --executable}"

@@ -86,6 +86,7 @@ upgrade_this_node() { # OPTION OF bootstrap.sh...
     "$HERE/bootstrap.sh" --dry-run --no-input "$@" || exit=$?
     if [ $exit -gt 1 ] || { [ $exit -eq 1 ] && [ "$DRY" = no ]; }; then exit $exit; fi
     if is_published && [ "$DRY" = no ]; then check_image_version "${SETTINGS[OUTRIDER_IMAGE]}"; fi
+    run "docker pull, of the pinned and the base images" pull_for_upgrade
     if has_bundled_containers; then
         run "docker compose pull" compose pull --policy missing --ignore-buildable || step_failed "an image cannot be pulled" "$PULL_REMEDY"
     fi

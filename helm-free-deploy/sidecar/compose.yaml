@@ -1,4 +1,5 @@
 # HAProxy with Outrider beside it. In this folder: docker compose up --build --wait
+# To get the newest fixes of the images, first run: docker compose pull && docker compose build --pull
 name: sidecar
 
 # Servers to try it on, and a Prometheus. Delete this line when the files in config/ name your own servers.
@@ -17,7 +18,7 @@ x-service: &service
 services:
   haproxy:
     <<: *service
-    image: docker.io/library/haproxy:3.2.30
+    image: docker.io/library/haproxy:3.2
     # HAProxy starts as root, so that it may bind ports such as 80, and serves as the user of haproxy.cfg. Its sockets get the group 99.
     user: "0:99"
     cap_add: [NET_BIND_SERVICE, SETUID, SETGID, KILL]

@@ -1,6 +1,6 @@
 # Two web servers, three Redis servers with their Sentinels, and a Prometheus. They have no passwords, and listen on loopback alone.
 x-redis: &redis
-  image: docker.io/library/redis:7.4.12-bookworm
+  image: docker.io/library/redis:7.4-bookworm
   network_mode: host
   user: redis
   volumes: ["example:/var/tmp"]
@@ -49,7 +49,7 @@ services:
   sentinel3: {<<: *sentinel, command: [redis-sentinel, "26393", *watch]}
 
   prometheus:
-    image: docker.io/prom/prometheus:v3.16.0
+    image: docker.io/prom/prometheus:v3
     network_mode: host
     command: [--config.file=/etc/prometheus/prometheus.yml, --storage.tsdb.path=/tmp/data, "--web.listen-address=127.0.0.1:9099"]
     volumes: ["./prometheus.yml:/etc/prometheus/prometheus.yml:ro,z"]

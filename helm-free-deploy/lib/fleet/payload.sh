@@ -104,7 +104,11 @@ images_to_bring() { # TARGET PROFILES
     fi
     there=$(on "$1" docker images --format '{{.Repository}}:{{.Tag}}') || return
     sed -En "s,^ *image: docker.io/(library/)?(($programs):.*),\2,p" "$HERE/compose.yaml" | sort -u | while read -r image; do
-        if has_image "$image" && ! grep -qxF "$image" <<<"$there"; then echo "$image"; fi
+        if has_image "$image" && ! grep -qxF "$image" <<<"$there"; then
+            echo "$image"
+            # By this second name, the host's upgrades know that the image is not the pinned one.
+            if is_replaced_pin "$image"; then release_line "$image"; fi
+        fi
     done
 } </dev/null
 

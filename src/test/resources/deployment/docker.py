@@ -181,6 +181,8 @@ def docker(verb, words):
     elif verb in ("inspect", "image"):
         template = take(words, "-f") or ["{{.Names}}"]
         show(template[0], find(words[-1], "images", "containers"))
+    elif verb == "pull" and words[0].startswith("docker.io/"):
+        pass  # The containers of these images need none.
     elif verb == "import":
         add_image(words[1], words[0])
     elif verb == "tag":

@@ -131,13 +131,21 @@ class ComposeTest {
     }
 
     @Test
-    void theSidecarAlonePinsTheSameImages() {
+    void theSidecarAloneNamesTheReleaseLinesOfThePins() {
         String files = Deployment.text(Deployment.of("sidecar/compose.yaml"))
                 + Deployment.text(Deployment.of("sidecar/example.yaml"));
 
         assertThat(List.of("haproxy", "redis", "prometheus"))
                 .allSatisfy(name -> assertThat(files)
-                        .contains("image: " + services.get(name).get("image") + "\n"));
+                        .contains("image: "
+                                + releaseLine((String) services.get(name).get("image")) + "\n"));
+    }
+
+    private static String releaseLine(String pin) {
+        return Bootstrapped.script(
+                        List.of("bash", "-c", ". helm-free-deploy/lib/pulls.sh; release_line $0", pin), Map.of())
+                .said()
+                .strip();
     }
 
     @Test

@@ -126,6 +126,46 @@ class OtherHostsTest {
     }
 
     @ParameterizedTest
+    @ValueSource(
+            strings = {"manifest for $2 not found: manifest unknown", "failed to resolve reference $2: $2: not found"})
+    void aPinThatDoesNotExistGivesWayToItsReleaseLine(String error) {
+        Ended ended =
+                on("pull*:*.*.*) echo \"" + error + "\" >&2; exit 1 ;;", INSTALL + " --profiles 'edge observability'");
+
+        assertThat(ended.exit()).as(ended.said()).isZero();
+        assertThat(ended.said())
+                .containsPattern("does not have \\S+haproxy:3.2.\\d+, so this node uses \\S+haproxy:3.2 ");
+        assertThat(List.of("haproxy:3.2", "traefik:v3.7", "prometheus:v3", "alloy:latest", "builder-image:jdk-25"))
+                .allSatisfy(line -> assertThat(calls()).containsSubsequence(line + "\ntag ", line + " ", " up -d"));
+    }
+
+    @Test
+    void aPinIsNotGivenUpForAnotherFaultOfTheRegistry() {
+        assertThat(on("pull*:*.*.*) echo toomanyrequests >&2; exit 1 ;;", BUILD).exit())
+                .isOne();
+        assertThat(calls()).doesNotContain("\ntag ");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void anUpgradePullsTheBasesAndAReplacedPinAgainIfItCan(boolean online) {
+        Ended ended =
+                on("""
+                'image inspect docker.io/'*) exit ;;
+                inspect*Id*/traefik:*) echo that-of-the-line; exit ;;
+                inspect*Id*) echo "$4"; exit ;;
+                pull*) %s; exit ;;
+                """.formatted(online), INSTALL + " --no-start --profiles 'edge logs'; helm-free-deploy/upgrade.sh");
+
+        assertThat(ended.exit()).as(ended.said()).isZero();
+        assertThat(ended.said().contains("cannot be pulled again")).isNotEqualTo(online);
+        assertThat(calls().lines().takeWhile(call -> !call.startsWith("build ")))
+                .filteredOn(call -> call.startsWith("pull docker.io/"))
+                .map(call -> call.replaceAll(".*/|:.*", ""))
+                .isEqualTo(online ? List.of("debian", "eclipse-temurin", "haproxy", "traefik") : List.of("debian"));
+    }
+
+    @ParameterizedTest
     @CsvSource({
         "/var/snap/docker/common/var-lib-docker [name=apparmor], is the snap",
         "/home/me/.local/share/docker [name=rootless name=cgroupns], is rootless",

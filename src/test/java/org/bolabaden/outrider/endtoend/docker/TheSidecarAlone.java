@@ -106,6 +106,12 @@ class TheSidecarAlone {
         checkout = Checkout.on(hosts).directory();
         hosts.tool(30, "memory", "small.example.org", MEGABYTES);
         host = hosts.up(1, "small.example.org");
+        host.sh("""
+                cd %s
+                for line in $(sed -n 's/^ *image: //p' compose.yaml example.yaml); do
+                    docker tag "stand-in/$(basename "${line%%:*}")" "$line"
+                done
+                """.formatted(checkout.resolve(FOLDER)));
         if (Boolean.getBoolean("outrider.sidecar.prebuilt")) {
             Files.writeString(file("compose.override.yaml"), "services: {outrider: {build: {target: prebuilt}}}\n");
         } else {
