@@ -36,3 +36,28 @@ jobs:
         env:
           HOME: /root  # the scripts fill the cache below HOME, and Java looks below root's own directory
           LANG: C.UTF-8
+
+  # The other tests reach no registry, and run other builds than the pinned ones.
+  pins:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 90
+    steps:
+      - uses: actions/checkout@v7
+        with:
+          persist-credentials: false
+      - name: Pull every pin, and find its release line
+        shell: bash
+        run: |
+          # shellcheck source=/dev/null
+          . helm-free-deploy/lib/pulls.sh
+          grep -ohE '(docker|quay)\.io/[a-z0-9/-]+:[A-Za-z0-9._-]+' helm-free-deploy/{compose,sidecar/*}.yaml src/main/docker/Dockerfile.* |
+            sort -u | while read -r image; do
+              docker pull -q "$image"
+              release_line "$image" | xargs -r docker manifest inspect >/dev/null
+            done
+      - name: Run the oracle on the pinned Traefik
+        run: |
+          pin=$(grep -o 'docker.io/library/traefik:.*' helm-free-deploy/compose.yaml)
+          docker cp "$(docker create "$pin"):/usr/local/bin/traefik" "$RUNNER_TEMP/traefik"
+          docker run --rm --privileged --init -v /tmp -v "$PWD:/code" -w /code -v "$RUNNER_TEMP/traefik:/opt/traefik:ro" \
+            -e CI -e LANG=C.UTF-8 -e ORACLE_TRAEFIK=/opt/traefik debian:12 ./verify --oracle=300 --jvm
