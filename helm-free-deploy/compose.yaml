@@ -171,7 +171,7 @@ services:
     volumes:
       - {type: bind, source: "${BOLABADEN_STATE:-/var/lib/bolabaden}/sentinel", target: /data, bind: {create_host_path: false}}
     healthcheck:
-      # NOAUTH counts as healthy, because a Sentinel at a public address has a password, and the owner may give one to any.
+      # NOAUTH counts as healthy, because this check does not know the Sentinel's password.
       test: ["CMD-SHELL", "redis-cli -h ${NODE_ADDRESS:?is in node.env} -p 26379 ping 2>&1 | grep -qE 'PONG|NOAUTH'"]
       interval: 10s
       timeout: 3s

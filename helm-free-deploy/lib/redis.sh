@@ -2,6 +2,9 @@
 # Redis and its Sentinel. After their first start they rewrite their own configuration files, so a change in the number of nodes is applied
 # with redis-cli. Sourced by bootstrap.sh, node.sh and upgrade.sh.
 
+# shellcheck source=/dev/null
+. "$(dirname "${BASH_SOURCE[0]}")/sentinels.sh"
+
 # Succeeds if Redis' data directory has any file besides redis.conf.
 redis_has_run() { [ -n "$(find "$ROOT${SETTINGS[BOLABADEN_STATE]}/redis" -mindepth 1 ! -name redis.conf -print -quit 2>/dev/null)" ]; }
 
@@ -11,7 +14,7 @@ make_redis_files() {
         { fill redis/redis.conf.in && follow_primary; } | put 0600 999:999 "$state/redis/redis.conf"
     fi
     if ! grep -qs '^sentinel myid' "$ROOT$sentinel"; then
-        fill redis/sentinel.conf.in | with_sentinel_password | put 0600 999:999 "$sentinel"
+        { fill redis/sentinel.conf.in && first_sentinel_password "$ROOT$sentinel"; } | with_sentinel_password | put 0600 999:999 "$sentinel"
     elif [ "$(with_sentinel_password <"$ROOT$sentinel")" != "$(<"$ROOT$sentinel")" ]; then
         with_sentinel_password <"$ROOT$sentinel" | put 0600 999:999 "$sentinel"
     fi
@@ -71,6 +74,7 @@ redis_sets() { # SERVICE PORT WORD...
 
 tell_running_redis() {
     protect_running_sentinel
+    follow_protected_sentinels
     follow_number_of_nodes
     shorten_replica_lag
 }

@@ -263,7 +263,8 @@ final class TestCluster implements Cluster, AutoCloseable {
     /** Runs redis-cli on the visitors' host against a Redis or a Sentinel, and returns its output. */
     String redis(String address, int port, String... words) {
         List<String> command = new ArrayList<>(List.of("redis-cli", "-h", address, "-p", "" + port));
-        if (port == Node.REDIS && !setUp.redisPassword().isEmpty()) {
+        if ((port == Node.REDIS || port == Node.SENTINEL)
+                && !setUp.redisPassword().isEmpty()) {
             command.addAll(0, List.of("env", "REDISCLI_AUTH=" + setUp.redisPassword()));
         }
         command.addAll(List.of(words));

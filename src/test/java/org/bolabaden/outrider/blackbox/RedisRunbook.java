@@ -32,6 +32,8 @@ final class RedisRunbook {
                                 + section.steps().getFirst())
                 .redirectErrorStream(true)
                 .start();
-        return new String(bash.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        // As the manual says, this line is harmless.
+        return new String(bash.getInputStream().readAllBytes(), StandardCharsets.UTF_8)
+                .replaceAll("AUTH failed: .* without any password configured .*\n", "");
     }
 }

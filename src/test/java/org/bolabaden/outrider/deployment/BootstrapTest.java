@@ -307,8 +307,9 @@ class BootstrapTest {
         assertThat(redis(redis, "wrong", "ping")).contains("NOAUTH");
         await().atMost(Duration.ofSeconds(30))
                 // It knows the other's id once it has been let in.
-                .until(() -> redis(sentinel, "", "sentinel", "master", "redis-main")
+                .until(() -> redis(sentinel, Deployment.text(password).strip(), "sentinel", "master", "redis-main")
                         .matches("(?s).*\nrunid\n[0-9a-f]{40}\nflags\nmaster\n.*"));
+        assertThat(redis(sentinel, "", "sentinel", "failover", "redis-main")).contains("NOAUTH");
     }
 
     private static String redis(int port, String password, String... words) {

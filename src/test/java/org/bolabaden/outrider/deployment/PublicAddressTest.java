@@ -64,10 +64,11 @@ class PublicAddressTest {
     }
 
     @Test
-    void aSentinelAtAPrivateAddressLogsInToThePublicOnesAndAsksForNoPassword() {
-        Bootstrapped node = Bootstrapped.in(
-                directory,
-                Map.of("NODES", "node1.example.org=127.0.0.1 node2.example.org=" + PUBLIC, "REDIS_PASSWORD", "ours"));
+    void anOlderSentinelAtAPrivateAddressLogsInToThePublicOnesAndAsksForNoPassword() {
+        Bootstrapped node = Bootstrapped.in(directory, Map.of("REDIS_PASSWORD", "ours"));
+        node.edit(node.state().resolve("sentinel/sentinel.conf"), "requirepass \"ours\"\n", "");
+
+        Bootstrapped.run(directory, Map.of(), "--nodes=node1.example.org=127.0.0.1 node2.example.org=" + PUBLIC);
 
         assertThat(node.state().resolve("sentinel/sentinel.conf"))
                 .content()

@@ -155,6 +155,7 @@ public final class LintCommand extends JsonCommand {
         warn(haproxy.map(actual -> CheckAdvice.of(actual, registry.services().values()))
                 .orElse(List.of()));
         warn(OpenToOthers.lines(where, files, settings, registry));
+        warn(OpenSentinels.lines(registry));
         warn(SecretAdvice.lines(settings, registry));
         warn(files.conflicts().stream()
                 .map(copy -> copy + " is a conflict copy and is not read: two nodes changed the same file;"

@@ -212,6 +212,18 @@ class FailuresOfThreeHosts {
     }
 
     @Test
+    void anOrdinaryContainerCannotOrderAFailover() throws Exception {
+        nodes.awaitWell();
+        for (DockerHost node : nodes.three()) {
+            String order =
+                    "docker run --rm --entrypoint redis-cli stand-in/redis -h %s -p 26379 SENTINEL FAILOVER redis-main";
+
+            assertThat(nodes.node(2).run(order.formatted(node.address())).said())
+                    .contains("NOAUTH");
+        }
+    }
+
+    @Test
     void theBundlesContainersCrashInTurn() throws Exception {
         DockerHost node = nodes.node(2);
         for (String what : List.of("outrider", "haproxy", "traefik", "sentinel", "redis")) {
@@ -230,8 +242,8 @@ class FailuresOfThreeHosts {
     void theNodeWithRedisPrimaryIsRemovedAndTheSentinelsForgetIt() throws Exception {
         nodes.awaitWell();
         DockerHost removed = nodes.node(3);
-        String primary =
-                "docker exec bolabaden-sentinel-1 redis-cli -h 10.8.0.1 -p 26379 sentinel master redis-main | xargs";
+        String primary = "docker exec -e REDISCLI_AUTH=$(cat /etc/bolabaden/secrets/redis_password)"
+                + " bolabaden-sentinel-1 redis-cli -h 10.8.0.1 -p 26379 sentinel master redis-main | xargs";
         nodes.node(1)
                 .sh("for other in 1 2; do outrider drain node$other.example.org --move-primary --force --for 1m; done;"
                         + " outrider undrain node1.example.org; outrider undrain node2.example.org");

@@ -43,7 +43,8 @@ class FromTwoNodesToOne {
         nodes.reader().type(survivor, "outrider drain node1 --move-primary --force --for 1m 2>&1");
         survivor.sh("outrider undrain node1");
         await().atMost(PATIENCE).until(() -> nodes.redis(survivor, "ROLE"), role -> role.contains(survivor.address()));
-        assertThat(survivor.sh("redis-cli -h 10.8.0.1 -p 26379 sentinel get-master-addr-by-name redis-main"))
+        assertThat(survivor.sh("REDISCLI_AUTH=$(cat /etc/bolabaden/secrets/redis_password)"
+                        + " redis-cli -h 10.8.0.1 -p 26379 sentinel get-master-addr-by-name redis-main"))
                 .contains(other.address());
     }
 

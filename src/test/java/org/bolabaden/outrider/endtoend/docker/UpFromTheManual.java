@@ -306,15 +306,10 @@ class UpFromTheManual {
     void aSentinelWithAPasswordIsHealthy(Nodes nodes) throws Exception {
         DockerHost host = nodes.node(3);
         String sentinel = "docker exec bolabaden-sentinel-1 redis-cli -h " + host.address() + " -p 26379 ";
-        host.sh(sentinel + "ACL SETUSER default '>own'");
-        try {
-            assertThat(host.run(sentinel + "PING").said()).contains("NOAUTH");
-            host.sh("""
+        assertThat(host.run(sentinel + "PING").said()).contains("NOAUTH");
+        host.sh("""
                     check=$(docker inspect -f '{{index .Config.Healthcheck.Test 1}}' bolabaden-sentinel-1)
                     docker exec bolabaden-sentinel-1 sh -c "$check"
                     """);
-        } finally {
-            host.sh(sentinel + "-a own ACL SETUSER default nopass");
-        }
     }
 }

@@ -100,8 +100,7 @@ public final class MistakeFleet implements AutoCloseable {
 
     /** Sends a command to a Redis or a Sentinel of the fleet, and returns the answer. */
     String redis(String address, int port, String command) {
-        List<String> words =
-                new ArrayList<>(port == REDIS ? List.of("env", "REDISCLI_AUTH=" + redisPassword()) : List.of());
+        List<String> words = new ArrayList<>(List.of("env", "REDISCLI_AUTH=" + redisPassword()));
         words.addAll(List.of("redis-cli", "-h", address, "-p", Integer.toString(port)));
         words.addAll(List.of(command.split(" ", -1)));
         return Commands.on(fleet, Fleet.VISITORS, words).text();
