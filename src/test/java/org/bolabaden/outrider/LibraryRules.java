@@ -6,6 +6,7 @@ import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaCodeUnit;
 import com.tngtech.archunit.core.domain.JavaMethod;
+import com.tngtech.archunit.lang.syntax.ArchRuleDefinition;
 import jakarta.ws.rs.Path;
 import java.lang.annotation.Annotation;
 import java.util.List;
@@ -36,6 +37,18 @@ abstract class LibraryRules {
         assertThat(usersOf("io.quarkus.runtime.Quarkus")).containsExactly("cli.everyday.RunCommand");
         assertThat(usersOf("io.quarkus.runtime.StartupEvent")).contains("sidecar.Sidecar");
         assertThat(usersOf("io.quarkus.runtime.ShutdownEvent")).contains("sidecar.Sidecar");
+    }
+
+    /** An extension's package {@code runtime} is internal, but for the event by which an application adds its filters. */
+    @Test
+    void onlyOnePackageUsesTheInternalsOfVertxAndQuarkus() {
+        ArchRuleDefinition.noClasses()
+                .that()
+                .resideOutsideOfPackage(ROOT + "support.internals")
+                .should()
+                .dependOnClassesThat()
+                .haveNameMatching("io[.](vertx|quarkus)[.].*[.](impl|internal|runtime)[.](?!filters[.]Filters$).*")
+                .check(classes);
     }
 
     @Test

@@ -4,13 +4,11 @@ import io.smallrye.common.annotation.Identifier;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import io.vertx.core.file.FileSystemOptions;
-import io.vertx.core.impl.VertxBuilder;
-import io.vertx.core.impl.VertxThread;
-import io.vertx.core.spi.VertxThreadFactory;
 import jakarta.enterprise.context.Dependent;
 import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Singleton;
 import java.util.concurrent.TimeUnit;
+import org.bolabaden.outrider.support.internals.VertxLoops;
 
 /**
  * Provides the event loop and the workers of the stages: Sentinels, peers and their store. Quarkus' own are left to the
@@ -32,16 +30,9 @@ class StageLoop {
     @Singleton
     @Identifier(NAME)
     Vertx vertx() {
-        return new VertxBuilder(options()).threadFactory(new Threads()).init().vertx();
-    }
-
-    /** Names the threads {@code stages-…}, to tell them from those of Quarkus. */
-    private record Threads() implements VertxThreadFactory {
-        @Override
-        public VertxThread newVertxThread(Runnable work, String name, boolean worker, long longest, TimeUnit unit) {
-            return VertxThreadFactory.super.newVertxThread(
-                    work, name.replaceFirst("^vert\\.x-", "stages-").replace("-thread-", "-"), worker, longest, unit);
-        }
+        // The names tell these threads from those of Quarkus.
+        return VertxLoops.withThreadNames(
+                options(), name -> name.replaceFirst("^vert\\.x-", "stages-").replace("-thread-", "-"));
     }
 
     private static VertxOptions options() {

@@ -2,7 +2,6 @@ package org.bolabaden.outrider.fleet.peers;
 
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
-import io.vertx.core.impl.ContextInternal;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.ByteBuffer;
@@ -24,6 +23,7 @@ import org.bolabaden.outrider.fleet.peers.proof.Handshake.Reply;
 import org.bolabaden.outrider.fleet.peers.proof.Handshake.Step;
 import org.bolabaden.outrider.fleet.peers.proof.PeerRequest;
 import org.bolabaden.outrider.fleet.peers.proof.PeerToken;
+import org.bolabaden.outrider.support.internals.VertxLoops;
 import org.bolabaden.outrider.support.observe.Cadence;
 import org.jspecify.annotations.Nullable;
 
@@ -129,8 +129,7 @@ final class PeerPolling implements AutoCloseable {
             long began = System.nanoTime();
             Duration within = PeerExchange.DEADLINE.plus(patience);
             // Vert.x times a future that has no context on a thread of Netty's, which then never sleeps for long.
-            ((ContextInternal) vertx.getOrCreateContext())
-                    .succeededFuture()
+            VertxLoops.succeededOn(vertx.getOrCreateContext())
                     .compose(_ -> talk(justRead, headers, within))
                     .timeout(within.toMillis(), TimeUnit.MILLISECONDS)
                     .transform(heard -> vertx.executeBlocking(

@@ -3,7 +3,6 @@ package org.bolabaden.outrider.fleet.peers;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
-import io.vertx.core.impl.VertxInternal;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Map;
@@ -12,6 +11,7 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.bolabaden.outrider.config.registry.NodeName;
+import org.bolabaden.outrider.support.internals.VertxLoops;
 import org.bolabaden.outrider.support.observe.PrintableText;
 import org.bolabaden.outrider.support.time.Deadline;
 import org.jspecify.annotations.Nullable;
@@ -57,7 +57,7 @@ public abstract class PeerStoreClient implements AutoCloseable {
 
     /** Creates a client that does not contact the peers' store before the first call of {@link #now}. */
     PeerStoreClient(Vertx vertx, Duration interval, Listener listener) {
-        this.loop = ((VertxInternal) vertx).createEventLoopContext();
+        this.loop = VertxLoops.newContext(vertx);
         this.interval = interval;
         this.listener = listener;
     }

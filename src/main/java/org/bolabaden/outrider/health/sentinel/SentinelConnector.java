@@ -7,7 +7,6 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.WorkerExecutor;
-import io.vertx.core.impl.VertxInternal;
 import jakarta.annotation.PreDestroy;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Duration;
@@ -23,6 +22,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.config.registry.AddressRule;
 import org.bolabaden.outrider.config.registry.ServiceName;
+import org.bolabaden.outrider.support.internals.VertxLoops;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.names.HostResolver;
 import org.bolabaden.outrider.support.observe.EventSink;
@@ -64,7 +64,7 @@ public class SentinelConnector implements InboundConnector {
         // Name lookups get their own workers, so that an unreachable name server holds up no other stage.
         nameWorkers = vertx.createSharedWorkerExecutor("sentinel-resolver", 2);
         fileWorkers = vertx.createSharedWorkerExecutor("sentinel-files", 1);
-        loop = ((VertxInternal) vertx).createEventLoopContext();
+        loop = VertxLoops.newContext(vertx);
     }
 
     @Override

@@ -6,7 +6,6 @@ import io.netty.channel.ChannelOutboundBuffer;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpConnection;
 import io.vertx.core.http.HttpServerRequest;
-import io.vertx.core.net.impl.ConnectionBase;
 import io.vertx.ext.web.RoutingContext;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Duration;
@@ -16,6 +15,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import org.bolabaden.outrider.support.internals.HttpInternals;
 import org.bolabaden.outrider.support.observe.Cadence;
 import org.jspecify.annotations.Nullable;
 
@@ -145,7 +145,7 @@ class ConnectionLimit {
     /** Begins to track a new connection. */
     void opened(HttpConnection connection) {
         visits.put(connection, new Visit());
-        ((ConnectionBase) connection).doSetWriteQueueMaxSize(MOST_UNSENT_OF_ONE);
+        HttpInternals.limitUnsent(connection, MOST_UNSENT_OF_ONE);
         connection.closeHandler(closed -> {
             visits.remove(connection);
             lookSoon();
@@ -168,7 +168,7 @@ class ConnectionLimit {
 
     /** Marks the request's connection as authenticated, by a valid token or another proof. Any thread may call this. */
     void proven(HttpServerRequest request) {
-        AcceptedConnections.proven(channel(request.connection()));
+        AcceptedConnections.proven(HttpInternals.channel(request.connection()));
     }
 
     /** Queues an API request, so that only a few are answered at once. Call it on the request's event loop. */
@@ -215,7 +215,7 @@ class ConnectionLimit {
 
     /** Returns how many bytes of responses are waiting to be sent on the connection. */
     static long unsent(HttpConnection connection) {
-        return unsent(channel(connection));
+        return unsent(HttpInternals.channel(connection));
     }
 
     private static long unsent(Channel channel) {
@@ -228,7 +228,7 @@ class ConnectionLimit {
      * client.
      */
     private static void hangUp(HttpConnection connection) {
-        hangUp(channel(connection));
+        hangUp(HttpInternals.channel(connection));
     }
 
     static void hangUp(Channel channel) {
@@ -240,10 +240,6 @@ class ConnectionLimit {
     }
 
     static boolean isOpen(HttpConnection connection) {
-        return channel(connection).isActive();
-    }
-
-    private static Channel channel(HttpConnection connection) {
-        return ((ConnectionBase) connection).channel();
+        return HttpInternals.channel(connection).isActive();
     }
 }

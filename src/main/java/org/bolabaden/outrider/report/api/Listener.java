@@ -1,6 +1,5 @@
 package org.bolabaden.outrider.report.api;
 
-import io.quarkus.vertx.http.runtime.VertxHttpRecorder;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.ClientAuth;
 import io.vertx.core.http.HttpServer;
@@ -17,6 +16,9 @@ import java.util.concurrent.CompletionException;
 import javax.net.ssl.X509ExtendedTrustManager;
 import org.bolabaden.outrider.config.registry.NodeSettings;
 import org.bolabaden.outrider.report.stages.Stages;
+import org.bolabaden.outrider.support.internals.CountingServer;
+import org.bolabaden.outrider.support.internals.HttpInternals;
+import org.bolabaden.outrider.support.internals.UnixSocketServer;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.tls.CertificateEvents;
@@ -69,9 +71,9 @@ public class Listener implements AutoCloseable {
         }
         // Open the command socket first, so that it exists by the time the port answers.
         socket = stages.settings().commandSocket().flatMap(this::listen);
-        HttpServer opened = new CountingServer(vertx, options(api.listen()))
+        HttpServer opened = new CountingServer(vertx, options(api.listen()), new AcceptedConnections()::admit)
                 .connectionHandler(connections::opened)
-                .requestHandler(VertxHttpRecorder.getRootHandler());
+                .requestHandler(HttpInternals.quarkusRoutes());
         try {
             opened.listen().toCompletionStage().toCompletableFuture().join();
         } catch (CompletionException refused) {
@@ -90,8 +92,9 @@ public class Listener implements AutoCloseable {
 
     /** Opens the command socket. A failure is reported as an event, and the rest of the sidecar carries on. */
     private Optional<CommandServer> listen(Path path) {
-        CommandServer opened = new CommandServer(vertx, plain());
-        opened.connectionHandler(commands::opened).requestHandler(VertxHttpRecorder.getRootHandler());
+        UnixSocketServer http = new UnixSocketServer(vertx, plain());
+        http.connectionHandler(commands::opened).requestHandler(HttpInternals.quarkusRoutes());
+        CommandServer opened = new CommandServer(http);
         try {
             opened.listen(path);
         } catch (IOException | RuntimeException refused) {

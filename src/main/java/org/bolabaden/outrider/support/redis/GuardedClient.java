@@ -1,16 +1,11 @@
 package org.bolabaden.outrider.support.redis;
 
-import io.netty.channel.ChannelPipeline;
 import io.vertx.core.Vertx;
-import io.vertx.core.impl.CloseFuture;
-import io.vertx.core.impl.VertxInternal;
-import io.vertx.core.impl.VertxWrapper;
-import io.vertx.core.net.NetClient;
 import io.vertx.core.net.NetClientOptions;
 import io.vertx.core.net.SocketAddress;
-import io.vertx.core.net.impl.NetClientImpl;
 import io.vertx.redis.client.Redis;
 import io.vertx.redis.client.RedisOptions;
+import org.bolabaden.outrider.support.internals.FilteringVertx;
 
 /**
  * Makes a Vert.x Redis client for one connection, with a {@link ReplyGuard} between the socket and the client's parser.
@@ -18,18 +13,13 @@ import io.vertx.redis.client.RedisOptions;
  * <p>The client (4.5) has no option for a filter, but it asks Vert.x for its TCP client. It is therefore given a Vert.x
  * whose TCP client adds the guard, behind TLS.
  */
-final class GuardedClient extends VertxWrapper {
+final class GuardedClient {
     // The most commands that may await an answer on one connection; the Vert.x client reserves a slot for each. A
     // Sentinel gets a few commands for each of its masters at once.
     private static final int MOST_OPEN_QUESTIONS = 4096;
     private static final int NEVER = -1;
 
-    private final ReplyGuard guard;
-
-    private GuardedClient(Vertx vertx, ReplyGuard guard) {
-        super((VertxInternal) vertx);
-        this.guard = guard;
-    }
+    private GuardedClient() {}
 
     /**
      * Creates the client, which has not connected yet.
@@ -48,21 +38,6 @@ final class GuardedClient extends VertxWrapper {
                 .setMaxPoolSize(1)
                 .setPoolCleanerInterval(NEVER)
                 .setPoolRecycleTimeout(NEVER);
-        return Redis.createClient(new GuardedClient(vertx, guard), options);
-    }
-
-    @Override
-    public NetClient createNetClient(NetClientOptions options) {
-        CloseFuture closing = new CloseFuture();
-        NetClientImpl client = new NetClientImpl(delegate, null, options, closing) {
-            @Override
-            protected void initChannel(ChannelPipeline pipeline) {
-                super.initChannel(pipeline);
-                pipeline.addLast(guard);
-            }
-        };
-        closing.add(client);
-        delegate.closeFuture().add(closing);
-        return client;
+        return Redis.createClient(new FilteringVertx(vertx, guard), options);
     }
 }

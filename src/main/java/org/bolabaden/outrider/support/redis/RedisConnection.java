@@ -1,9 +1,9 @@
 package org.bolabaden.outrider.support.redis;
 
+import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
-import io.vertx.core.impl.ContextInternal;
 import io.vertx.core.net.NetClientOptions;
 import io.vertx.core.net.SocketAddress;
 import io.vertx.redis.client.Command;
@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
+import org.bolabaden.outrider.support.internals.VertxLoops;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,11 +35,11 @@ public final class RedisConnection {
     private Consumer<Throwable> end = why -> {};
 
     private RedisConnection(Vertx vertx, SocketAddress server, NetClientOptions options, int most) {
-        ContextInternal loop = (ContextInternal) vertx.getOrCreateContext();
+        Context loop = vertx.getOrCreateContext();
         this.vertx = vertx;
         this.server = server;
-        this.client =
-                GuardedClient.create(vertx, server, options, new ReplyGuard(most, why -> loop.emit(why, this::ended)));
+        this.client = GuardedClient.create(
+                vertx, server, options, new ReplyGuard(most, why -> VertxLoops.emit(loop, why, this::ended)));
     }
 
     /**

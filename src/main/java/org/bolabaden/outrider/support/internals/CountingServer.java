@@ -1,4 +1,4 @@
-package org.bolabaden.outrider.report.api;
+package org.bolabaden.outrider.support.internals;
 
 import io.netty.channel.Channel;
 import io.netty.handler.traffic.GlobalTrafficShapingHandler;
@@ -13,17 +13,20 @@ import io.vertx.core.net.SocketAddress;
 import io.vertx.core.net.impl.SslChannelProvider;
 import java.util.Optional;
 import java.util.function.BiConsumer;
+import java.util.function.Predicate;
 
 /**
  * Vert.x's HTTP server, extended to count a connection before its TLS handshake. Vert.x itself reports a connection
  * only afterwards. It also takes connections while its certificate is being replaced.
  */
-final class CountingServer extends HttpServerImpl {
-    private final AcceptedConnections arrivals = new AcceptedConnections();
+public final class CountingServer extends HttpServerImpl {
+    private final Predicate<Channel> admit;
     private volatile Optional<SslChannelProvider> renewed = Optional.empty();
 
-    CountingServer(Vertx vertx, HttpServerOptions options) {
+    /** Creates a server that serves only the connections that {@code admit} takes. That must close the others. */
+    public CountingServer(Vertx vertx, HttpServerOptions options, Predicate<Channel> admit) {
         super((VertxInternal) vertx, options);
+        this.admit = admit;
     }
 
     /** Switches to the new options once they are ready. Vert.x's own method drops the connections that come until then. */
@@ -42,7 +45,7 @@ final class CountingServer extends HttpServerImpl {
             ContextInternal context, SocketAddress address, GlobalTrafficShapingHandler shaping) {
         BiConsumer<Channel, SslChannelProvider> next = super.childHandler(context, address, shaping);
         return (channel, tls) -> {
-            if (arrivals.admit(channel)) {
+            if (admit.test(channel)) {
                 next.accept(channel, renewed.orElse(tls));
             }
         };

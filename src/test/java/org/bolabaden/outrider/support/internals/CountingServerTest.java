@@ -1,4 +1,4 @@
-package org.bolabaden.outrider.report.api;
+package org.bolabaden.outrider.support.internals;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -52,7 +52,7 @@ class CountingServerTest {
         Pki pki = new Pki(directory);
         HttpServerOptions options =
                 new HttpServerOptions().setSsl(true).setKeyCertOptions(with(new PemKeyCertOptions(), pki.issue("old")));
-        HttpServer server = await(new CountingServer(vertx, options)
+        HttpServer server = await(new CountingServer(vertx, options, _ -> true)
                 .requestHandler(request -> request.response().end())
                 .listen(0, "127.0.0.1"));
 
