@@ -16,6 +16,7 @@
 
     <!-- The newest release whose artefacts all resolved. 3.40 is to be the long-term release. -->
     <quarkus.version>3.37.1</quarkus.version>
+    <jackson.version>2.22.4</jackson.version>
     <picocli.version>4.7.7</picocli.version>
     <snakeyaml-engine.version>3.0.1</snakeyaml-engine.version>
     <java-diff-utils.version>4.16</java-diff-utils.version>
@@ -65,6 +66,14 @@
 
   <dependencyManagement>
     <dependencies>
+      <!-- Security fixes that this Quarkus lacks: docs/security.md. Remove each entry once Quarkus has caught up. -->
+      <dependency>
+        <groupId>com.fasterxml.jackson</groupId>
+        <artifactId>jackson-bom</artifactId>
+        <version>${jackson.version}</version>
+        <type>pom</type>
+        <scope>import</scope>
+      </dependency>
       <!-- Before Quarkus' own, whose version lacks the sender over the JDK's client. -->
       <dependency>
         <groupId>io.opentelemetry</groupId>
