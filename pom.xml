@@ -17,6 +17,8 @@
     <!-- The newest release whose artefacts all resolved. 3.40 is to be the long-term release. -->
     <quarkus.version>3.37.1</quarkus.version>
     <jackson.version>2.22.4</jackson.version>
+    <netty.version>4.1.141.Final</netty.version>
+    <quarkus-netty.version>3.40.1.1</quarkus-netty.version>
     <picocli.version>4.7.7</picocli.version>
     <snakeyaml-engine.version>3.0.1</snakeyaml-engine.version>
     <java-diff-utils.version>4.16</java-diff-utils.version>
@@ -73,6 +75,31 @@
         <version>${jackson.version}</version>
         <type>pom</type>
         <scope>import</scope>
+      </dependency>
+      <dependency>
+        <groupId>io.netty</groupId>
+        <artifactId>netty-bom</artifactId>
+        <version>${netty.version}</version>
+        <type>pom</type>
+        <scope>import</scope>
+      </dependency>
+      <!-- Netty 4.1.136 has added an overload to SslContext. Without this extension's substitution for it, the native build fails. -->
+      <dependency>
+        <groupId>io.quarkus</groupId>
+        <artifactId>quarkus-netty</artifactId>
+        <version>${quarkus-netty.version}</version>
+        <exclusions>
+          <exclusion>
+            <!-- The other extensions bring it, in Quarkus' own version. -->
+            <groupId>io.quarkus</groupId>
+            <artifactId>quarkus-arc</artifactId>
+          </exclusion>
+        </exclusions>
+      </dependency>
+      <dependency>
+        <groupId>io.quarkus</groupId>
+        <artifactId>quarkus-netty-deployment</artifactId>
+        <version>${quarkus-netty.version}</version>
       </dependency>
       <!-- Before Quarkus' own, whose version lacks the sender over the JDK's client. -->
       <dependency>
