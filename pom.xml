@@ -19,6 +19,8 @@
     <jackson.version>2.22.4</jackson.version>
     <netty.version>4.1.141.Final</netty.version>
     <quarkus-netty.version>3.40.1.1</quarkus-netty.version>
+    <vertx.version>4.5.36</vertx.version>
+    <slf4j.version>2.0.18</slf4j.version>
     <picocli.version>4.7.7</picocli.version>
     <snakeyaml-engine.version>3.0.1</snakeyaml-engine.version>
     <java-diff-utils.version>4.16</java-diff-utils.version>
@@ -100,6 +102,19 @@
         <groupId>io.quarkus</groupId>
         <artifactId>quarkus-netty-deployment</artifactId>
         <version>${quarkus-netty.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.vertx</groupId>
+        <artifactId>vertx-dependencies</artifactId>
+        <version>${vertx.version}</version>
+        <type>pom</type>
+        <scope>import</scope>
+      </dependency>
+      <!-- Vert.x's list would lower this below Quarkus' version. -->
+      <dependency>
+        <groupId>org.slf4j</groupId>
+        <artifactId>slf4j-api</artifactId>
+        <version>${slf4j.version}</version>
       </dependency>
       <!-- Before Quarkus' own, whose version lacks the sender over the JDK's client. -->
       <dependency>
