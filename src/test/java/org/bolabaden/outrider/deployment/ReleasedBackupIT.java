@@ -60,6 +60,9 @@ class ReleasedBackupIT {
                     describe "$2" | comm -23 /run/expected - | diff - /dev/null
                 }
 
+                # The restore sets the files about containers aside, since the new host has none of them yet.
+                (cd /run/backup/state/outrider && mkdir restored-from &&
+                    find . -maxdepth 1 -regextype egrep -regex './(discovered|containers|gone).json' -exec mv -t restored-from {} +)
                 touch /run/docker/hold
                 /run/checkout/helm-free-deploy/restore.sh '%1$s' --image example.org/outrider-edge:1 &
                 restoring=$!

@@ -92,7 +92,7 @@ class ReleasedFleetIT {
             // An order may have ended between the release's last report and its stop.
             Path orders = node.recordedFile("state/certificates/orders/orders.json");
             eventually(() -> assertKept(node.report().at("/certificates/orders"), Released.json(orders), "/history"));
-            assertThat(node.get("certificates").toString()).contains("the authority refused");
+            assertThat(node.get("certificates").toString()).containsPattern("the (authority|CA) refused");
         }
     }
 

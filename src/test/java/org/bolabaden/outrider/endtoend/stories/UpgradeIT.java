@@ -56,7 +56,7 @@ class UpgradeIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"151b60d", "0946195", "a2d4c0e"})
+    @ValueSource(strings = {"151b60d", "0946195", "a2d4c0e", "633e50a"})
     void theNodesServeEachOtherThroughoutAndEndOnTheProxyHop(String release) throws IOException {
         twoNodesOf(release);
         String[] urls = {Sites.url("books"), Sites.url("films"), "http://blog.example.org/"};
