@@ -9,6 +9,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import org.bolabaden.outrider.blackbox.Artefact;
 import org.bolabaden.outrider.blackbox.Debian;
 import org.bolabaden.outrider.fleet.traefik.TraefikProcess;
@@ -82,13 +84,31 @@ class DemoIT {
         awaitRows(before, rows);
     }
 
-    /** Leaves out what differs from run to run: the figures, which node is elected, and whether a check or Traefik notices a kill first. */
+    /** Leaves out what differs from run to run: the figures, a weight's reason, which node is elected, and whether a check or Traefik notices a kill first. */
     private String withoutMeasurements(String text) {
         return text.replace(directory.toString(), "/tmp/demo")
+                .replaceAll("(weight_changed .*?) \\(.*", "$1")
                 .replaceAll("backend_absent(.*)absent", "backend_down$1down")
                 .replaceAll("\\S+ ->", "BEFORE ->")
                 .replaceAll("(?m)^ +\\S+ +via .*\n", "")
                 .replaceAll("\\d+", "N");
+    }
+
+    /** A busy machine adds to every time, so only the backends' own 50 and 250 ms are bounds. */
+    private void assertThatTheVisitorsWereTimed() {
+        List<MatchResult> spans = Pattern.compile("(\\w+): +(\\d+) ms on average, (\\d+) % served by node1")
+                .matcher(printed())
+                .results()
+                .toList();
+        assertThat(spans).extracting(span -> span.group(1)).containsExactly("before", "during", "after");
+        for (MatchResult span : spans) {
+            int slowPercent = span.group(1).equals("before") ? 0 : Integer.parseInt(span.group(3));
+            // The share is rounded.
+            assertThat(Integer.parseInt(span.group(2)))
+                    .as(this::printed)
+                    .isGreaterThanOrEqualTo(50 + 2 * (slowPercent - 1));
+        }
+        assertThat(printed()).containsPattern("weight_changed .*\\d ms, the others \\d");
     }
 
     /** A terminal signals all processes at once, and the demo may be the last one to notice. */
@@ -115,6 +135,7 @@ class DemoIT {
         assertThat(printed())
                 .contains("node2 serves all visitors", "4 steps passed")
                 .containsPattern(" [1-9]\\d* of \\d+ writes failed");
+        assertThatTheVisitorsWereTimed();
         String elected = printed().replaceFirst("(?s).*node(\\d) takes all writes.*", "$1");
         assertThat(directory.resolve("node" + elected + "/redis.log")).content().contains("MASTER MODE enabled");
         awaitRows(printed().indexOf("Ctrl-C"), shown.get(1));
@@ -151,6 +172,7 @@ class DemoIT {
                 .contains("dozzle.local  via node1: node3        via node2: node3        via node3: node3")
                 .contains("Its weight in HAProxy fell", "node2 serves all visitors")
                 .doesNotContain("died", "Ctrl-C");
+        assertThatTheVisitorsWereTimed();
         assertThat(withoutMeasurements(printed()))
                 .contains(withoutMeasurements(shown("left-out").getFirst()));
     }

@@ -18,8 +18,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Runs the demo: starts three nodes on this machine, gives the tour, shows who answers while the user plays, and stops them. */
 public final class Demo {
-    /** How long an application that was slowed down needs for an answer. */
-    public static final Duration SLOW_ANSWER = Duration.ofMillis(500);
+    /** How long an application that was slowed down needs for a page. */
+    public static final Duration SLOW_ANSWER = Duration.ofMillis(250);
 
     private static final Duration ROUND = Duration.ofMillis(500);
 

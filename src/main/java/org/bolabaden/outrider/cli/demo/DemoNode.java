@@ -67,7 +67,6 @@ record DemoNode(int number, Path directory) {
                 state_dir: state
                 api: {listen: "%s"}
                 peers: {list: [%s]}
-                health_checks: {latency_weights: on, timeout: 2s}
                 """.formatted(name(), api(), peers);
     }
 

@@ -14,8 +14,7 @@ record DemoService(String name, int port, Set<Integer> nodes) {
     static final DemoService SITE = new DemoService("demo.local", 8081, Set.of(1, 2));
     static final DemoService DOZZLE = new DemoService("dozzle.local", 8082, Set.of(3));
     static final DemoService ECHO = new DemoService("echo", 8083, Set.of(1, 2));
-    /** Frequent, so that the average latency follows within the tour. */
-    static final String SITE_CHECK = "check: {path: /_healthz, interval: 500ms}";
+    static final String SITE_CHECK = "check: {path: /_healthz}";
 
     static List<DemoService> on(DemoNode node) {
         return List.of(SITE, DOZZLE, ECHO).stream()

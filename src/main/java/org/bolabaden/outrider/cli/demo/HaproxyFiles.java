@@ -33,7 +33,7 @@ final class HaproxyFiles {
                 new StringBuilder("# The one file that all three nodes read. Edit it while the demo runs.\n");
         yaml.append(DemoNode.registry(nodes)).append("http:\n");
         append(yaml, DemoService.SITE, DemoService.SITE_CHECK, nodes);
-        append(yaml, DemoService.DOZZLE, "check: {path: /_healthz}", nodes);
+        append(yaml, DemoService.DOZZLE, DemoService.SITE_CHECK, nodes);
         yaml.append("tcp:\n");
         append(yaml, DemoService.ECHO, "port: " + ECHO_PORT, nodes);
         return yaml.toString();

@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.Predicate;
 import org.bolabaden.outrider.cli.demo.TourWait.MissedException;
 import org.bolabaden.outrider.support.time.Deadline;
 
@@ -17,9 +16,6 @@ import org.bolabaden.outrider.support.time.Deadline;
  */
 final class Tour {
     private static final String SITE = DemoService.SITE.name();
-    private static final int FULL_WEIGHT = 100;
-    /** The slower of two backends keeps at least half of its weight. A busy machine alone can take a few points. */
-    private static final int LOW_WEIGHT = 75;
 
     private final RunningDemo demo;
     private final DemoOutput out;
@@ -91,20 +87,7 @@ final class Tour {
     }
 
     private void slowBackendDown() throws MissedException, IOException {
-        // The first answers of a cold backend may have cost it some weight.
-        int before = weight("the backend's full weight in HAProxy", weight -> weight == FULL_WEIGHT);
-        try (SteadyClients clients = clientsOf(SITE)) {
-            Instant since = Instant.now();
-            long began = System.nanoTime();
-            Files.writeString(victim.slowFile(demo.fleet().siteJob()), "");
-            tell("%s on %s now needs %d ms for an answer ..."
-                    .formatted(SITE, victim.name(), Demo.SLOW_ANSWER.toMillis()));
-            int after = weight("a lower weight in HAProxy", weight -> weight > 0 && weight <= LOW_WEIGHT);
-            tell("Its weight in HAProxy fell from %d to %d after %s. %s"
-                    .formatted(before, after, seconds(began, System.nanoTime()), clients.failures("requests")));
-            String metric = metric("outrider_backend_weight", after, SITE, victim.pattern());
-            show(event(since, "weight_changed " + SITE + " " + victim.pattern()), metric);
-        }
+        new SlowBackendStep(demo, witness, wait, this::tell).run();
     }
 
     private void killBackend() throws MissedException {
@@ -154,10 +137,6 @@ final class Tour {
         return new SteadyClients(demo.nodes(), node -> demo.ask(node, name));
     }
 
-    private int weight(String expected, Predicate<Integer> wanted) throws MissedException {
-        return wait.forValue(expected, () -> witness.weight(SITE, victim).filter(wanted));
-    }
-
     private String event(Instant since, String pattern) throws MissedException {
         return wait.forValue("the event " + pattern, () -> witness.event(since, pattern));
     }
@@ -175,7 +154,7 @@ final class Tour {
         out.print("    " + line);
     }
 
-    private static String seconds(long fromNanos, long toNanos) {
+    static String seconds(long fromNanos, long toNanos) {
         return String.format(Locale.ROOT, "%.1f s", (toNanos - fromNanos) / 1e9);
     }
 }

@@ -20,6 +20,22 @@ record TourWitness(DemoNode node) {
     private static final int ADDRESS = 4;
     private static final int WEIGHT = 7;
 
+    /** The weight of one server in HAProxy, and that of the other server in its pool. Outrider may change both. */
+    record Weights(int own, int other) {
+        boolean areEqual() {
+            return own > 0 && own == other;
+        }
+
+        boolean hasFallen() {
+            return own > 0 && 2 * own <= other;
+        }
+
+        @Override
+        public String toString() {
+            return own + ":" + other;
+        }
+    }
+
     /** Returns the last event since then whose line, "NAME SERVICE BACKEND: CHANGE OR REASON", begins with a match of the pattern. */
     Optional<String> event(Instant since, String pattern) {
         try {
@@ -39,6 +55,9 @@ record TourWitness(DemoNode node) {
         String detail = event.hasNonNull("to")
                 ? event.path("from").asText() + " -> " + event.path("to").asText()
                 : event.path("reason").asText();
+        if (event.path("event").asText().equals("weight_changed")) {
+            detail += " (" + event.path("reason").asText() + ")";
+        }
         return Stream.of("event", "service", "backend")
                 .filter(event::hasNonNull)
                 .map(field -> event.path(field).asText())
@@ -55,20 +74,24 @@ record TourWitness(DemoNode node) {
                 .findFirst();
     }
 
-    /** Returns the weight that HAProxy has for the site's server on that node. */
-    Optional<Integer> weight(String site, DemoNode owner) {
+    /** Returns the weights that HAProxy has for the site's servers on these nodes. */
+    Optional<Weights> weights(String site, DemoNode owner, DemoNode other) {
         try {
-            return new RuntimeSocket(node.haproxySocket().toString(), TIMEOUT)
-                    .say("show servers state")
-                    .lines()
-                    .map(line -> line.split(" ", -1))
-                    .filter(row ->
-                            row.length > WEIGHT && row[BACKEND].contains(site) && row[ADDRESS].equals(owner.address()))
-                    .map(row -> Integer.valueOf(row[WEIGHT]))
-                    .findFirst();
+            String state = new RuntimeSocket(node.haproxySocket().toString(), TIMEOUT).say("show servers state");
+            return weight(state, site, owner)
+                    .flatMap(own -> weight(state, site, other).map(its -> new Weights(own, its)));
         } catch (IOException reloading) {
             return Optional.empty();
         }
+    }
+
+    private static Optional<Integer> weight(String state, String site, DemoNode owner) {
+        return state.lines()
+                .map(line -> line.split(" ", -1))
+                .filter(row ->
+                        row.length > WEIGHT && row[BACKEND].contains(site) && row[ADDRESS].equals(owner.address()))
+                .map(row -> Integer.valueOf(row[WEIGHT]))
+                .findFirst();
     }
 
     private String get(String path) {

@@ -22,7 +22,6 @@ final class TraefikFiles {
                 # The sites come from the labels in node*/containers. Private names are meant to be served by all nodes here.
                 discovery: {names: ["*", "*.local"]}
                 http:
-                  # Latency weights need a check that is sent regularly.
                   %s: {%s}
                 """.formatted(DemoService.SITE.name(), DemoService.SITE_CHECK);
         Files.writeString(

@@ -21,7 +21,7 @@ import picocli.CommandLine.Option;
 public final class DemoBackendCommand extends BaseCommand {
     // Stands for an application's work. Without it, the noise of the machine would decide which backend is the slower
     // one.
-    private static final Duration USUAL_ANSWER = Duration.ofMillis(20);
+    private static final Duration USUAL_ANSWER = Duration.ofMillis(50);
 
     @Option(names = "--address", required = true)
     private String address = "";
@@ -32,13 +32,13 @@ public final class DemoBackendCommand extends BaseCommand {
     @Option(names = "--name", required = true)
     private String name = "";
 
-    @Option(names = "--slow-file", description = "Answers are slow while this file exists")
+    @Option(names = "--slow-file", description = "Pages are slow while this file exists")
     private @Nullable Path slowFile;
 
     @Override
     public Integer call() throws IOException, InterruptedException {
         HttpServer server = HttpServer.create(new InetSocketAddress(address, port), 0);
-        server.createContext("/", exchange -> answer(exchange, name + "\n"));
+        server.createContext("/", this::servePage);
         server.createContext("/_healthz", exchange -> answer(exchange, "ok\n"));
         server.setExecutor(Executors.newCachedThreadPool());
         server.start();
@@ -46,13 +46,17 @@ public final class DemoBackendCommand extends BaseCommand {
         return FINE;
     }
 
-    private void answer(HttpExchange exchange, String text) throws IOException {
+    private void servePage(HttpExchange exchange) throws IOException {
         boolean slow = slowFile != null && Files.exists(slowFile);
         try {
             Thread.sleep(slow ? Demo.SLOW_ANSWER : USUAL_ANSWER);
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();
         }
+        answer(exchange, name + "\n");
+    }
+
+    private static void answer(HttpExchange exchange, String text) throws IOException {
         byte[] body = text.getBytes(StandardCharsets.UTF_8);
         exchange.sendResponseHeaders(200, body.length);
         try (exchange) {
