@@ -69,7 +69,7 @@ final class InstallerHosts implements AutoCloseable {
                     60,
                     "sh",
                     "-c",
-                    "git archive $0 helm-free-deploy | tar -x -C /proc/$1/root/run/home",
+                    "git -c core.autocrlf=false archive $0 helm-free-deploy | tar -x -C /proc/$1/root/run/home",
                     commit,
                     "" + init.pid());
             return BOOTSTRAP.replace("/run/checkout", "/run/home");

@@ -74,7 +74,7 @@ class OwnersChangesTest {
                 List.of(
                         "bash",
                         "-c",
-                        "git archive $1 helm-free-deploy | tar -C $2 -x && $2/helm-free-deploy/bootstrap.sh --no-input --root $3",
+                        "git -c core.autocrlf=false archive $1 helm-free-deploy | tar -C $2 -x && $2/helm-free-deploy/bootstrap.sh --no-input --root $3",
                         "-",
                         commit,
                         scripts.toString(),

@@ -42,7 +42,7 @@ class UpgradedSettingsTest {
     @BeforeAll
     static void aNodeOfTheRelease() {
         Debian.succeed(120, "sh", "-ec", """
-                git archive 0946195 helm-free-deploy | tar -x -C $0
+                git -c core.autocrlf=false archive 0946195 helm-free-deploy | tar -x -C $0
                 $0/helm-free-deploy/bootstrap.sh --no-input --root $0/node --domain example.org --email admin@example.org \\
                     --name node1 --address 10.8.0.1 --nodes 'node1=10.8.0.1 node2=10.8.0.2'
                 """, released.toString());

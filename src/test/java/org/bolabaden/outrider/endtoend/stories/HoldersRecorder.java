@@ -118,7 +118,7 @@ class HoldersRecorder {
                 .isDirectoryContaining("glob:**www.example.net*"));
         Path backup = Files.createDirectories(record.resolve("backup"));
         run("unshare", "--mount", "sh", "-ec", """
-                git archive "$2" helm-free-deploy | tar -x -C "$0"
+                git -c core.autocrlf=false archive "$2" helm-free-deploy | tar -x -C "$0"
                 cp -a /etc/alternatives "$0/etc"
                 mount --bind "$0/var/lib" /var/lib
                 mount --bind "$0/etc" /etc
