@@ -108,3 +108,7 @@ class Count(unittest.TestCase):
     def test_a_second_try_decides_and_counts_no_test_twice(self):
         stages = "stage unit tests 5 1 0; attempt native tests 10 3 0 || second_try native tests 4 1 0"
         self.assertEqual(self.last_line(stages), "verify: 13 passed, 2 failed, 0 skipped")
+
+    def test_a_second_try_keeps_the_failures_of_a_stage_in_between(self) -> None:
+        stages = "attempt native tests 10 3 0 || true; stage fleets tests 5 1 0; second_try native tests 4 0 0"
+        self.assertEqual(self.last_line(stages), "verify: 14 passed, 1 failed, 0 skipped")

@@ -10,7 +10,7 @@ failed=no
 # With "yes", a stage shows nothing of its log but the errors.
 quiet=no
 tests_run=0 tests_failed=0 tests_skipped=0
-declare -A begun=()
+declare -A begun=() failures_of=()
 # An answer that differs from the OpenAPI document fails its test, unless the test is waiting and simply asks again. That is a second try
 # too, so the tests also write such answers into this file (DescribedAnswers.java).
 MISMATCHES=target/openapi-mismatches.txt
@@ -28,11 +28,12 @@ attempt() { # NAME COMMAND...
     if [ "$1" = await ]; then took="in $(cut -d' ' -f2 "target/.verify-$name.end") s, $((SECONDS - began)) s of them awaited"; fi
     summary+=("$(printf '%-10s %s %s' "$name" $outcome "$took")")
     # Collect the totals of Surefire and Failsafe. The pattern skips the lines of single classes, which have "Time elapsed".
-    failed_before=$tests_failed
+    local failed_before=$tests_failed
     while IFS= read -r totals; do
         count_tests "$totals"
         summary+=("           $totals")
     done < <(sed -n 's/^\[[A-Z]*\] *\(Tests run: [^T]*\)$/\1/p' "$log")
+    failures_of[$name]=$((tests_failed - failed_before))
     while IFS= read -r flake; do
         second_tries+=("$name: $flake")
     done < <(sed -n '/^\[WARNING\] Flakes: *$/,/Tests run:/s/^\[WARNING\] \([a-z0-9]*\.\)\{2,\}\([A-Z].*\)$/\2/p' "$log")
@@ -90,12 +91,12 @@ stage() { # NAME COMMAND...
     attempt "$@" || failed=yes
 }
 
-# Repeats the attempt that has just failed, or a part of it. This run decides, and its tests are not counted twice.
+# Repeats an attempt that has failed, or a part of it. This run decides, and its tests are not counted twice.
 second_try() { # NAME COMMAND...
     local run=$tests_run left_out=$tests_skipped
     second_tries+=("$1: $(failed_tests "$1")")
     mv "target/verify-$1.log" "target/verify-$1.first-try.log"
-    tests_failed=$failed_before
+    tests_failed=$((tests_failed - ${failures_of[$1]}))
     stage "$@"
     tests_run=$run tests_skipped=$left_out
 }

@@ -80,22 +80,30 @@ is_current() { # FILE SOURCE...
     [ -e "$1" ] && [ -z "$(find "${@:2}" pom.xml -newer "$1" -print -quit)" ]
 }
 
-# The second try repeats whole classes, when the others have ended and left them the machine.
+# The packages of whole nodes have the long classes. They start at once, in processes of their own, so that at most three of them run together.
 test_native() {
-    # These tests wait more than the others, so it takes five processes to keep two cores busy.
-    attempt native black_box -Doutrider.artefact=native -Doutrider.test.processes=5 && return
-    local classes alone=()
-    classes=$(failed_classes)
-    # Up to five classes run one after the other, so that a heavy one cannot starve another again.
-    if [[ $classes =~ ^[A-Za-z0-9]+(,[A-Za-z0-9]+){0,4}$ ]]; then alone=(-Doutrider.test.processes=1); fi
-    second_try native black_box -Doutrider.artefact=native -Dit.test="$classes" "${alone[@]}"
+    local whole_nodes='%regex[.*/outrider/(damage|deployment|endtoend|oracle|released)/.*IT.class]' name again=()
+    local run=(black_box -Doutrider.artefact=native -Doutrider.test.processes=3)
+    begin fleets "${run[@]}" -Dit.test="$whole_nodes" -Doutrider.test.run=fleets
+    attempt native "${run[@]}" -Dit.test="*IT,!$whole_nodes" || again+=(native)
+    attempt fleets await fleets || again+=(fleets)
+    for name in "${again[@]}"; do repeat_native "$name"; done
 }
 
-# Prints the test classes that failed in the last native run. Prints *IT if that run crashed or named none.
-failed_classes() {
+# The second try repeats whole classes, when the others have ended and left them the machine.
+repeat_native() { # STAGE
+    local classes alone=()
+    classes=$(failed_classes "$1")
+    # Up to five classes run one after the other, so that a heavy one cannot starve another again.
+    if [[ $classes =~ ^[A-Za-z0-9]+(,[A-Za-z0-9]+){0,4}$ ]]; then alone=(-Doutrider.test.processes=1); fi
+    second_try "$1" black_box -Doutrider.artefact=native -Dit.test="$classes" "${alone[@]}"
+}
+
+# Prints the test classes that failed in the last run of that stage. Prints *IT if that run crashed or named none.
+failed_classes() { # STAGE
     local named
-    named=$(grep -E '<<< (FAILURE|ERROR)!' target/verify-native.log | grep -oE '\b[A-Z][A-Za-z0-9]*IT\b' | sort -u | paste -sd,) || true
-    if [ -z "$named" ] || grep -q 'forked VM terminated\|error in the forked process' target/verify-native.log; then named='*IT'; fi
+    named=$(grep -E '<<< (FAILURE|ERROR)!' "target/verify-$1.log" | grep -oE '\b[A-Z][A-Za-z0-9]*IT\b' | sort -u | paste -sd,) || true
+    if [ -z "$named" ] || grep -q 'forked VM terminated\|error in the forked process' "target/verify-$1.log"; then named='*IT'; fi
     echo "$named"
 }
 
