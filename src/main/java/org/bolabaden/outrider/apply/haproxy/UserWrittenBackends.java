@@ -116,9 +116,18 @@ final class UserWrittenBackends {
                 && servers.stream()
                         .anyMatch(server -> isLocal(server) && server.state().serving())
                 && servers.stream().noneMatch(Found::backup)
+                && servers.stream().noneMatch(UserWrittenBackends::hasOperatorsWeight)
                 && same(server ->
                         server.state().initialWeight() == first().state().initialWeight())
                 && first().state().initialWeight() > 0;
+    }
+
+    /** An earlier release kept no record of the two weights that the preference sets. */
+    private static boolean hasOperatorsWeight(Found server) {
+        int weight = server.state().weight();
+        return server.foreign()
+                && weight > LEAST.value()
+                && weight != server.plan().backend().weight().value();
     }
 
     private boolean registryTells() {

@@ -7,8 +7,8 @@ final class ServerQueue {
     private static final double STANDING_MEMORY = 15;
 
     private final FadingMean rate = new FadingMean();
-    // Requests that wait without making the responses slow, such as long polls.
-    private double standing;
+    // Requests that wait without making the responses slow, such as long polls. At first, all are taken for such.
+    private double standing = Double.MAX_VALUE;
     private double waiting;
     private double peak;
 
@@ -16,6 +16,7 @@ final class ServerQueue {
         double now = (double) news.waiting();
         rate.fade(elapsed / RATE_MEMORY);
         rate.add((double) news.times().responses(), elapsed);
+        standing = Math.min(standing, now);
         standing = Math.clamp(
                 standing + (now - rate.mean() * time - standing) * Math.min(1, elapsed / STANDING_MEMORY), 0, now);
         waiting = now - standing;

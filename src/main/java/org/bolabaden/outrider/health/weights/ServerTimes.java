@@ -95,7 +95,11 @@ final class ServerTimes {
         longReadings = expected > 0 && rest > 1 + 5 * lastCount * expected ? longReadings + 1 : 0;
         sinceOrdinary = longReadings > 0 ? sinceOrdinary + silence : 0;
         boolean lasts = longReadings >= 3 && sinceOrdinary >= Math.max(1, rest / lastCount / 2);
-        return longReadings > 0 && !lasts ? 0 : Math.max(rest, -lastCount * expected - times.blur());
+        if (longReadings > 0 && !lasts) {
+            rounding = 0;
+            return 0;
+        }
+        return Math.max(rest, -lastCount * expected - times.blur());
     }
 
     /**

@@ -128,7 +128,10 @@ final class SteeredServer {
         PoolSums peers = cost.peers();
         double expected = step.fullRate() * Math.min(peers.unloaded(), loop.level() * cost.time());
         double own = Math.min(queue.beyond(expected), Math.max(4, 0.4 * step.fullRate()));
-        return (peers.queue() - own) / Math.max(8, step.fullRate() * (3 * step.delay() + peers.unloaded() / 2));
+        // The number of open requests varies by its square root even without a queue. That must not stir a trickle.
+        double chance = 1.5 * Math.sqrt(step.fullRate() * peers.unloaded()) * Math.max(0, 1 - 4 * loop.level());
+        return (peers.queue() - Math.clamp(peers.queue(), 0, chance) - own)
+                / Math.max(8, step.fullRate() * (3 * step.delay() + peers.unloaded() / 2));
     }
 
     private String why(ServerCost cost, Optional<String> suspicion) {
