@@ -113,7 +113,7 @@ class RendererTest {
                 "{#if s.locla}x{/if}| service has no property `locla` in {s.locla}; did you mean `locals`?",
                 "{s.first.shar(s)}| pool has no property `shar` in {s.first.shar(s)}; did you mean `share`?",
                 "{s.frist.up}| service has no property `frist` in {s.frist.up}; did you mean `first`?",
-                "{s.check.zzzzzz}| check has no property `zzzzzz` in {s.check.zzzzzz}; check has: body, host, "
+                "{s.check.zzzzzz}| check has no property `zzzzzz` in {s.check.zzzzzz}; check has: body, busy, host, "
                         + "intervalMillis, method, onlyStatus, path, status, suitsTraefik, timeoutMillis, type, usual",
                 "{s.name.ymal}| text has no property `ymal` in {s.name.ymal}; did you mean `yaml`?",
                 "{s.servers.siez}| list has no property `siez` in {s.servers.siez}; did you mean `size`?",
