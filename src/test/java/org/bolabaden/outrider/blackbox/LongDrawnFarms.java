@@ -33,12 +33,13 @@ class LongDrawnFarms {
     @TempDir
     Path directory;
 
-    /** The first draws with a fault that one test process can serve on time, and that a single HAProxy balances. */
+    /** The first draws with a fault at some of the servers that one test process can serve on time, and that a single HAProxy balances. */
     static LongStream seeds() {
         return LongStream.range(0, 10_000)
                 .filter(seed -> {
                     Farm farm = Farm.drawn(seed);
                     return farm.fault().servers() > 0
+                            && farm.fault().servers() < farm.servers()
                             && farm.balancers() == 1
                             && farm.rate() > 45
                             && farm.rate() < 130

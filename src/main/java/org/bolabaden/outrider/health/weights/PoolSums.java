@@ -30,7 +30,7 @@ record PoolSums(
         ServerTimes times = server.times();
         FadingMean errors = server.errors().lasting();
         double share = server.share();
-        double time = Math.min(times.mean(), longest);
+        double time = Math.min(times.asPeer(), longest);
         double unloaded = Math.min(times.usual(), time);
         double queue = server.queue().beyond(server.queue().rate() * unloaded);
         double trust = timed ? share * Math.min(1, times.samples() / 5) : 0;

@@ -13,6 +13,8 @@ record ServerCost(double time, double forFailures, PoolSums peers) {
     // A lowered server has recovered when it takes no more than this many times as long as its peers.
     private static final double RECOVERED = 1.3;
     private static final double BETTER_THAN_NEEDED = 2;
+    // A queue costs more at a slow server, so that one gets this part of what it could do.
+    private static final double WITHOUT_A_QUEUE = 0.75;
 
     static ServerCost of(double time, double failureRate, PoolSums peers) {
         return new ServerCost(time, failureRate * Math.max(FAILURE_SECONDS, 10 * peers.unloaded()), peers);
@@ -24,7 +26,7 @@ record ServerCost(double time, double forFailures, PoolSums peers) {
      */
     double deserved() {
         double able = bounded(time) > RECOVERED * peers.time() + PoolSums.UNFELT
-                ? (peers.time() + PoolSums.UNFELT / 2) / bounded(time)
+                ? WITHOUT_A_QUEUE * (peers.time() + PoolSums.UNFELT / 2) / bounded(time)
                 : BETTER_THAN_NEEDED;
         return Math.min(able, Math.pow(peers.yardstick() / bounded(time + forFailures), 3));
     }

@@ -16,7 +16,7 @@ final class ServerTimes {
     // many seconds. The first two
     // grow with the scatter.
     private static final double SLOW_READINGS = 2;
-    private static final double CERTAINTY = 10;
+    private static final double CERTAINTY = 15;
     private static final double LEAST_EXCESS = 0.3;
 
     private final FadingMean recent = new FadingMean();
@@ -28,6 +28,7 @@ final class ServerTimes {
     private double silence;
     private double lastCount;
     private double lastSeconds;
+    private double lastRounded;
     private int longReadings;
     private double sinceOrdinary;
     private double excess;
@@ -44,6 +45,7 @@ final class ServerTimes {
         lastCount = (double) times.responses();
         double before = isKnown() ? mean() : poolMean;
         lastSeconds = lastCount * before + surprise(times, before);
+        lastRounded = times.seconds();
         double patience = Math.max(1, 2 * poolScatter);
         recent.fade(elapsed / (LONGEST_MEMORY * Math.min(patience, 2)));
         steady.fade(elapsed / LONG_MEMORY);
@@ -116,7 +118,11 @@ final class ServerTimes {
         double lost = lastSeconds - lastCount * peers.yardstick();
         if (lastCount > 0 && !(draining && lost > 0)) {
             excess = Math.clamp(excess + Math.min(lost, needed / 2), 0, 1.2 * needed);
-            slowReadings = Math.clamp(slowReadings + Math.signum(lost), 0, readings + 1);
+            // Within the rounding, a reading only repeats the mean, which one long request may have raised.
+            boolean assumed = lost > 0 && lastRounded <= lastCount * peers.yardstick();
+            // A single request is half a reading.
+            double slow = assumed ? 0 : Math.min(1, lastCount / 2);
+            slowReadings = Math.clamp(slowReadings + (lost > 0 ? slow : -1), 0, readings + 1);
         }
         return excess >= needed && slowReadings >= readings;
     }
@@ -132,6 +138,12 @@ final class ServerTimes {
 
     double mean() {
         return Math.max(0, recent.mean());
+    }
+
+    /** Returns the time with which others are compared. A few quick requests are no reason to expect more of them. */
+    double asPeer() {
+        double lacking = Math.max(0, 1 - recent.count() / SAMPLES);
+        return mean() + lacking * Math.max(0, steady.mean() - mean());
     }
 
     /** Returns how many requests the mean rests on. */

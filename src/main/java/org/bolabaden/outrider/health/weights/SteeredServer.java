@@ -131,7 +131,7 @@ final class SteeredServer {
         // The number of open requests varies by its square root even without a queue. That must not stir a trickle.
         double chance = 1.5 * Math.sqrt(step.fullRate() * peers.unloaded()) * Math.max(0, 1 - 4 * loop.level());
         return (peers.queue() - Math.clamp(peers.queue(), 0, chance) - own)
-                / Math.max(8, step.fullRate() * (3 * step.delay() + peers.unloaded() / 2));
+                / Math.max(7, step.fullRate() * (2.5 * step.delay() + peers.unloaded() / 2));
     }
 
     private String why(ServerCost cost, Optional<String> suspicion) {

@@ -24,8 +24,8 @@ import org.bolabaden.outrider.config.registry.Percent;
  */
 public final class WeightController {
     private static final double RATE_MEMORY = 3;
-    // With one request a second, a recovery shows within a quarter of a minute.
-    private static final double TRICKLE_RATE = 1;
+    // With so many requests a second, a recovery shows within twenty seconds.
+    private static final double TRICKLE_RATE = 0.8;
     private static final double LEAST_TRICKLE = 0.02;
     private static final double MOST_TRICKLE = 0.25;
     // Errors are often quick. So the time of a server that gives this much more of them than another is no yardstick.
@@ -146,7 +146,7 @@ public final class WeightController {
     private static double typicalTime(Stream<SteeredServer> servers) {
         double[] sorted = servers.filter(
                         server -> server.isWhole() && server.times().isKnown())
-                .mapToDouble(server -> server.times().mean())
+                .mapToDouble(server -> server.times().asPeer())
                 .sorted()
                 .toArray();
         return sorted.length == 0 ? Double.POSITIVE_INFINITY : sorted[(int) (sorted.length * FASTER_SIDE)];

@@ -152,4 +152,15 @@ class WeightControllerTest {
         assertThat(afterAMinute(SimulatedBalancer.DEFAULTS, hundred(ONE, 0.008, 22, 0), hundred(TWO, 0.001, 18, 0)))
                 .isEmpty();
     }
+
+    @Test
+    void equalServersWithFewAndVeryUnequalRequestsKeepTheirWeights() {
+        for (int seed = 0; seed < 30; seed++) {
+            Farm farm = new Farm(2 + seed % 10, 10, 4 + seed, 0.2, 1, 1, false, Farm.Fault.NONE, 200);
+
+            assertThat(FarmRun.steered(farm, seed).steering())
+                    .as("seed %d", seed)
+                    .isZero();
+        }
+    }
 }
