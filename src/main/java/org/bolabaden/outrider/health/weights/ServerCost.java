@@ -14,7 +14,7 @@ record ServerCost(double time, double forFailures, PoolSums peers) {
     private static final double RECOVERED = 1.3;
     private static final double BETTER_THAN_NEEDED = 2;
     // A queue costs more at a slow server, so that one gets this part of what it could do.
-    private static final double WITHOUT_A_QUEUE = 0.75;
+    private static final double WITHOUT_A_QUEUE = 0.7;
 
     static ServerCost of(double time, double failureRate, PoolSums peers) {
         return new ServerCost(time, failureRate * Math.max(FAILURE_SECONDS, 10 * peers.unloaded()), peers);

@@ -13,8 +13,7 @@ final class ServerTimes {
     private static final double USUAL_MEMORY = 600;
     private static final int SCATTER_READINGS = 100;
     // The least evidence of slowness: so many slow readings, in which visitors have lost so many yardsticks, and so
-    // many seconds. The first two
-    // grow with the scatter.
+    // many seconds. The first two grow with the scatter.
     private static final double SLOW_READINGS = 2;
     private static final double CERTAINTY = 15;
     private static final double LEAST_EXCESS = 0.3;
@@ -29,6 +28,7 @@ final class ServerTimes {
     private double lastCount;
     private double lastSeconds;
     private double lastRounded;
+    private double lastWorth;
     private int longReadings;
     private double sinceOrdinary;
     private double excess;
@@ -46,6 +46,8 @@ final class ServerTimes {
         double before = isKnown() ? mean() : poolMean;
         lastSeconds = lastCount * before + surprise(times, before);
         lastRounded = times.seconds();
+        // A single request is half a reading. A long and full one, as from a proxy with many servers, is up to three.
+        lastWorth = Math.min(lastCount / 2, Math.clamp(Math.min(4 * silence, lastCount / 4), 1, 3));
         double patience = Math.max(1, 2 * poolScatter);
         recent.fade(elapsed / (LONGEST_MEMORY * Math.min(patience, 2)));
         steady.fade(elapsed / LONG_MEMORY);
@@ -63,15 +65,8 @@ final class ServerTimes {
         rejections.add((double) times.rejections(), lastCount);
         if (before > 0) {
             scatter.fade(1.0 / SCATTER_READINGS);
-            scatter.add(
-                    Math.min(
-                            50,
-                            Math.pow(
-                                            (lastSeconds - lastCount * before)
-                                                    / (Math.max(before, mean()) + PoolSums.UNFELT),
-                                            2)
-                                    / lastCount),
-                    1);
+            double off = (lastSeconds - lastCount * before) / (Math.max(before, mean()) + PoolSums.UNFELT);
+            scatter.add(Math.min(50, off * off / lastCount), 1);
         }
         if (steady.count() >= 10) {
             // The lowest of many means is too low, by about twice their error.
@@ -117,12 +112,11 @@ final class ServerTimes {
         double readings = caution * (SLOW_READINGS + Math.min(10, 3 * peers.scatter()));
         double lost = lastSeconds - lastCount * peers.yardstick();
         if (lastCount > 0 && !(draining && lost > 0)) {
-            excess = Math.clamp(excess + Math.min(lost, needed / 2), 0, 1.2 * needed);
+            excess = Math.clamp(excess + Math.min(lost, 0.6 * needed), 0, 1.2 * needed);
             // Within the rounding, a reading only repeats the mean, which one long request may have raised.
             boolean assumed = lost > 0 && lastRounded <= lastCount * peers.yardstick();
-            // A single request is half a reading.
-            double slow = assumed ? 0 : Math.min(1, lastCount / 2);
-            slowReadings = Math.clamp(slowReadings + (lost > 0 ? slow : -1), 0, readings + 1);
+            double slow = assumed ? 0 : lastWorth;
+            slowReadings = Math.clamp(slowReadings + (lost > 0 ? slow : -Math.max(1, lastWorth)), 0, readings + 1);
         }
         return excess >= needed && slowReadings >= readings;
     }

@@ -6,6 +6,7 @@ import org.bolabaden.outrider.config.registry.Percent;
 /** One server's results and its share, as the {@link WeightController} describes them. All times are seconds. */
 final class SteeredServer {
     private static final double PACE_MEMORY = 4;
+    private static final double WITH_A_BACKLOG = 0.4;
     // Slowness that is over within this time and this many requests was a passing queue.
     private static final double PASSING = 12;
     private static final double PASSING_REQUESTS = 50;
@@ -41,6 +42,11 @@ final class SteeredServer {
 
     ServerQueue queue() {
         return queue;
+    }
+
+    /** Returns true if the server has been lowered for a while, and the others have no room for all its visitors. */
+    boolean isNeeded() {
+        return loweredFor > PACE_MEMORY && loop.level() > 0.2;
     }
 
     boolean isWhole() {
@@ -79,7 +85,7 @@ final class SteeredServer {
         slow = step.rules().slowFloor().isPresent()
                 && times.isKnown()
                 && peers.hasTime()
-                && (times.provesSlowerThan(peers, step.caution(), queue.isDraining()) || slow);
+                && (times.provesSlowerThan(peers, caution(peers, step), queue.isDraining()) || slow);
         failing =
                 step.rules().errors() && peers.requests() >= 1 && (errors.provesWorseThan(peers.failing()) || failing);
         if (loop.isWhole() && !(peers.hasWholeShare() && (slow || failing || suspicion.isPresent()))) {
@@ -105,6 +111,12 @@ final class SteeredServer {
             toldFor = 0;
         }
         return false;
+    }
+
+    /** A backlog that the peers do not have is a second witness of slowness, except where very unequal requests make queues come and go. */
+    private double caution(PoolSums peers, Step step) {
+        boolean backlog = queue.beyond(2 * step.fullRate() * peers.time()) >= 2;
+        return backlog && peers.scatter() < 1.2 && step.caution() < 1.5 ? WITH_A_BACKLOG : step.caution();
     }
 
     private void move(ServerCost cost, boolean atOnce, Step step) {

@@ -132,8 +132,10 @@ public final class WeightController {
         PoolSums all = parts.stream().reduce(PoolSums.NONE, PoolSums::plus);
         double trickle = Math.clamp(TRICKLE_RATE * all.shares() / rate(), LEAST_TRICKLE, MOST_TRICKLE);
 
-        SteeredServer.Step step =
-                new SteeredServer.Step(rules, trickle, rate() / all.shares(), caution, elapsed, delay);
+        // Servers that carry another's load have passing queues.
+        boolean tight = servers.values().stream().anyMatch(SteeredServer::isNeeded);
+        SteeredServer.Step step = new SteeredServer.Step(
+                rules, trickle, rate() / all.shares(), tight ? MOST_CAUTION : caution, elapsed, delay);
         for (int at = 0; at < serving.size(); at++) {
             PoolMember member = serving.get(at);
             if (server(member).steer(all.without(parts.get(at)), member.suspicion(), step)) {
