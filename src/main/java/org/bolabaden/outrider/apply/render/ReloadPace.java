@@ -21,7 +21,7 @@ final class ReloadPace {
     /** The pause before a verdict, drain or address. Meanwhile HAProxy's own check and its retries pass over a dead server. */
     private static final Duration FOR_STATES = Duration.ofSeconds(5);
 
-    /** The pause before anything else. Slow start and weights by latency change a weight at nearly every check. */
+    /** The pause before anything else. Slow start and the controller of weights change a weight every few seconds. */
     private static final Duration FOR_WEIGHTS = Duration.ofSeconds(30);
 
     /** HAProxy ignores the signal while it still loads, and the command succeeds all the same. So a reload this close to the last is repeated. */

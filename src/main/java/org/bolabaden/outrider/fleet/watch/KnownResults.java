@@ -73,7 +73,7 @@ final class KnownResults {
 
     /**
      * Returns a copy of the check result without its time to first byte, and without its failure if {@code passed} is
-     * true. Twins are thus weighted by network round trip alone, since their pages are requested too seldom.
+     * true. Twins are thus compared by network round trip alone, since their pages are requested too seldom.
      */
     static ProbeResult byRoundTrip(ProbeResult result, boolean passed) {
         ProbeResult.Timings took = result.timings();
