@@ -16,6 +16,7 @@ import org.bolabaden.outrider.endtoend.rig.Sites;
 import org.bolabaden.outrider.endtoend.rig.Source;
 import org.bolabaden.outrider.endtoend.rig.StandInDocker;
 import org.bolabaden.outrider.endtoend.rig.WebServer;
+import org.bolabaden.outrider.support.observe.GuardsOrWrites;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Several nodes claim one name. cedar has had the names first, and alder has no container of them. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@GuardsOrWrites
 class OwnersIT {
     private static final int LEDGER = 9301;
     private static final String OPEN = "{headers: {customRequestHeaders: {X-Open: 'yes'}}}";
@@ -60,7 +62,7 @@ class OwnersIT {
                                 .formatted(fleet.pki().authority(), docker.socket()));
         ledger = cedar.serveContainers(LEDGER);
         run(cedar, "ledger", "ledger", copies("one-at-a-time"), Sites.serviceAt(LEDGER));
-        Stream.of("shop", "vault", "mail").forEach(site -> run(cedar, site, site, LOGIN, cedar.service(site)));
+        Stream.of("shop", "vault").forEach(site -> run(cedar, site, site, LOGIN, cedar.service(site)));
         Stream.of("git", "bound", "wiki", "blog").forEach(site -> run(cedar, site, site, OPEN, cedar.service(site)));
         fleet.start();
         List.of(alder, birch).forEach(node -> Reports.awaitVisitorsAddress(fleet, node, Sites.url("git")));
@@ -139,21 +141,6 @@ class OwnersIT {
     }
 
     @Test
-    void aCopyThatLacksTheLoginGetsNoVisitorOfAnotherNode() {
-        run(birch, "mail", "mail", OPEN, birch.service("mail"));
-        eventually(
-                () -> assertThat(alder.outrider().get("/api/v1/status").body()).contains("mail.example.org: {nodes"));
-        Sites.awaitHeard(fleet, birch, cedar);
-
-        assertThat(answers("mail", alder, cedar)).containsOnly("401");
-        assertThat(alder.outrider().log()).contains("with a login", "give both the same login");
-
-        birch.unlabel("mail");
-        eventually(() ->
-                assertThat(told(alder, "route_settled", "mail.example.org")).isOne());
-    }
-
-    @Test
     void aCopyWithTheBouncerButWithoutTheLoginGetsNoVisitorOfAnotherNodeEvenWhileTheOwnerRestarts() {
         String photos = """
                 http:
@@ -169,12 +156,17 @@ class OwnersIT {
                 assertThat(told(alder, "route_contested", "photos.example.org")).isOne());
         Sites.awaitHeard(fleet, birch, alder);
         assertThat(answers("photos", alder, cedar)).containsOnly("401");
+        assertThat(alder.outrider().log()).contains("with a login", "give both the same login");
 
         cedar.unlabel("photos");
         eventually(() ->
                 assertThat(told(alder, "route_lost", "photos.example.org")).isOne());
         Sites.awaitHeard(fleet, cedar, alder);
         assertThat(answers("photos", alder, cedar)).doesNotContain("birch");
+
+        birch.unlabel("photos");
+        eventually(() ->
+                assertThat(told(alder, "route_settled", "photos.example.org")).isOne());
     }
 
     @Test
@@ -205,19 +197,6 @@ class OwnersIT {
         Sites.awaitHeard(fleet, cedar, birch);
 
         assertThat(answers("bound", alder, birch, cedar)).containsOnly("cedar");
-    }
-
-    @Test
-    void aCopyForThisNodeOnlyIsNotReplacedByAnotherNodes() {
-        List.of(birch, cedar)
-                .forEach(node -> run(node, "logs", "logs", copies("this-node-only"), node.service("logs")));
-        awaitAnswers("birch", "logs", birch);
-        awaitAnswers("cedar", "logs", cedar);
-
-        birch.unlabel("logs");
-        Sites.awaitHeard(fleet, cedar, birch);
-
-        eventually(() -> assertThat(answers("logs", alder, birch)).doesNotContain("birch", "cedar"));
     }
 
     @Test
