@@ -7,23 +7,6 @@ import unittest
 
 STAGES = pathlib.Path(__file__).resolve().parent / "lib" / "stages.sh"
 
-# As Failsafe 3.5.4 prints it.
-LOG = """\
-[WARNING] org.bolabaden.outrider.Other has a warning of its own
-[INFO] Results:
-[WARNING] Flakes:\x20
-[WARNING] org.bolabaden.outrider.blackbox.BrokenPushIT.aBrokenPush(Kind)[27]
-[ERROR]   Run 1: BrokenPushIT.aBrokenPush:227 » ConditionTimeout
-Expecting any elements of:
-[INFO]   Run 2: PASS
-[INFO]\x20
-[WARNING] org.bolabaden.outrider.blackbox.DistributionIT.aCommitIsLive
-[ERROR]   Run 1: DistributionIT.aCommitIsLive:126
-[INFO]   Run 2: PASS
-[WARNING] Tests run: 12, Failures: 0, Errors: 0, Skipped: 0, Flakes: 2
-[WARNING] org.bolabaden.outrider.Later
-"""
-
 
 def second_tries(log: str) -> list[str]:
     return printed('stage jvm printf %s "$1" >/dev/null; print_second_tries', log)
@@ -47,15 +30,6 @@ class IdleStages(unittest.TestCase):
 
 
 class SecondTries(unittest.TestCase):
-    def test_each_is_named_with_its_stage(self):
-        self.assertEqual(
-            second_tries(LOG),
-            [
-                "verify: second try: jvm: BrokenPushIT.aBrokenPush(Kind)[27]",
-                "verify: second try: jvm: DistributionIT.aCommitIsLive",
-            ],
-        )
-
     def test_an_undescribed_answer_that_a_waiting_test_swallowed_is_one(self):
         self.assertEqual(
             printed("mkdir target; echo 'GET / answered 418' >$MISMATCHES; print_second_tries"),

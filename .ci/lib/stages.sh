@@ -17,7 +17,7 @@ MISMATCHES=target/openapi-mismatches.txt
 
 # Runs a stage and notes how it ended; fails when it does.
 attempt() { # NAME COMMAND...
-    local name=$1 log=target/verify-$1.log began=$SECONDS outcome=passed took totals flake test
+    local name=$1 log=target/verify-$1.log began=$SECONDS outcome=passed took totals test
     shift
     if [ "$1" != await ]; then say "$name: runs, see $log"; fi
     mkdir -p target
@@ -34,9 +34,6 @@ attempt() { # NAME COMMAND...
         summary+=("           $totals")
     done < <(sed -n 's/^\[[A-Z]*\] *\(Tests run: [^T]*\)$/\1/p' "$log")
     failures_of[$name]=$((tests_failed - failed_before))
-    while IFS= read -r flake; do
-        second_tries+=("$name: $flake")
-    done < <(sed -n '/^\[WARNING\] Flakes: *$/,/Tests run:/s/^\[WARNING\] \([a-z0-9]*\.\)\{2,\}\([A-Z].*\)$/\2/p' "$log")
     while IFS= read -r test; do
         skipped+=("$name: $test")
     done < <(sort -u "$(skipped_file "$name")")
@@ -91,6 +88,21 @@ stage() { # NAME COMMAND...
     attempt "$@" || failed=yes
 }
 
+# A stage of Surefire or Failsafe that starts programs, and so can fail because the machine is busy.
+test_stage() { # NAME COMMAND...
+    attempt "$@" || repeat_if_late "$@"
+}
+
+# Repeats the failed classes of an attempt, one at a time, if repeatable.py allows it. Otherwise the whole run fails.
+repeat_if_late() { # NAME COMMAND...
+    local classes
+    if classes=$(python3 -B "${BASH_SOURCE[0]%/*}/../repeatable.py" "target/verify-$1.log"); then
+        second_try "$@" -Dtest="$classes" -Dit.test="$classes" -Doutrider.test.processes=1
+    else
+        failed=yes
+    fi
+}
+
 # Repeats an attempt that has failed, or a part of it. This run decides, and its tests are not counted twice.
 second_try() { # NAME COMMAND...
     local run=$tests_run left_out=$tests_skipped
@@ -104,7 +116,7 @@ second_try() { # NAME COMMAND...
 # The tests that failed in the last run of that stage, on one line.
 failed_tests() { # NAME
     sed -nE 's/^\[ERROR\] ([a-z0-9]+\.)+([A-Z][A-Za-z0-9$.]*).*<<< (FAILURE|ERROR)!$/\2/p' "target/verify-$1.log" |
-        sort -u | paste -sd' ' | sed 's/^$/the whole stage/'
+        sort -u | paste -sd' '
 }
 
 print_summary() {

@@ -2,8 +2,6 @@
 # shellcheck shell=bash disable=SC2154,SC2034 # the options come from ./verify, and the summary from stages.sh
 
 ACCEPTANCE=SanityChecklist,FailureStories,Certificates
-# Test machines are shared, so a failed test gets a second try. The summary names it, because it still needs a fix.
-AGAIN=(-Dsurefire.rerunFailingTestsCount=1 -Dfailsafe.rerunFailingTestsCount=1)
 NO_ANALYSIS=-Danalysis=-parameters
 NO_GRAALVM="no native-image; set GRAALVM_HOME to a GraalVM or Mandrel for JDK $JDK_VERSION"
 
@@ -51,12 +49,12 @@ test_scripts() {
 }
 
 test_jdk_channels() {
-    stage channels unit_tests "${AGAIN[@]}" -Dtest='%regex[.*/probe/\w+Test.class]' -Doutrider.sockets=jdk
+    test_stage channels unit_tests -Dtest='%regex[.*/probe/\w+Test.class]' -Doutrider.sockets=jdk
 }
 
 # Where the native executable passes all black-box tests, the JVM build gets those that cover what differs.
 test_jvm_beside_native() {
-    stage jvm black_box "${AGAIN[@]}" -Dgroups=both -Doutrider.oracle.rounds=1
+    test_stage jvm black_box -Dgroups=both -Doutrider.oracle.rounds=1
 }
 
 # A shallow clone cannot build the earlier releases. The summary then names their tests as skipped.
@@ -87,34 +85,17 @@ test_native() {
     begin fleets "${run[@]}" -Dit.test="$whole_nodes" -Doutrider.test.run=fleets
     attempt native "${run[@]}" -Dit.test="*IT,!$whole_nodes" || again+=(native)
     attempt fleets await fleets || again+=(fleets)
-    for name in "${again[@]}"; do repeat_native "$name"; done
+    for name in "${again[@]}"; do repeat_if_late "$name" "${run[@]}"; done
 }
 
-# The second try repeats whole classes, when the others have ended and left them the machine.
-repeat_native() { # STAGE
-    local classes alone=()
-    classes=$(failed_classes "$1")
-    # Up to five classes run one after the other, so that a heavy one cannot starve another again.
-    if [[ $classes =~ ^[A-Za-z0-9]+(,[A-Za-z0-9]+){0,4}$ ]]; then alone=(-Doutrider.test.processes=1); fi
-    second_try "$1" black_box -Doutrider.artefact=native -Dit.test="$classes" "${alone[@]}"
-}
-
-# Prints the test classes that failed in the last run of that stage. Prints *IT if that run crashed or named none.
-failed_classes() { # STAGE
-    local named
-    named=$(grep -E '<<< (FAILURE|ERROR)!' "target/verify-$1.log" | grep -oE '\b[A-Z][A-Za-z0-9]*IT\b' | sort -u | paste -sd,) || true
-    if [ -z "$named" ] || grep -q 'forked VM terminated\|error in the forked process' "target/verify-$1.log"; then named='*IT'; fi
-    echo "$named"
-}
-
-# The stories share their nodes, so a second try repeats them all.
 test_acceptance() {
-    local stories=(black_box -Doutrider.artefact=native "-Dit.test=$ACCEPTANCE" -Doutrider.test.processes=2 -Doutrider.test.run=acceptance)
+    local stories=(black_box -Doutrider.artefact=native -Doutrider.test.processes=2 -Doutrider.test.run=acceptance)
     if [ "$EUID" != 0 ]; then
         summary+=("acceptance left out: a network of its own needs root")
         return
     fi
-    attempt acceptance "${stories[@]}" || second_try acceptance "${stories[@]}"
+    test_stage acceptance "${stories[@]}" -Dit.test=$ACCEPTANCE
+    test_stage seed "${stories[@]}" -Dit.test=SeedStories
 }
 
 # Builds what the stories of a long run start, and sets story_options.

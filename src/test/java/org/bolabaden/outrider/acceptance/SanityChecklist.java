@@ -7,11 +7,13 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.bolabaden.outrider.endtoend.rig.Daemon;
+import org.bolabaden.outrider.support.observe.GuardsOrWrites;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** "Sanity checklist before I call it done enough", line by line. */
 @ExtendWith(SharedCluster.class)
+@GuardsOrWrites
 class SanityChecklist {
     private final TestCluster stage;
 

@@ -4,11 +4,13 @@ import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 import java.io.IOException;
 import java.util.List;
+import org.bolabaden.outrider.support.observe.GuardsOrWrites;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 
 /** The first user's six checklist items and three failure stories, on his own files. The stopped sync is in both of his lists. */
+@GuardsOrWrites
 class SeedStories {
     @AutoClose
     private TestCluster stage;

@@ -17,12 +17,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import org.bolabaden.outrider.support.observe.GuardsOrWrites;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** An impostor listens in place of a peer's stopped sidecar, or sends requests from a running peer's address. */
+@GuardsOrWrites
 class FalsePeerIT {
     private static final String TOKEN = "correct-horse-battery";
     /** What a sidecar answers that has drained node n1. */

@@ -18,6 +18,7 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.apply.haproxy.HaproxyProcess;
 import org.bolabaden.outrider.apply.haproxy.HaproxyVersion;
 import org.bolabaden.outrider.fleet.traefik.TraefikProcess;
+import org.bolabaden.outrider.support.observe.GuardsOrWrites;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
  * No token is set, so that who is on this machine may drain: and strangers reach the sidecar through a proxy that is on it as
  * well.
  */
+@GuardsOrWrites
 class ForwardedCallersIT {
     private static final String DRAIN = "/api/v1/drains/site";
     private static final boolean ROOT = "root".equals(System.getProperty("user.name"));

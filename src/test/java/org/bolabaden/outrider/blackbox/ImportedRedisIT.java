@@ -8,12 +8,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.apply.haproxy.HaproxyVersion;
+import org.bolabaden.outrider.support.observe.GuardsOrWrites;
 import org.bolabaden.outrider.support.process.FreePorts;
 import org.bolabaden.outrider.support.process.RunningServer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A haproxy.cfg that finds Redis' primary by a check for its role still sends every write there once it is imported. */
+@GuardsOrWrites
 class ImportedRedisIT {
     @Test
     void noWriteGoesToTheReplica(@TempDir Path directory) throws Exception {

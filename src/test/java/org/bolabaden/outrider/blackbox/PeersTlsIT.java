@@ -7,12 +7,14 @@ import static org.bolabaden.outrider.blackbox.Sidecar.PATIENCE;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.bolabaden.outrider.support.observe.GuardsOrWrites;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Two nodes that show each other certificates. */
+@GuardsOrWrites
 class PeersTlsIT {
     @TempDir
     Path directory;

@@ -18,12 +18,14 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
+import org.bolabaden.outrider.support.observe.GuardsOrWrites;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** With {@code api.read_token_file}, only clients with a token can read the sidecar's state. */
+@GuardsOrWrites
 class ReadTokenIT {
     private static final String READS = "to-read-and-nothing-else";
     private static final String CHANGES = "to-change-and-to-read-too";

@@ -10,6 +10,7 @@ import java.util.List;
 import org.bolabaden.outrider.health.sentinel.RedisProcess;
 import org.bolabaden.outrider.health.sentinel.RespClient;
 import org.bolabaden.outrider.health.sentinel.ServerProcess;
+import org.bolabaden.outrider.support.observe.GuardsOrWrites;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** The two ways in which a primary that looks healthy loses writes. */
 @Execution(ExecutionMode.CONCURRENT)
+@GuardsOrWrites
 class RedisDataLossIT {
     @TempDir
     Path directory;

@@ -11,6 +11,7 @@ import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import org.bolabaden.outrider.deployment.ManualSection;
 import org.bolabaden.outrider.health.sentinel.RedisProcess;
+import org.bolabaden.outrider.support.observe.GuardsOrWrites;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Each runbook of docs/troubleshooting.md#redis-takes-no-writes brings writes through HAProxy back. */
 @Execution(ExecutionMode.CONCURRENT)
+@GuardsOrWrites
 class RedisRunbooksIT {
     @TempDir
     Path directory;

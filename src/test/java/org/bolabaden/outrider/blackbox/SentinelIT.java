@@ -23,6 +23,7 @@ import org.bolabaden.outrider.health.sentinel.RedisProcess;
 import org.bolabaden.outrider.health.sentinel.RedisSecurity;
 import org.bolabaden.outrider.health.sentinel.RespClient;
 import org.bolabaden.outrider.health.sentinel.SentinelProcess;
+import org.bolabaden.outrider.support.observe.GuardsOrWrites;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -33,6 +34,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** One primary at the most, with real sentinels, a real HAProxy that is reloaded, and clients that keep their connections. */
 @Execution(ExecutionMode.CONCURRENT)
+@GuardsOrWrites
 class SentinelIT {
     private static final RedisSecurity OPEN = RedisSecurity.none();
 

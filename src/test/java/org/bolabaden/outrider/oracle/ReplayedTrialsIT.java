@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.bolabaden.outrider.support.observe.GuardsOrWrites;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -15,6 +16,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Set-ups in which the oracle once found a fault, from {@code src/test/resources/oracle}. {@code outrider.oracle.replay} names
  * one file in their place.
  */
+@GuardsOrWrites
 class ReplayedTrialsIT {
     static List<Path> trials() throws IOException {
         String named = System.getProperty("outrider.oracle.replay");

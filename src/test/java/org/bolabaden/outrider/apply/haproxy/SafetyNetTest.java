@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import org.awaitility.Awaitility;
+import org.bolabaden.outrider.support.observe.GuardsOrWrites;
 import org.bolabaden.outrider.support.process.FreePorts;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -16,6 +17,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** HAProxy's own check in the built-in templates removes dead servers, but none that passes Outrider's check. */
 @Tag("slow")
+@GuardsOrWrites
 class SafetyNetTest {
     private static final String PAGE = "HTTP/1.1 200 OK\r\nContent-Length: 5\r\nConnection: close\r\n";
 

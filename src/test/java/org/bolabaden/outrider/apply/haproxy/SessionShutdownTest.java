@@ -11,6 +11,7 @@ import java.util.Set;
 import org.awaitility.Awaitility;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.support.observe.Event;
+import org.bolabaden.outrider.support.observe.GuardsOrWrites;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.parallel.Execution;
@@ -20,6 +21,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 @Execution(ExecutionMode.CONCURRENT)
 @Tag("slow")
+@GuardsOrWrites
 class SessionShutdownTest {
     private static final String REDIS = "redis-main";
     private static final String OTHER = "other";

@@ -17,6 +17,7 @@ import org.bolabaden.outrider.fleet.traefik.TraefikProcess;
 import org.bolabaden.outrider.fleet.traefik.TraefikSnapshot;
 import org.bolabaden.outrider.fleet.traefik.WebBackend;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
+import org.bolabaden.outrider.support.observe.GuardsOrWrites;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.Test;
 
 /** Our file in a real Traefik that has routers, logins and settings of its own. */
 @Tag("slow")
+@GuardsOrWrites
 class BesideRoutersTest {
     private static final String HOST = "app.example.org";
     private static final String DIRECT = "app.node1.example.org";

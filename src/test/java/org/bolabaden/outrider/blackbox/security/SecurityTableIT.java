@@ -15,6 +15,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.blackbox.Namespaces;
+import org.bolabaden.outrider.support.observe.GuardsOrWrites;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DynamicContainer;
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Each cell of the table in docs/reference/http-api.md is what came of trying it. */
+@GuardsOrWrites
 class SecurityTableIT {
     private static final int SOME_USER = 1_234;
     private static final String VISITOR = "visitor";

@@ -27,6 +27,7 @@ import org.bolabaden.outrider.endtoend.rig.Source;
 import org.bolabaden.outrider.endtoend.rig.TlsContexts;
 import org.bolabaden.outrider.endtoend.rig.Visit;
 import org.bolabaden.outrider.endtoend.rig.Visitor;
+import org.bolabaden.outrider.support.observe.GuardsOrWrites;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -35,6 +36,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A container in alder's bridge network has alder's address at birch. The rules of docs/security.md keep it from speaking as a node. */
+@GuardsOrWrites
 class ContainerFirewallIT {
     private static final String BOX = "box";
     private static final String ADDRESS = "172.31.0.2";

@@ -14,6 +14,7 @@ import org.bolabaden.outrider.endtoend.rig.FleetNode;
 import org.bolabaden.outrider.endtoend.rig.Sites;
 import org.bolabaden.outrider.endtoend.rig.Source;
 import org.bolabaden.outrider.endtoend.rig.WebServer;
+import org.bolabaden.outrider.support.observe.GuardsOrWrites;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Each site has a copy on both nodes. Those on alder get Compose's everyday commands. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@GuardsOrWrites
 class HealthyCopyIT {
 
     private static final int PORT = 9410;

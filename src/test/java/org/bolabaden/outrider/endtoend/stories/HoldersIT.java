@@ -27,6 +27,7 @@ import org.bolabaden.outrider.endtoend.rig.Visit;
 import org.bolabaden.outrider.endtoend.rig.Visitor;
 import org.bolabaden.outrider.endtoend.rig.WebServer;
 import org.bolabaden.outrider.released.ReleasedProgram;
+import org.bolabaden.outrider.support.observe.GuardsOrWrites;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
@@ -40,6 +41,7 @@ import org.junit.jupiter.api.io.TempDir;
  * of label. Birch has the holders. Alder begins with the last release that kept none.
  */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@GuardsOrWrites
 class HoldersIT {
     private static final Application LEDGER = new Application("ledger", "one-at-a-time", 7000, 9301);
     private static final Application VAULT = new Application("vault", "single", 7001, 9302);

@@ -24,6 +24,7 @@ import org.bolabaden.outrider.endtoend.rig.Sites;
 import org.bolabaden.outrider.endtoend.rig.Source;
 import org.bolabaden.outrider.endtoend.rig.Visit;
 import org.bolabaden.outrider.endtoend.rig.Visitor;
+import org.bolabaden.outrider.support.observe.GuardsOrWrites;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -35,6 +36,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * The login to Traefik's API and the key to HAProxy's listener stay secret. The entry point has TLS settings, so
  * Traefik renames routers. On alder Outrider starts before Traefik, on birch after it.
  */
+@GuardsOrWrites
 class KeysIT {
     private static final Pattern API_HOST = Pattern.compile("[0-9a-f]+\\.outrider\\.invalid");
     /** The file has the braces around {@code SHA} as escapes. */

@@ -17,6 +17,7 @@ import org.bolabaden.outrider.endtoend.rig.Sites;
 import org.bolabaden.outrider.endtoend.rig.Source;
 import org.bolabaden.outrider.endtoend.rig.Visit;
 import org.bolabaden.outrider.endtoend.rig.Visitor;
+import org.bolabaden.outrider.support.observe.GuardsOrWrites;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -27,6 +28,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Over the PROXY hop a visitor gets at every node what he gets at the owner, and the application sees the same request. */
+@GuardsOrWrites
 class LikeOneHostIT {
     private static final String KEYS = NodeTraefik.TRUSTS_PROXY + ", forwardedHeaders: {trustedIPs: [127.0.0.1, "
             + Source.CDN.address() + ", " + Fleet.NODE_ADDRESSES + "]}";

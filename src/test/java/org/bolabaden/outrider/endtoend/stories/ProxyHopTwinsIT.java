@@ -30,6 +30,7 @@ import org.bolabaden.outrider.endtoend.rig.SteadyVisitors;
 import org.bolabaden.outrider.endtoend.rig.Visit;
 import org.bolabaden.outrider.endtoend.rig.Visitor;
 import org.bolabaden.outrider.endtoend.rig.WebServer;
+import org.bolabaden.outrider.support.observe.GuardsOrWrites;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
@@ -43,6 +44,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** alder and birch run the same containers, and cedar spreads its visitors over both by the PROXY hop. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@GuardsOrWrites
 class ProxyHopTwinsIT {
     private static final Map<String, Integer> PORTS =
             Map.of("drained", 9301, "replaced", 9302, "dying", 9303, "afar", 9304);

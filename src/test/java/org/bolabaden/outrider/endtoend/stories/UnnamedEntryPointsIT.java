@@ -21,12 +21,14 @@ import org.bolabaden.outrider.endtoend.rig.Source;
 import org.bolabaden.outrider.endtoend.rig.Visit;
 import org.bolabaden.outrider.endtoend.rig.Visitor;
 import org.bolabaden.outrider.endtoend.rig.WebServer;
+import org.bolabaden.outrider.support.observe.GuardsOrWrites;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** watcher.yaml names no entry point, no API and no discovery, and Traefik's entry point for HTTPS leaves TLS to the routers. */
+@GuardsOrWrites
 class UnnamedEntryPointsIT {
     private static final int USUAL_API_PORT = 8080;
 

@@ -19,12 +19,14 @@ import org.bolabaden.outrider.endtoend.rig.SteadyVisitors;
 import org.bolabaden.outrider.endtoend.rig.Visit;
 import org.bolabaden.outrider.endtoend.rig.Visitor;
 import org.bolabaden.outrider.released.ReleasedProgram;
+import org.bolabaden.outrider.support.observe.GuardsOrWrites;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A fleet of an earlier release is upgraded one node after the other, while visitors come. */
+@GuardsOrWrites
 class UpgradeIT {
     private Fleet fleet;
     private FleetNode alder;

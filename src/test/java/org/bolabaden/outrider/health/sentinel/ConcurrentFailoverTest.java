@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
+import org.bolabaden.outrider.support.observe.GuardsOrWrites;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 /** Failovers by real sentinels that act at the same time, or that die in the middle. */
 @Execution(ExecutionMode.CONCURRENT)
 @Tag("slow")
+@GuardsOrWrites
 class ConcurrentFailoverTest {
     @TempDir
     Path directory;

@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.support.names.Endpoint;
+import org.bolabaden.outrider.support.observe.GuardsOrWrites;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 /** Real sentinels that lie, lag, forget, repeat themselves or do not trust themselves. */
 @Execution(ExecutionMode.CONCURRENT)
 @Tag("slow")
+@GuardsOrWrites
 class FailoverFaultsTest {
     private static final Duration OUTLIER = Duration.ofSeconds(10);
     private static final Duration AWHILE = Duration.ofSeconds(3);

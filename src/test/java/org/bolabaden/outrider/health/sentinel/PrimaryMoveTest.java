@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
+import org.bolabaden.outrider.support.observe.GuardsOrWrites;
 import org.bolabaden.outrider.support.tls.CheckTls;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 /** Planned moves of a real primary, while a client that knows of no failover writes to it. */
 @Execution(ExecutionMode.CONCURRENT)
 @Tag("slow")
+@GuardsOrWrites
 class PrimaryMoveTest {
     private static final String UNSAFE = "primary_move_unsafe";
 

@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import org.bolabaden.outrider.support.observe.GuardsOrWrites;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 /** Real sentinels that are too few, and just enough. */
 @Execution(ExecutionMode.CONCURRENT)
 @Tag("slow")
+@GuardsOrWrites
 class QuorumLossTest {
     private static final Duration AWHILE = Duration.ofSeconds(4);
     private static final Duration ISOLATION = Duration.ofSeconds(2);
