@@ -3,6 +3,7 @@ package org.bolabaden.outrider.apply.certificates;
 import java.time.Instant;
 import java.util.List;
 import org.bolabaden.outrider.support.cause.Cause;
+import org.bolabaden.outrider.support.cause.CauseKind;
 import org.bolabaden.outrider.support.cause.CauseSource;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
@@ -42,8 +43,8 @@ public final class CertificateFaultLog implements CauseSource {
     @Override
     public List<Cause> causes(Instant now) {
         return present.stream()
-                .map(one ->
-                        Cause.ofConfiguration("certificate", one.subject(), one.title(), one.why(), one.next(), now))
+                .map(one -> Cause.ofConfiguration(
+                        CauseKind.CERTIFICATE, one.subject(), one.title(), one.why(), one.next(), now))
                 .toList();
     }
 }

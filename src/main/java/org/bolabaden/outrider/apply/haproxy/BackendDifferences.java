@@ -18,6 +18,7 @@ import org.bolabaden.outrider.apply.haproxy.DesiredState.Server;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.plan.ServerPlan.Admin;
 import org.bolabaden.outrider.support.cause.Cause;
+import org.bolabaden.outrider.support.cause.CauseKind;
 import org.bolabaden.outrider.support.cause.Condition;
 
 /**
@@ -85,7 +86,7 @@ final class BackendDifferences {
             return Optional.empty();
         }
         return Optional.of(new Cause(
-                "haproxy_differs",
+                CauseKind.HAPROXY_DIFFERS,
                 service,
                 Condition.WELL,
                 service + " differs from HAProxy's backend " + backend,

@@ -13,6 +13,7 @@ import org.bolabaden.outrider.apply.render.model.HaproxyModel;
 import org.bolabaden.outrider.apply.render.model.ServiceModel;
 import org.bolabaden.outrider.apply.render.model.TemplateModel;
 import org.bolabaden.outrider.support.cause.Cause;
+import org.bolabaden.outrider.support.cause.CauseKind;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
 import org.bolabaden.outrider.support.process.SocketOwners;
@@ -133,7 +134,7 @@ final class HeldPorts {
     List<Cause> causes(Instant now) {
         return heldPorts.entrySet().stream()
                 .map(held -> Cause.ofService(
-                        "held_port",
+                        CauseKind.HELD_PORT,
                         held.getKey(),
                         held.getKey() + " is not served on this node",
                         why(held.getValue()) + ", and is kept for it while it is stopped",

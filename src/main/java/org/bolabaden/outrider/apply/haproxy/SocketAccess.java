@@ -5,12 +5,11 @@ import java.time.Instant;
 import java.util.Optional;
 import java.util.Set;
 import org.bolabaden.outrider.support.cause.Cause;
+import org.bolabaden.outrider.support.cause.CauseKind;
 import org.jspecify.annotations.Nullable;
 
 /** Knows whether the runtime socket lets Outrider steer. The applier's thread tells it, and any thread may ask. */
 public final class SocketAccess {
-    /** The kind of the causes that name a mistake of the socket. */
-    public static final String KIND = "socket";
 
     private static final Set<String> BELOW_ADMIN = Set.of("user", "operator");
     private static final long NO_WORKER = 0;
@@ -71,7 +70,7 @@ public final class SocketAccess {
     }
 
     static Cause cause(SocketFault fault, Instant now) {
-        return Cause.ofConfiguration(KIND, "", title(fault), fault.why(), fault.next(), now);
+        return Cause.ofConfiguration(CauseKind.SOCKET, "", title(fault), fault.why(), fault.next(), now);
     }
 
     private static String title(SocketFault fault) {

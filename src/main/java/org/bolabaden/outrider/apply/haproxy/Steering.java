@@ -15,6 +15,7 @@ import org.bolabaden.outrider.config.registry.ServiceName;
 import org.bolabaden.outrider.plan.ServerPlan.Caveat;
 import org.bolabaden.outrider.plan.ServicePlan;
 import org.bolabaden.outrider.support.cause.Cause;
+import org.bolabaden.outrider.support.cause.CauseKind;
 
 /**
  * Says which services Outrider steers in a haproxy.cfg that the user wrote, and which it cannot steer. Pure.
@@ -76,7 +77,7 @@ public record Steering(Map<String, String> backends, List<Service> unsteered) {
         return unsteered.stream()
                 .map(Service::name)
                 .map(name -> Cause.ofService(
-                        "not_steered",
+                        CauseKind.NOT_STEERED,
                         name.value(),
                         name + " is not steered",
                         "No backend of HAProxy has its name, and its addresses fit none or several."

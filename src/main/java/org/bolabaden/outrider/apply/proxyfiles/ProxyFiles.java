@@ -25,6 +25,7 @@ import org.bolabaden.outrider.fleet.traefik.OwnRouters;
 import org.bolabaden.outrider.fleet.traefik.RouterFile;
 import org.bolabaden.outrider.fleet.traefik.RouterWriter;
 import org.bolabaden.outrider.support.cause.Cause;
+import org.bolabaden.outrider.support.cause.CauseKind;
 import org.bolabaden.outrider.support.cause.CauseSource;
 import org.bolabaden.outrider.support.files.AtomicFile;
 import org.bolabaden.outrider.support.files.FileErrors;
@@ -246,7 +247,7 @@ public final class ProxyFiles implements Stage, CauseSource, RouterWriter {
     public List<Cause> causes(Instant now) {
         return routersFault.stream()
                 .map(why -> Cause.ofConfiguration(
-                        "routers",
+                        CauseKind.ROUTERS,
                         "",
                         "Outrider's routers for hop tests, challenges and TLS passthrough are not kept up to date",
                         why,

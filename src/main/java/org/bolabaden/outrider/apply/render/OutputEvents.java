@@ -12,6 +12,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.NodeSettings.Template;
 import org.bolabaden.outrider.support.cause.Cause;
+import org.bolabaden.outrider.support.cause.CauseKind;
 import org.bolabaden.outrider.support.cause.Condition;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
@@ -78,7 +79,7 @@ final class OutputEvents {
     void reloadIgnored(Template template, String failure, Instant now) {
         Path output = template.output();
         Cause note = new Cause(
-                "reload",
+                CauseKind.RELOAD,
                 output.toString(),
                 Condition.WELL,
                 "the reload command of " + output.getFileName() + " fails, and Traefik needs none",

@@ -20,6 +20,7 @@ import org.bolabaden.outrider.fleet.traefik.ProviderFiles;
 import org.bolabaden.outrider.fleet.traefik.model.FileAdapter;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 import org.bolabaden.outrider.support.cause.Cause;
+import org.bolabaden.outrider.support.cause.CauseKind;
 import org.bolabaden.outrider.support.files.FileContent;
 import org.bolabaden.outrider.support.observe.LastResult;
 import org.bolabaden.outrider.support.observe.PrintableText;
@@ -107,8 +108,8 @@ final class CatchAllCauses {
                 ? "it is a catch-all with no priority or 0, so Traefik ranks it by the length of its rule"
                 : "it is a catch-all with the priority " + router.priority();
         return certain
-                ? Cause.ofOutage("catch_all", router.name(), title, why, next, Instant.now(), taken)
-                : Cause.ofConfiguration("catch_all", router.name(), title, why, next, Instant.now());
+                ? Cause.ofOutage(CauseKind.CATCH_ALL, router.name(), title, why, next, Instant.now(), taken)
+                : Cause.ofConfiguration(CauseKind.CATCH_ALL, router.name(), title, why, next, Instant.now());
     }
 
     /** Returns the file and line at which the router begins. */

@@ -49,6 +49,7 @@ import org.bolabaden.outrider.health.drain.Drains;
 import org.bolabaden.outrider.health.replicas.RedisPools;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.sidecar.ProxyOutputs;
+import org.bolabaden.outrider.support.cause.CauseKind;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
@@ -228,7 +229,7 @@ public final class LintCommand extends JsonCommand {
                     .get("/api/v1/overview")
                     .path("causes")
                     .valueStream()
-                    .filter(cause -> cause.path("kind").asText().equals(SocketAccess.KIND))
+                    .filter(cause -> cause.path("kind").asText().equals(CauseKind.SOCKET.word()))
                     .map(cause -> cause.path("title").asText() + ": "
                             + cause.path("why").asText() + ". "
                             + cause.path("next").asText())

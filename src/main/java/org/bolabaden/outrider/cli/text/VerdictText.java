@@ -9,8 +9,8 @@ import org.bolabaden.outrider.cli.terminal.Terminal;
 import org.bolabaden.outrider.report.api.OverviewJson;
 import org.bolabaden.outrider.report.history.Incident;
 import org.bolabaden.outrider.report.history.Uptime;
-import org.bolabaden.outrider.report.verdict.Verdict;
 import org.bolabaden.outrider.support.cause.Cause;
+import org.bolabaden.outrider.support.cause.CauseKind;
 import org.bolabaden.outrider.support.cause.Condition;
 
 /** Prints the overall verdict and its causes as text. */
@@ -40,7 +40,7 @@ public final class VerdictText {
     /** Prints the notes, which are no faults, each after an empty line. */
     static void printNotes(Terminal terminal, OverviewJson verdict, boolean ofUnverified) {
         verdict.causes().stream()
-                .filter(cause -> ofUnverified || !cause.kind().equals(Verdict.UNVERIFIED))
+                .filter(cause -> ofUnverified || cause.kind() != CauseKind.UNVERIFIED)
                 .filter(cause -> cause.condition() == Condition.WELL)
                 .forEach(note -> {
                     terminal.say("");

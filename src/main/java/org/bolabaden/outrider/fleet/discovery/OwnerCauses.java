@@ -14,6 +14,7 @@ import org.bolabaden.outrider.fleet.discovery.services.UnlikeGuards;
 import org.bolabaden.outrider.fleet.ownership.Claim;
 import org.bolabaden.outrider.fleet.ownership.Refusal;
 import org.bolabaden.outrider.support.cause.Cause;
+import org.bolabaden.outrider.support.cause.CauseKind;
 
 /**
  * Finds the names whose visitors reach different containers depending on the node, against what labels or services.yaml
@@ -47,7 +48,7 @@ record OwnerCauses(NodeName self, DiscoveredState state, Instant now) {
             return Optional.empty();
         }
         return Optional.of(Cause.ofConfiguration(
-                "owner",
+                CauseKind.OWNER,
                 claim.host() + " " + claim.node(),
                 "only the visitors of " + claim.node() + " get its container for " + claim.host(),
                 refusal.reason(),
@@ -70,7 +71,7 @@ record OwnerCauses(NodeName self, DiscoveredState state, Instant now) {
     private Optional<Cause> ofTurns(SharedRoute route) {
         return whyNotInTurn(route)
                 .map(why -> Cause.ofService(
-                        "copies",
+                        CauseKind.COPIES,
                         route.name().value(),
                         route.route().host() + " may be served by two copies at a time",
                         why,

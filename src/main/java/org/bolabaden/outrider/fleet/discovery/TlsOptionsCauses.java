@@ -17,10 +17,10 @@ import org.bolabaden.outrider.fleet.discovery.passthrough.NameClaim;
 import org.bolabaden.outrider.fleet.discovery.passthrough.SniName;
 import org.bolabaden.outrider.fleet.traefik.model.TlsOptions;
 import org.bolabaden.outrider.support.cause.Cause;
+import org.bolabaden.outrider.support.cause.CauseKind;
 
 /** Finds the shared hosts that do not have one set of TLS options at all nodes. Pure. */
 record TlsOptionsCauses(NodeName self, Map<NodeName, NodeOffers> offers, Instant now) {
-    private static final String KIND = "tls_options";
 
     private record Use(String host, NodeName node, String options) {}
 
@@ -67,7 +67,7 @@ record TlsOptionsCauses(NodeName self, Map<NodeName, NodeOffers> offers, Instant
 
     private Cause underWildcard(String host, WideRouter wildcard) {
         return Cause.ofConfiguration(
-                KIND,
+                CauseKind.TLS_OPTIONS,
                 host + " " + self,
                 self + " cannot ask for the client certificates of " + host,
                 "the wildcard of the router " + wildcard.router()
@@ -103,7 +103,7 @@ record TlsOptionsCauses(NodeName self, Map<NodeName, NodeOffers> offers, Instant
             return Optional.empty();
         }
         return Optional.of(Cause.ofConfiguration(
-                KIND,
+                CauseKind.TLS_OPTIONS,
                 host,
                 "the routers for " + host + " have different TLS options",
                 all.stream()
@@ -125,7 +125,7 @@ record TlsOptionsCauses(NodeName self, Map<NodeName, NodeOffers> offers, Instant
         Use first = uses.getFirst();
         long more = uses.stream().map(Use::host).distinct().count() - 1;
         return Cause.ofConfiguration(
-                KIND,
+                CauseKind.TLS_OPTIONS,
                 first.options,
                 self + " serves " + first.host + (more > 0 ? " and " + more + " more" : "")
                         + " without the TLS options " + first.options,

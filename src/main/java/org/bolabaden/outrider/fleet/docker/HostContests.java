@@ -7,6 +7,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.fleet.ownership.Refusal;
 import org.bolabaden.outrider.support.cause.Cause;
+import org.bolabaden.outrider.support.cause.CauseKind;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.FaultTracker;
 
@@ -37,7 +38,7 @@ public record HostContests(Map<String, String> reasons) {
     public List<Cause> causes(Instant now) {
         return reasons.entrySet().stream()
                 .map(host -> Cause.ofConfiguration(
-                        "owner",
+                        CauseKind.OWNER,
                         host.getKey(),
                         "both Traefik's labels and outrider.http claim " + host.getKey(),
                         host.getValue(),

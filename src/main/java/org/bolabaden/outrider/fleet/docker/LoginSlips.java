@@ -21,6 +21,7 @@ import org.bolabaden.outrider.fleet.traefik.model.Rule;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikService;
 import org.bolabaden.outrider.support.cause.Cause;
+import org.bolabaden.outrider.support.cause.CauseKind;
 import org.bolabaden.outrider.support.cause.Condition;
 import org.bolabaden.outrider.support.observe.NameList;
 import org.bolabaden.outrider.support.observe.PrintableText;
@@ -209,7 +210,7 @@ final class LoginSlips {
 
     private Cause note(String subject, String title, String why, String next) {
         return new Cause(
-                "login",
+                CauseKind.LOGIN,
                 PrintableText.line(subject, LONGEST),
                 Condition.WELL,
                 PrintableText.line(title, LONGEST),

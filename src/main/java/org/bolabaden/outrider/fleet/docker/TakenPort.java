@@ -2,6 +2,7 @@ package org.bolabaden.outrider.fleet.docker;
 
 import java.time.Instant;
 import org.bolabaden.outrider.support.cause.Cause;
+import org.bolabaden.outrider.support.cause.CauseKind;
 
 /** Running containers whose label {@code outrider.tcp} asks for a port or a name that they do not get. */
 public sealed interface TakenPort {
@@ -13,7 +14,7 @@ public sealed interface TakenPort {
         @Override
         public Cause cause(Instant now) {
             return Cause.ofService(
-                    "held_port",
+                    CauseKind.HELD_PORT,
                     service,
                     service + " is not served on this node",
                     "port " + port
@@ -33,7 +34,7 @@ public sealed interface TakenPort {
         @Override
         public Cause cause(Instant now) {
             return Cause.ofConfiguration(
-                    "taken_port",
+                    CauseKind.TAKEN_PORT,
                     containers + " " + port,
                     containers + " is not served at port " + port,
                     reason,

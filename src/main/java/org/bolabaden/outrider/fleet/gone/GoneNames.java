@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.NodeName;
 import org.bolabaden.outrider.config.registry.ServiceName;
 import org.bolabaden.outrider.support.cause.Cause;
+import org.bolabaden.outrider.support.cause.CauseKind;
 
 /**
  * The names that containers have served, and that their nodes do not serve now. Immutable and pure.
@@ -24,9 +25,6 @@ public record GoneNames(List<GoneName> all, Set<NodeName> dead, Set<NodeName> un
 
     /** The state in which nothing is gone. */
     public static final GoneNames NONE = new GoneNames(List.of(), Set.of(), Set.of());
-
-    /** The kind of the causes of names that are down because their containers have stopped. */
-    public static final String CAUSE = "gone";
 
     public GoneNames {
         all = List.copyOf(all);
@@ -98,7 +96,7 @@ public record GoneNames(List<GoneName> all, Set<NodeName> dead, Set<NodeName> un
                 all.stream()
                         .filter(gone -> gone.replaced() && gone.isFault() && !gone.drained())
                         .map(gone -> Cause.ofService(
-                                "crashed",
+                                CauseKind.CRASHED,
                                 gone.service().value(),
                                 "a copy of " + gone.service() + " on " + gone.node() + " has failed",
                                 gone.sentence(),
@@ -115,7 +113,7 @@ public record GoneNames(List<GoneName> all, Set<NodeName> dead, Set<NodeName> un
                 .filter(gone -> gone.missing().absence() != Absence.STOPPING)
                 .findFirst()
                 .map(first -> Cause.ofOutage(
-                        CAUSE,
+                        CauseKind.GONE,
                         first.service().value(),
                         first.service() + " is down",
                         copies.stream().map(GoneName::sentence).distinct().collect(Collectors.joining("; ")),

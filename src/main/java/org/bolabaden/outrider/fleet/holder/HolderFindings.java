@@ -8,6 +8,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.NodeName;
 import org.bolabaden.outrider.support.cause.Cause;
+import org.bolabaden.outrider.support.cause.CauseKind;
 import org.bolabaden.outrider.support.cause.Condition;
 import org.bolabaden.outrider.support.observe.Event;
 
@@ -37,7 +38,7 @@ public record HolderFindings(HolderDecision decision) {
                 .filter(one -> one.lives() && decision.refuses(holder, one))
                 .filter(one -> !holder.place().isPort() || (holder.hasCopy(one) && holder.isAgreed()))
                 .map(one -> Cause.ofConfiguration(
-                        "second_copy",
+                        CauseKind.SECOND_COPY,
                         words.name() + " " + one.node(),
                         (holder.is(one) ? "the" : "a second") + " copy of " + words.name() + " on " + one.node()
                                 + " is refused",
@@ -83,7 +84,7 @@ public record HolderFindings(HolderDecision decision) {
         String name = new HolderWords(decision, holder).name();
         String drains = unheard.map(node -> "'outrider drain " + node + "'").collect(Collectors.joining(" and "));
         return Cause.ofOutage(
-                "turn",
+                CauseKind.TURN,
                 name,
                 name + " is refused at this node",
                 why,
@@ -100,7 +101,7 @@ public record HolderFindings(HolderDecision decision) {
         }
         String name = new HolderWords(decision, holder).name();
         return Optional.of(new Cause(
-                "stand_in",
+                CauseKind.STAND_IN,
                 name,
                 Condition.WELL,
                 name + " has a copy that stands in",

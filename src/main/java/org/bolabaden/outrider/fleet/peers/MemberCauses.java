@@ -8,6 +8,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.NodeName;
 import org.bolabaden.outrider.support.cause.Cause;
+import org.bolabaden.outrider.support.cause.CauseKind;
 import org.bolabaden.outrider.support.names.HostName;
 import org.bolabaden.outrider.support.observe.Event;
 
@@ -20,7 +21,7 @@ record MemberCauses(Roster roster, Peers fleet, Instant now) {
     List<Cause> of(List<RecentCalls.Call> calls) {
         if (roster.isRemoved()) {
             return List.of(Cause.ofOutage(
-                    "removed",
+                    CauseKind.REMOVED,
                     "",
                     "this node was removed from the fleet",
                     whyRemoved(roster),
@@ -38,7 +39,7 @@ record MemberCauses(Roster roster, Peers fleet, Instant now) {
         return switch (call.admission()) {
             case REMOVED ->
                 cause(
-                        "returned",
+                        CauseKind.RETURNED,
                         node,
                         "the removed node " + node + " still runs",
                         returns(node, call.said()),
@@ -48,7 +49,7 @@ record MemberCauses(Roster roster, Peers fleet, Instant now) {
             case UNLISTED ->
                 lasting && call.said().edition().isPresent()
                         ? cause(
-                                "unlisted",
+                                CauseKind.UNLISTED,
                                 node,
                                 node + " lists this node, and is not listed here",
                                 "its Outrider calls from " + call.said().source()
@@ -69,7 +70,7 @@ record MemberCauses(Roster roster, Peers fleet, Instant now) {
         String listed = roster.listed().getOrDefault(node, source);
         return silent && HostName.isAddress(listed) && !listed.equals(source)
                 ? cause(
-                        "address",
+                        CauseKind.ADDRESS,
                         node,
                         node + " is not at its address in services.yaml",
                         "it does not answer at " + listed + ", and its Outrider calls from " + source,
@@ -77,7 +78,7 @@ record MemberCauses(Roster roster, Peers fleet, Instant now) {
                 : Optional.empty();
     }
 
-    private Optional<Cause> cause(String kind, NodeName node, String title, String why, String next) {
+    private Optional<Cause> cause(CauseKind kind, NodeName node, String title, String why, String next) {
         return Optional.of(Cause.ofConfiguration(kind, node.value(), title, why, next, now));
     }
 

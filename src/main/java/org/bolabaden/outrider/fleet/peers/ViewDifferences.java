@@ -15,6 +15,7 @@ import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.NodeName;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict;
 import org.bolabaden.outrider.support.cause.Cause;
+import org.bolabaden.outrider.support.cause.CauseKind;
 import org.bolabaden.outrider.support.observe.Event;
 
 /**
@@ -115,7 +116,7 @@ public record ViewDifferences(Map<Topic, Since> open) {
                         && !now.isBefore(one.getValue().at().plus(lasting)))
                 .min(Map.Entry.comparingByKey())
                 .map(one -> Cause.ofConfiguration(
-                        "skew",
+                        CauseKind.SKEW,
                         "",
                         one.getKey().peer() + " serves another services.yaml than this node",
                         one.getValue().words(),

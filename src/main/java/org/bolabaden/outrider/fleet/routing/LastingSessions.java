@@ -15,6 +15,7 @@ import org.bolabaden.outrider.fleet.discovery.passthrough.SniName;
 import org.bolabaden.outrider.fleet.holder.Holdings;
 import org.bolabaden.outrider.fleet.holder.Place;
 import org.bolabaden.outrider.support.cause.Cause;
+import org.bolabaden.outrider.support.cause.CauseKind;
 import org.bolabaden.outrider.support.cause.Condition;
 
 /** Tells of the {@code one-at-a-time} names with several copies whose connections this node cannot end when the turn passes. Pure. */
@@ -62,7 +63,7 @@ record LastingSessions(Configuration running, PassedRouting passed, Holdings hol
     private static Cause cause(Place place, String why, Instant now) {
         boolean tcp = place.kind() == Place.Kind.PASSED;
         return new Cause(
-                "lasting_sessions",
+                CauseKind.LASTING_SESSIONS,
                 place.host(),
                 Condition.WELL,
                 (tcp ? "connections to " : "WebSockets of ") + place.host()

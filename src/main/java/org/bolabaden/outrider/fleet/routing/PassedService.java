@@ -18,6 +18,7 @@ import org.bolabaden.outrider.config.registry.UpstreamTls;
 import org.bolabaden.outrider.config.registry.Weight;
 import org.bolabaden.outrider.fleet.discovery.passthrough.PassedCopies;
 import org.bolabaden.outrider.support.cause.Cause;
+import org.bolabaden.outrider.support.cause.CauseKind;
 import org.bolabaden.outrider.support.names.Endpoint;
 
 /**
@@ -88,7 +89,7 @@ public record PassedService(Service service, PassedCopies copies) {
     Optional<Cause> outOfTurn(Instant now) {
         return copies.outOfTurn()
                 .map(why -> Cause.ofService(
-                        "copies",
+                        CauseKind.COPIES,
                         service.name().value(),
                         copies.name().host() + " may be served by two copies at a time",
                         why,

@@ -16,6 +16,7 @@ import org.bolabaden.outrider.config.registry.ServiceName;
 import org.bolabaden.outrider.health.outliers.Suspicion.Ejection;
 import org.bolabaden.outrider.health.outliers.Suspicion.Trial;
 import org.bolabaden.outrider.support.cause.Cause;
+import org.bolabaden.outrider.support.cause.CauseKind;
 import org.bolabaden.outrider.support.cause.Condition;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.FaultTracker.Changes;
@@ -115,14 +116,14 @@ record OutlierReport(
         String why = "its checks pass, but " + site.evidence();
         String next = "Look at the application's log, and at what it depends on, such as its database.";
         return site.whole()
-                ? Cause.ofOutage("failing", service, title, why, next, now, List.of(service))
-                : Cause.ofService("failing", service, title, why, next, now);
+                ? Cause.ofOutage(CauseKind.FAILING, service, title, why, next, now, List.of(service))
+                : Cause.ofService(CauseKind.FAILING, service, title, why, next, now);
     }
 
     private static Cause cause(BackendId backend, Suspicion suspicion, Instant now) {
         String service = backend.service().value();
         return new Cause(
-                "outlier",
+                CauseKind.OUTLIER,
                 backend.toString(),
                 Condition.TROUBLE,
                 "a backend of " + service + " fails visitors' requests",

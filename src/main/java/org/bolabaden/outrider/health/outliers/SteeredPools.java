@@ -16,13 +16,12 @@ import org.bolabaden.outrider.config.registry.ServiceName;
 import org.bolabaden.outrider.health.weights.PoolShares;
 import org.bolabaden.outrider.health.weights.WeightController;
 import org.bolabaden.outrider.support.cause.Cause;
+import org.bolabaden.outrider.support.cause.CauseKind;
 import org.bolabaden.outrider.support.observe.ResponseCounts;
 import org.jspecify.annotations.Nullable;
 
 /** Keeps a {@link SteeredPool} for each service that has visitors or a busy backend. Confined to the thread of the {@link OutlierStage}. */
 public final class SteeredPools {
-    /** The kind of the cause of a pool that is overloaded as a whole. */
-    public static final String OVERLOADED = "overloaded";
 
     private static final WeightController.Rules FIXED = new WeightController.Rules(Optional.empty(), false);
 
@@ -111,7 +110,7 @@ public final class SteeredPools {
 
     static Cause overload(ServiceName service, String evidence, Instant now) {
         return Cause.ofService(
-                OVERLOADED,
+                CauseKind.OVERLOADED,
                 service.value(),
                 service + " is overloaded",
                 "all its backends are slow, and stay in service: " + evidence,

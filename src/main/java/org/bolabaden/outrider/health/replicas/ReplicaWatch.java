@@ -20,6 +20,7 @@ import org.bolabaden.outrider.config.registry.Stage;
 import org.bolabaden.outrider.health.probe.FailureReason;
 import org.bolabaden.outrider.health.probe.ProbeResult;
 import org.bolabaden.outrider.support.cause.Cause;
+import org.bolabaden.outrider.support.cause.CauseKind;
 import org.bolabaden.outrider.support.cause.CauseSource;
 
 /**
@@ -27,8 +28,6 @@ import org.bolabaden.outrider.support.cause.CauseSource;
  * replica. It has no schedule: a question follows a check that has passed, so a backend that is down gets none.
  */
 public final class ReplicaWatch implements Stage, CauseSource {
-    /** The kind of this watch's causes. */
-    public static final String KIND = "replica";
 
     private static final ServiceName ASKING = new ServiceName("role.outrider.invalid");
 
@@ -137,7 +136,7 @@ public final class ReplicaWatch implements Stage, CauseSource {
         return first(Role.PRIMARY, service, all)
                 .flatMap(primary -> first(Role.REPLICA, service, all)
                         .map(replica -> Cause.ofService(
-                                KIND,
+                                CauseKind.REPLICA,
                                 service.name().value(),
                                 service.name() + " sends writes to a Redis replica",
                                 primary.id().endpoint() + " is a primary and "

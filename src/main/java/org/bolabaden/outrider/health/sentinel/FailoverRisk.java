@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.config.registry.ServiceName;
 import org.bolabaden.outrider.support.cause.Cause;
+import org.bolabaden.outrider.support.cause.CauseKind;
 import org.bolabaden.outrider.support.cause.Condition;
 import org.bolabaden.outrider.support.names.Endpoint;
 
@@ -35,7 +36,7 @@ record FailoverRisk(String subject, String title, String why, String next, Durat
 
     Cause cause(ServiceName service, Instant since) {
         return new Cause(
-                "failover",
+                CauseKind.FAILOVER,
                 service + " " + subject,
                 Condition.TROUBLE,
                 title,

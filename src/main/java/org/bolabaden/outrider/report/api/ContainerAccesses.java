@@ -15,12 +15,14 @@ import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.TcpAddresses;
 import org.bolabaden.outrider.report.stages.Stages;
 import org.bolabaden.outrider.support.cause.Cause;
+import org.bolabaden.outrider.support.cause.CauseKind;
 import org.jspecify.annotations.Nullable;
 
 /** Makes the {@link ContainerAccess} of services for one answer. It looks at the host only if a service has a port. Not thread-safe. */
 final class ContainerAccesses {
     /** The kinds of cause that lie between a container and a service that runs. */
-    private static final Set<String> ON_THE_WAY = Set.of("held_port", "closed_port", "own_port", "name");
+    private static final Set<CauseKind> ON_THE_WAY =
+            Set.of(CauseKind.HELD_PORT, CauseKind.CLOSED_PORT, CauseKind.OWN_PORT, CauseKind.NAME);
 
     private final TcpAddresses bound;
     private final Supplier<Optional<InetAddress>> dockerAddress;

@@ -75,6 +75,11 @@ public final class OpenApiRules implements OASFilter {
 
     @Override
     public void filterOpenAPI(OpenAPI document) {
+        // Each release may add kinds of cause, so the document promises no list of them.
+        document.getComponents().removeSchema("CauseKind");
+        Optional.ofNullable(document.getComponents().getSchemas().get("Cause"))
+                .ifPresent(cause ->
+                        cause.addProperty("kind", OASFactory.createSchema().addType(SchemaType.STRING)));
         document.getComponents().getSchemas().forEach((name, schema) -> {
             if (schema.getProperties() != null) {
                 describeAbsence(schema, !SPARSE.contains(name));

@@ -6,6 +6,7 @@ import org.bolabaden.outrider.report.history.Incident;
 import org.bolabaden.outrider.report.history.Uptime;
 import org.bolabaden.outrider.report.verdict.Verdict;
 import org.bolabaden.outrider.support.cause.Cause;
+import org.bolabaden.outrider.support.cause.CauseKind;
 import org.bolabaden.outrider.support.cause.Condition;
 import org.bolabaden.outrider.support.observe.Traffic;
 
@@ -20,6 +21,7 @@ import org.bolabaden.outrider.support.observe.Traffic;
             OverviewJson.class,
             Cause.class,
             Cause.About.class,
+            CauseKind.class,
             Condition.class,
             Incident.class,
             Uptime.class,

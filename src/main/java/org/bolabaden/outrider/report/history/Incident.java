@@ -6,8 +6,8 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.report.verdict.CrashLoops;
 import org.bolabaden.outrider.support.cause.Cause;
+import org.bolabaden.outrider.support.cause.CauseKind;
 import org.bolabaden.outrider.support.cause.Condition;
 import org.bolabaden.outrider.support.json.SkippableRecord;
 import org.bolabaden.outrider.support.observe.PrintableText;
@@ -35,7 +35,7 @@ public record Incident(
 
     static Incident of(Cause cause) {
         return new Incident(
-                cause.kind(),
+                cause.kind().word(),
                 cause.subject(),
                 cause.condition(),
                 PrintableText.line(cause.sentence(), LONGEST_TEXT),
@@ -55,7 +55,7 @@ public record Incident(
                 ? Optional.of(services.getFirst())
                 : Optional.empty();
         return new Cause(
-                kind,
+                CauseKind.of(kind),
                 subject,
                 condition,
                 text,
@@ -80,15 +80,16 @@ public record Incident(
 
     /** Leaves out the first crashes of each crash loop, which were recorded before they were known to be a loop. */
     static List<Incident> withoutCrashesOfLoops(List<Incident> all) {
-        List<Incident> loops =
-                all.stream().filter(one -> one.kind.equals(CrashLoops.KIND)).toList();
+        List<Incident> loops = all.stream()
+                .filter(one -> one.kind.equals(CauseKind.CRASH_LOOP.word()))
+                .toList();
         return all.stream()
                 .filter(one -> loops.stream().noneMatch(one::isCrashOf))
                 .toList();
     }
 
     private boolean isCrashOf(Incident loop) {
-        return !kind.equals(CrashLoops.KIND)
+        return !kind.equals(CauseKind.CRASH_LOOP.word())
                 && services.equals(loop.services)
                 && ended.filter(end -> end.isAfter(loop.began) && !end.isAfter(loop.ended.orElse(end)))
                         .isPresent();

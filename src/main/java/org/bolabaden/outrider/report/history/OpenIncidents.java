@@ -8,10 +8,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.bolabaden.outrider.report.verdict.CrashLoops;
 import org.bolabaden.outrider.report.verdict.NotReadyCauses;
 import org.bolabaden.outrider.report.verdict.UpdateGrace;
 import org.bolabaden.outrider.support.cause.Cause;
+import org.bolabaden.outrider.support.cause.CauseKind;
 import org.bolabaden.outrider.support.cause.Condition;
 
 /** Tracks the faults that last now, and since when. Pure; not thread-safe. */
@@ -53,11 +53,11 @@ final class OpenIncidents {
     List<Incident> see(List<Cause> causes, UpdateGrace grace, Instant now) {
         Map<String, Entry> gone = new LinkedHashMap<>(open);
         Set<String> looping = causes.stream()
-                .filter(cause -> cause.kind().equals(CrashLoops.KIND))
+                .filter(cause -> cause.kind() == CauseKind.CRASH_LOOP)
                 .map(Cause::subject)
                 .collect(Collectors.toSet());
         for (Cause cause : causes) {
-            boolean oneCrash = !cause.kind().equals(CrashLoops.KIND)
+            boolean oneCrash = cause.kind() != CauseKind.CRASH_LOOP
                     && cause.about().service().filter(looping::contains).isPresent();
             if (oneCrash || cause.condition() == Condition.WELL || NotReadyCauses.includes(cause)) {
                 continue;

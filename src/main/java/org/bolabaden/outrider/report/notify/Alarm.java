@@ -5,9 +5,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.report.verdict.CrashLoops;
-import org.bolabaden.outrider.report.verdict.DegradingCause;
 import org.bolabaden.outrider.support.cause.Cause;
+import org.bolabaden.outrider.support.cause.CauseKind;
 import org.bolabaden.outrider.support.cause.Condition;
 import org.bolabaden.outrider.support.cause.StepFault;
 import org.bolabaden.outrider.support.observe.AlarmType;
@@ -28,15 +27,14 @@ public record Alarm(AlarmType type, String subject, Cause cause) {
     private static final int LONGEST_TEXT = 600;
 
     // A dead host without backends shows only by its silent Outrider.
-    private static final String SILENT = "sidecar";
-    private static final Set<String> OF_A_NODE = Set.of("node", "proxy", "isolation", SILENT);
-    // With these kinds of cause some clients fail, although the service does not count as down.
-    private static final Set<String> CLIENTS_FAIL = Set.of(
-            CrashLoops.KIND, "replica", "failing", "visit", "held_port", "taken_port", DegradingCause.SOCKET.word());
+    private static final Set<CauseKind> OF_A_NODE =
+            Set.of(CauseKind.NODE, CauseKind.PROXY, CauseKind.ISOLATION, CauseKind.SIDECAR);
 
     /** Returns the level of a cause in messages and metrics: {@code error} if clients fail or a node is down. */
     static Event.Level level(Cause cause) {
-        return cause.condition() == Condition.DOWN || downNode(cause).isPresent() || CLIENTS_FAIL.contains(cause.kind())
+        return cause.condition() == Condition.DOWN
+                        || downNode(cause).isPresent()
+                        || cause.kind().failsClients()
                 ? Event.Level.ERROR
                 : Event.Level.WARN;
     }
@@ -66,7 +64,7 @@ public record Alarm(AlarmType type, String subject, Cause cause) {
         if (cause.subject().startsWith(StepFault.AWAITED)) {
             return FOR_AN_ORDER;
         }
-        return cause.kind().equals(SILENT) ? FOR_A_RESTART : PATIENCE;
+        return cause.kind() == CauseKind.SIDECAR ? FOR_A_RESTART : PATIENCE;
     }
 
     String title() {

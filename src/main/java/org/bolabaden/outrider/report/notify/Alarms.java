@@ -10,11 +10,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
-import org.bolabaden.outrider.report.verdict.CrashLoops;
 import org.bolabaden.outrider.report.verdict.NotReadyCauses;
 import org.bolabaden.outrider.report.verdict.UpdateGrace;
 import org.bolabaden.outrider.report.verdict.Verdict;
 import org.bolabaden.outrider.support.cause.Cause;
+import org.bolabaden.outrider.support.cause.CauseKind;
 import org.bolabaden.outrider.support.cause.Condition;
 import org.bolabaden.outrider.support.observe.AlarmType;
 
@@ -36,7 +36,7 @@ public final class Alarms {
     public Alarms(Verdict verdict, Predicate<String> muted) {
         this.verdict = verdict;
         this.blind = verdict.causes().stream()
-                .anyMatch(cause -> cause.kind().equals("isolation")
+                .anyMatch(cause -> cause.kind() == CauseKind.ISOLATION
                         || (NotReadyCauses.includes(cause) && cause.condition() == Condition.UNKNOWN));
         List<Cause> bad = verdict.causes().stream()
                 .filter(cause -> cause.condition().isBad())
@@ -44,7 +44,7 @@ public final class Alarms {
         for (Cause cause : bad) {
             causes.add(cause.key());
             cause.down().forEach(service -> raiseSite(service, cause));
-            if (cause.kind().equals(CrashLoops.KIND)) {
+            if (cause.kind() == CauseKind.CRASH_LOOP) {
                 raiseSite(cause.subject(), cause);
             }
         }
@@ -59,7 +59,7 @@ public final class Alarms {
 
     private static Cause unexplained(String service) {
         return Cause.ofOutage(
-                "service",
+                CauseKind.SERVICE,
                 service,
                 service + " is down",
                 "",

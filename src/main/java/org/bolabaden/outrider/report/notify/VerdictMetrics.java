@@ -38,7 +38,7 @@ public final class VerdictMetrics {
     }
 
     private static Tags labels(Cause cause) {
-        return Tags.of("kind", cause.kind())
+        return Tags.of("kind", cause.kind().word())
                 .and("level", Alarm.level(cause).word())
                 .and("service", cause.about().service().orElse(""))
                 .and("node", cause.about().node().orElse(""));

@@ -46,7 +46,9 @@ public final class WebhookBody {
         item.lasted().ifPresent(lasted -> out.put("lasted_s", lasted.toMillis() / 1e3));
         out.put("times", item.times());
         item.alarm().ifPresent(alarm -> {
-            out.put("title", alarm.title()).put("cause", alarm.cause().kind()).put("remedy", alarm.remedy());
+            out.put("title", alarm.title())
+                    .put("cause", alarm.cause().kind().word())
+                    .put("remedy", alarm.remedy());
             alarm.cause().about().node().ifPresent(node -> out.put("node", node));
         });
     }

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.support.cause.Cause;
+import org.bolabaden.outrider.support.cause.CauseKind;
 import org.bolabaden.outrider.support.observe.PrintableText;
 
 /**
@@ -56,7 +57,7 @@ final class ClosedPorts {
 
     private static Cause cause(String service, String why, String remedy, Instant now) {
         return Cause.ofService(
-                "closed_port",
+                CauseKind.CLOSED_PORT,
                 service,
                 "this node's containers cannot reach " + service,
                 PrintableText.line(why, LONGEST_TEXT),

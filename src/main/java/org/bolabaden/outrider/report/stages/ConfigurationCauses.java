@@ -15,10 +15,10 @@ import org.bolabaden.outrider.config.registry.load.UnreadRegistry;
 import org.bolabaden.outrider.config.registry.running.HeldChange;
 import org.bolabaden.outrider.fleet.discovery.DiscoveryStatus;
 import org.bolabaden.outrider.fleet.discovery.hops.NodeHop;
-import org.bolabaden.outrider.report.verdict.DegradingCause;
 import org.bolabaden.outrider.report.verdict.Facts;
 import org.bolabaden.outrider.report.verdict.NotReadyCauses;
 import org.bolabaden.outrider.support.cause.Cause;
+import org.bolabaden.outrider.support.cause.CauseKind;
 import org.bolabaden.outrider.support.observe.QuotableText;
 
 /** Collects what is wrong with this node's files and with external services, each with its next step. */
@@ -35,35 +35,35 @@ final class ConfigurationCauses {
         Optional<HeldChange> held = stages.registry().heldChange();
         if (held.isPresent()) {
             found.add(
-                    DegradingCause.REGISTRY_HELD.word(),
+                    CauseKind.REGISTRY_HELD,
                     stages.registry().error(),
                     held.get().title(),
                     "Put back what the files had. If it is meant: 'outrider render --allow-shrink'.");
         } else {
             found.add(
-                    DegradingCause.REGISTRY.word(),
+                    CauseKind.REGISTRY,
                     stages.registry().error(),
                     "an earlier services.yaml runs",
                     "Correct the files: 'outrider lint' names each mistake.");
         }
         DistributionStatus distribution = stages.distribution().status();
         found.add(
-                DegradingCause.DISTRIBUTION.word(),
+                CauseKind.DISTRIBUTION,
                 distribution.remoteError(),
                 "git fetch failed",
                 "Look at the repository, and at distribution.yaml.");
         found.add(
-                "edition",
+                CauseKind.EDITION,
                 stages.editions().fault(),
                 "services.yaml is not shared between the nodes",
                 "Fix what is named. 'outrider peers' shows which nodes run another version.");
         found.add(
-                "conflict",
+                CauseKind.CONFLICT,
                 distribution.conflicts().stream().reduce((one, other) -> one + ", " + other),
                 "two nodes edited services.yaml, and one edit is set aside",
                 "Merge it into the original, then delete it.");
         found.add(
-                "unread",
+                CauseKind.UNREAD,
                 UnreadRegistry.of(stages.settings()),
                 "an edit of services.yaml is not read",
                 "Move the file as is said, or delete it. bootstrap.sh then makes the link again.");
@@ -79,14 +79,14 @@ final class ConfigurationCauses {
         }
         if (stages.settings().discovery().isPresent()) {
             found.add(
-                    "listen",
+                    CauseKind.LISTEN,
                     ListenAdvice.of(stages.settings(), stages.services()),
                     "the other nodes cannot reach this node's Outrider",
                     "Set api.listen in watcher.yaml, and restart Outrider.");
         }
         found.add(stages.discovery().view().status());
         found.add(
-                "stuck",
+                CauseKind.STUCK,
                 stages.faults().keySet().stream().reduce((one, other) -> one + ", " + other),
                 "a part of Outrider hangs",
                 "Restart Outrider. The proxies go on meanwhile.");
@@ -105,13 +105,13 @@ final class ConfigurationCauses {
         return found.causes;
     }
 
-    private void add(String kind, Optional<String> why, String title, String next) {
+    private void add(CauseKind kind, Optional<String> why, String title, String next) {
         why.ifPresent(reason -> causes.add(Cause.ofConfiguration(kind, "", title, reason, next, now)));
     }
 
     /** A provider that fails is a fault even while the records are right, because the next withdrawal would fail too. */
     private void add(DnsStatus status, Optional<DnsSettings> settings) {
-        String kind = DegradingCause.DNS.word();
+        CauseKind kind = CauseKind.DNS;
         if (status.trouble().isPresent() && settings.isPresent()) {
             add(
                     kind,
@@ -142,7 +142,7 @@ final class ConfigurationCauses {
 
     private void add(DiscoveryStatus discovery) {
         add(
-                DegradingCause.HOP.word(),
+                CauseKind.HOP,
                 discovery.hops().stream()
                         .filter(NodeHop::broken)
                         .map(NodeHop::reason)
@@ -152,12 +152,12 @@ final class ConfigurationCauses {
                         : "this node does not serve all names of the other nodes",
                 "'outrider discovered' lists the hops, and the names that are not served here.");
         add(
-                "edge",
+                CauseKind.EDGE,
                 discovery.refused().stream().findFirst(),
                 "a node names a Traefik URL that is not its own",
                 "Correct discovery.edge on that node.");
         add(
-                "shared",
+                CauseKind.SHARED,
                 discovery.excused().stream().reduce((one, other) -> one + "; " + other),
                 "a shared name may let strangers in through another node",
                 "Set up the PROXY hop, or name the middleware under discovery.harmless: 'outrider lint' has the lines.");
@@ -173,7 +173,7 @@ final class ConfigurationCauses {
         }
         OwnPortWarning.of(service)
                 .ifPresent(why -> causes.add(Cause.ofService(
-                        "own_port",
+                        CauseKind.OWN_PORT,
                         service.name().value(),
                         service.name() + " has no failover on this node",
                         why,

@@ -11,6 +11,7 @@ import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.DiscoverySettings;
 import org.bolabaden.outrider.config.registry.Stage;
 import org.bolabaden.outrider.support.cause.Cause;
+import org.bolabaden.outrider.support.cause.CauseKind;
 import org.bolabaden.outrider.support.cause.CauseSource;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventLog;
@@ -23,8 +24,6 @@ import org.bolabaden.outrider.support.observe.RecordedEvent;
  * {@code NAME_failed} until its event {@code NAME_recovered}, and a thread while its turns end with a bug. Safe for use by several threads.
  */
 public final class FailingParts implements Stage, CauseSource {
-
-    static final String KIND = "part";
 
     private static final String FAILED = "_failed";
     private static final String RECOVERED = "_recovered";
@@ -87,7 +86,12 @@ public final class FailingParts implements Stage, CauseSource {
                 failing.putIfAbsent(
                         part,
                         Cause.ofConfiguration(
-                                KIND, part, words.title(), event.reason().orElse(""), words.next(), recorded.at()));
+                                CauseKind.PART,
+                                part,
+                                words.title(),
+                                event.reason().orElse(""),
+                                words.next(),
+                                recorded.at()));
             }
         }
     }
@@ -108,7 +112,7 @@ public final class FailingParts implements Stage, CauseSource {
         Stream<Cause> bugs = threads.get()
                 .filter(Heartbeat::keepsFailing)
                 .map(thread -> Cause.ofConfiguration(
-                        KIND,
+                        CauseKind.PART,
                         "thread " + thread.name(),
                         "a part of Outrider keeps failing",
                         "each turn of the thread " + thread.name() + " ends with an error",

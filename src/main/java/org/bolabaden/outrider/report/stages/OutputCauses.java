@@ -7,9 +7,9 @@ import java.util.Optional;
 import java.util.Set;
 import org.bolabaden.outrider.apply.render.OutputStatus;
 import org.bolabaden.outrider.fleet.traefik.ApiHealth;
-import org.bolabaden.outrider.report.verdict.DegradingCause;
 import org.bolabaden.outrider.report.verdict.NotReadyCauses;
 import org.bolabaden.outrider.support.cause.Cause;
+import org.bolabaden.outrider.support.cause.CauseKind;
 
 /**
  * Says why a rendered file is not in force, or why Traefik's routers are not read, with the step that mends just that.
@@ -80,7 +80,7 @@ final class OutputCauses {
         Path file = output.template().output();
         String reason = output.reason().orElse("");
         return Optional.of(Cause.ofConfiguration(
-                DegradingCause.OUTPUT.word(),
+                CauseKind.OUTPUT,
                 file.toString(),
                 file.getFileName() + " " + title,
                 reason.startsWith(file.toString()) ? reason : file + ": " + reason,
@@ -96,8 +96,7 @@ final class OutputCauses {
         } else if (fault.contains(ApiHealth.API_OFF)) {
             next = "Switch Traefik's API on, or correct discovery.traefik in watcher.yaml.";
         }
-        return Cause.ofConfiguration(
-                DegradingCause.DISCOVERY.word(), "", "new containers are not found", fault, next, now);
+        return Cause.ofConfiguration(CauseKind.DISCOVERY, "", "new containers are not found", fault, next, now);
     }
 
     private static String writable(String directory) {

@@ -18,8 +18,6 @@ import org.bolabaden.outrider.fleet.peers.Peers;
 import org.bolabaden.outrider.fleet.watch.CopyCondition;
 import org.bolabaden.outrider.health.budget.EdgeBudgets;
 import org.bolabaden.outrider.health.budget.EdgeSpeed;
-import org.bolabaden.outrider.health.outliers.SteeredPools;
-import org.bolabaden.outrider.health.replicas.ReplicaWatch;
 import org.bolabaden.outrider.health.sentinel.DataLoss;
 import org.bolabaden.outrider.health.verdicts.BackendHealth;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict;
@@ -27,20 +25,16 @@ import org.bolabaden.outrider.plan.EventSilences;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.report.verdict.CheckFault;
 import org.bolabaden.outrider.report.verdict.CheckFaults;
-import org.bolabaden.outrider.report.verdict.DegradingCause;
 import org.bolabaden.outrider.report.verdict.EdgeEvidence;
 import org.bolabaden.outrider.report.verdict.Facts;
 import org.bolabaden.outrider.report.verdict.Findings;
 import org.bolabaden.outrider.report.verdict.NodeState;
 import org.bolabaden.outrider.report.verdict.StartingCopies;
 import org.bolabaden.outrider.support.cause.Cause;
+import org.bolabaden.outrider.support.cause.CauseKind;
 
 /** Copies what the stages know into one {@link NodeState}. It judges nothing, and asks no proxy and no peer. */
 final class StateReader {
-
-    // The stages' causes of these kinds are measured. All others are the work of a finder, unless they degrade.
-    private static final Set<String> MEASURED =
-            Set.of("failing", "outlier", SteeredPools.OVERLOADED, "routers", ReplicaWatch.KIND, FailingParts.KIND);
 
     private final Stages stages;
     private final Instant now = Instant.now();
@@ -68,13 +62,11 @@ final class StateReader {
         List<Cause> failures = new ArrayList<>(ConfigurationCauses.of(stages, now));
         stages.primaries().dataLosses().forEach(loss -> failures.add(cause(loss)));
         List<Cause> found = new ArrayList<>(starting());
-        stages.noted()
-                .causes(now)
-                .forEach(cause -> (MEASURED.contains(cause.kind()) || DegradingCause.includes(cause) ? failures : found)
-                        .add(cause));
+        stages.noted().causes(now).forEach(cause -> (cause.kind().isMeasured() ? failures : found).add(cause));
         if (deadProxies.containsKey(Facts.TRAEFIK)) {
             // A dead Traefik is one cause, although its metrics are silent too.
-            failures.removeIf(cause -> cause.key().equals(FailingParts.KIND + " traefik_metrics"));
+            failures.removeIf(
+                    cause -> cause.kind() == CauseKind.PART && cause.subject().equals("traefik_metrics"));
         }
         NameFaults names = new NameFaults(stages, plan, health, planned);
         EdgeEvidence edge = new EdgeEvidence(
@@ -142,7 +134,7 @@ final class StateReader {
 
     private static Cause cause(DataLoss loss) {
         return Cause.ofService(
-                "data_loss",
+                CauseKind.DATA_LOSS,
                 loss.service().value(),
                 loss.service() + " lost data in a restart",
                 loss.reason(),

@@ -11,11 +11,11 @@ import java.util.Set;
 import org.bolabaden.outrider.report.verdict.Facts.OfBackend;
 import org.bolabaden.outrider.report.verdict.Facts.OfService;
 import org.bolabaden.outrider.support.cause.Cause;
+import org.bolabaden.outrider.support.cause.CauseKind;
 import org.bolabaden.outrider.support.cause.Condition;
 
 /** One cause for all backends of a node that are down by the same {@link CheckFault}. */
 final class CheckFaultCauses {
-    static final String KIND = "check";
 
     private record Place(String node, CheckFault fault) {}
 
@@ -55,7 +55,7 @@ final class CheckFaultCauses {
 
     private static Cause cause(VerdictWords words, Place place, List<OfBackend> backends, List<String> down) {
         return new Cause(
-                KIND,
+                CauseKind.CHECK,
                 subject(place.node(), place.fault()),
                 down.isEmpty() ? Condition.TROUBLE : Condition.DOWN,
                 place.fault().title(words.node(place.node())),

@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.support.cause.Cause;
+import org.bolabaden.outrider.support.cause.CauseKind;
 import org.bolabaden.outrider.support.cause.Condition;
 import org.bolabaden.outrider.support.cause.StepFault;
 import org.bolabaden.outrider.support.observe.NameList;
@@ -20,8 +21,6 @@ import org.bolabaden.outrider.support.observe.NameList;
  * service is then not called well between two crashes, and the loop is one incident and one message. Immutable and pure.
  */
 public final class CrashLoops {
-    /** The kind of the cause. */
-    public static final String KIND = "crash_loop";
 
     /** The state in which no service has been down. */
     public static final CrashLoops NONE = new CrashLoops(Map.of());
@@ -69,7 +68,8 @@ public final class CrashLoops {
         }
 
         Cause cause(String service) {
-            return Cause.ofService(KIND, service, service + " keeps going down", last.why(), last.next(), began);
+            return Cause.ofService(
+                    CauseKind.CRASH_LOOP, service, service + " keeps going down", last.why(), last.next(), began);
         }
     }
 

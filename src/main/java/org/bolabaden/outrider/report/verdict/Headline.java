@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.bolabaden.outrider.support.cause.Cause;
+import org.bolabaden.outrider.support.cause.CauseKind;
 import org.bolabaden.outrider.support.cause.Condition;
 import org.bolabaden.outrider.support.observe.NameList;
 
@@ -36,15 +37,17 @@ record Headline(Condition condition, String text) {
         }
         // Without the socket, healthy backends are no evidence that the services are up.
         Optional<Cause> socket = causes.stream()
-                .filter(cause -> cause.kind().equals(DegradingCause.SOCKET.word()))
+                .filter(cause -> cause.kind() == CauseKind.SOCKET)
                 .findFirst();
         if (socket.isPresent()) {
             return new Headline(Condition.TROUBLE, socket.get().title());
         }
         long troubles =
                 causes.stream().filter(cause -> cause.condition().isBad()).count();
-        Headline served =
-                served(words, services, troubles > 0 || causes.stream().anyMatch(DegradingCause::includes));
+        Headline served = served(
+                words,
+                services,
+                troubles > 0 || causes.stream().anyMatch(cause -> cause.kind().degrades()));
         if (worst.isEmpty()) {
             return served;
         }
@@ -62,8 +65,7 @@ record Headline(Condition condition, String text) {
      */
     private static String because(List<Cause> causes, List<String> down) {
         return causes.stream()
-                .filter(cause -> cause.kind().equals(CheckFaultCauses.KIND)
-                        && cause.down().size() == down.size())
+                .filter(cause -> cause.kind() == CauseKind.CHECK && cause.down().size() == down.size())
                 .findFirst()
                 .map(cause -> ", because " + cause.title())
                 .orElse("");

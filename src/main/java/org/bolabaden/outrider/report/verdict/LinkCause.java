@@ -2,6 +2,7 @@ package org.bolabaden.outrider.report.verdict;
 
 import java.util.List;
 import org.bolabaden.outrider.support.cause.Cause;
+import org.bolabaden.outrider.support.cause.CauseKind;
 import org.bolabaden.outrider.support.cause.Condition;
 
 /** Says that the link to a living node is missing, and what follows for visitors. */
@@ -17,7 +18,7 @@ final class LinkCause {
         String served =
                 link.requests() ? "its containers' names are served by way of " + via : "it is heard by way of " + via;
         return new Cause(
-                "link",
+                CauseKind.LINK,
                 node.name(),
                 down.isEmpty() ? Condition.TROUBLE : Condition.DOWN,
                 "no direct link to " + name,

@@ -14,11 +14,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.fleet.gone.GoneNames;
 import org.bolabaden.outrider.report.verdict.Facts.OfBackend;
 import org.bolabaden.outrider.report.verdict.Facts.OfName;
 import org.bolabaden.outrider.report.verdict.Facts.OfService;
 import org.bolabaden.outrider.support.cause.Cause;
+import org.bolabaden.outrider.support.cause.CauseKind;
 import org.bolabaden.outrider.support.cause.Condition;
 import org.bolabaden.outrider.support.cause.StepFault;
 import org.bolabaden.outrider.support.cause.VisitorStep;
@@ -91,7 +91,7 @@ final class NameCauses {
 
     /** Returns true for the cause of a gone name, if a fault tells why Traefik refuses or drops the router of its container. */
     boolean replaces(Cause noted) {
-        return noted.kind().equals(GoneNames.CAUSE) && lacksRouter(noted.subject());
+        return noted.kind() == CauseKind.GONE && lacksRouter(noted.subject());
     }
 
     private boolean lacksRouter(String service) {
@@ -171,7 +171,7 @@ final class NameCauses {
                     + (all.size() > MOST_NAMED ? " and " + (all.size() - MOST_NAMED) + " more" : "");
             boolean atThisEdge = fault.step() == VisitorStep.CERTIFICATE || fault.step() == VisitorStep.ROUTER;
             return new Cause(
-                    atThisEdge ? "front_door" : "name",
+                    atThisEdge ? CauseKind.FRONT_DOOR : CauseKind.NAME,
                     subject(fault),
                     down.isEmpty() ? Condition.TROUBLE : Condition.DOWN,
                     fault.titleFor(all),

@@ -19,6 +19,7 @@ import org.bolabaden.outrider.report.verdict.Facts.OfBackend;
 import org.bolabaden.outrider.report.verdict.Facts.OfNode;
 import org.bolabaden.outrider.report.verdict.Facts.OfService;
 import org.bolabaden.outrider.support.cause.Cause;
+import org.bolabaden.outrider.support.cause.CauseKind;
 import org.bolabaden.outrider.support.cause.Condition;
 
 /** Works out the condition of each node, and the causes that concern a node as a whole. */
@@ -136,7 +137,7 @@ final class NodeCauses {
         boolean host = silent || node.contact() == Contact.SILENT || node.contact() == Contact.DOUBTFUL;
         List<String> services = judged.withDependents(down.getOrDefault(node.name(), Set.of()));
         return new Cause(
-                "node",
+                CauseKind.NODE,
                 node.name(),
                 services.isEmpty() ? Condition.TROUBLE : Condition.DOWN,
                 host ? name + " is down" : "all backends on " + name + " are down",
@@ -172,7 +173,7 @@ final class NodeCauses {
                 .map(OfService::name)
                 .toList();
         return new Cause(
-                "proxy",
+                CauseKind.PROXY,
                 node.name() + "/" + proxy,
                 Condition.DOWN,
                 proxy + " on " + name + " is down",
@@ -196,7 +197,7 @@ final class NodeCauses {
     /** Returns the cause for a slow Traefik that has taken no backend out. It has the key of the one that has. */
     private Cause slow(OfNode node) {
         return new Cause(
-                CheckFaultCauses.KIND,
+                CauseKind.CHECK,
                 CheckFaultCauses.subject(node.name(), CheckFault.SLOW_TRAEFIK),
                 Condition.TROUBLE,
                 CheckFault.SLOW_TRAEFIK.title(words.node(node.name())),
@@ -212,7 +213,7 @@ final class NodeCauses {
         String name = words.node(node.name());
         if (node.why().contains(Facts.OTHER_NAME)) {
             return new Cause(
-                    "sidecar",
+                    CauseKind.SIDECAR,
                     node.name(),
                     Condition.TROUBLE,
                     "the machine at " + name + "'s address has another node's name",
@@ -224,7 +225,7 @@ final class NodeCauses {
                     List.of());
         }
         return new Cause(
-                "sidecar",
+                CauseKind.SIDECAR,
                 node.name(),
                 Condition.TROUBLE,
                 "Outrider on " + name + " does not answer",
@@ -241,7 +242,7 @@ final class NodeCauses {
     private Cause cutOff(Isolation cut) {
         String self = facts.self().name();
         return new Cause(
-                "isolation",
+                CauseKind.ISOLATION,
                 self,
                 Condition.DOWN,
                 "this node seems cut off",
@@ -266,7 +267,7 @@ final class NodeCauses {
         List<OfBackend> there = about.node().map(backends::get).orElse(List.of());
         boolean stopped = !there.isEmpty() && there.stream().allMatch(OfBackend::isDown);
         return new Cause(
-                "drain",
+                CauseKind.DRAIN,
                 target + " by " + drain.by(),
                 Condition.PLANNED,
                 name + " is drained" + (stopped ? " and stopped" : ""),

@@ -10,11 +10,11 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.ServiceName;
-import org.bolabaden.outrider.health.replicas.ReplicaWatch;
 import org.bolabaden.outrider.plan.Proxies;
 import org.bolabaden.outrider.plan.ServicePlan;
 import org.bolabaden.outrider.report.verdict.WayEvidence.Result;
 import org.bolabaden.outrider.support.cause.Cause;
+import org.bolabaden.outrider.support.cause.CauseKind;
 import org.bolabaden.outrider.support.cause.Condition;
 import org.bolabaden.outrider.support.cause.VisitorStep;
 
@@ -28,7 +28,7 @@ final class NodeJudge {
 
     private static final String ALL_WELL = "All is well";
     // These causes say that a service fails, and not why.
-    private static final Set<String> UNEXPLAINED = Set.of("service", "failing");
+    private static final Set<CauseKind> UNEXPLAINED = Set.of(CauseKind.SERVICE, CauseKind.FAILING);
     private static final int MOST_NAMED = 3;
     private static final int MOST_NOTES = 5;
 
@@ -88,7 +88,7 @@ final class NodeJudge {
 
     /** Returns true for a replica in a pool of which HAProxy's own check has chosen one server, as a check for the role does. */
     private boolean isAvertedByHaproxy(Cause cause) {
-        ServicePlan service = cause.kind().equals(ReplicaWatch.KIND)
+        ServicePlan service = cause.kind() == CauseKind.REPLICA
                 ? state.plan().services().get(new ServiceName(cause.subject()))
                 : null;
         if (service == null) {
@@ -104,7 +104,7 @@ final class NodeJudge {
 
     /** A socket that takes no command is an outage of the services whose writes HAProxy sends to replicas meanwhile. */
     private Cause withLostWrites(Cause cause) {
-        if (!cause.kind().equals(DegradingCause.SOCKET.word())) {
+        if (cause.kind() != CauseKind.SOCKET) {
             return cause;
         }
         List<String> split = state.plan().services().values().stream()
@@ -127,7 +127,7 @@ final class NodeJudge {
         String name = way.name();
         return way.result() == Result.FAILED
                 ? Cause.ofOutage(
-                        WayEvidence.KIND,
+                        CauseKind.VISIT,
                         name,
                         name + " fails through the proxy",
                         way.account(),
@@ -135,7 +135,7 @@ final class NodeJudge {
                         state.now(),
                         List.of(name))
                 : Cause.ofService(
-                        WayEvidence.KIND,
+                        CauseKind.VISIT,
                         name,
                         "some requests for " + name + " fail",
                         way.account(),
@@ -226,7 +226,7 @@ final class NodeJudge {
         List<String> names = alike.stream().map(WayEvidence::name).toList();
         String named = names.size() == 1 || names.size() > MOST_NAMED ? "" : String.join(", ", names);
         return new Cause(
-                Verdict.UNVERIFIED,
+                CauseKind.UNVERIFIED,
                 first.name(),
                 Condition.WELL,
                 notVerified(names, words),

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.support.cause.Cause;
+import org.bolabaden.outrider.support.cause.CauseKind;
 import org.bolabaden.outrider.support.cause.Condition;
 
 /**
@@ -15,20 +16,19 @@ import org.bolabaden.outrider.support.cause.Condition;
  * planned, or their first check has not ended. Such a cause makes the status {@code degraded}, and is no incident.
  */
 public final class NotReadyCauses {
-    private static final String KIND = DegradingCause.NOT_READY.word();
     private static final int MOST_NAMED = 3;
 
     private NotReadyCauses() {}
 
     /** Returns true if the cause is one of those that this class makes. */
     public static boolean includes(Cause cause) {
-        return cause.kind().equals(KIND);
+        return cause.kind() == CauseKind.NOT_READY;
     }
 
     /** Returns the cause for a part of this node whose check has not ended yet. */
     public static Cause waiting(String subject, String title, String why, Instant since) {
         return new Cause(
-                KIND,
+                CauseKind.NOT_READY,
                 subject,
                 Condition.UNKNOWN,
                 title,
@@ -49,7 +49,7 @@ public final class NotReadyCauses {
         return new TreeMap<>(self.deadProxies())
                 .entrySet().stream()
                         .map(dead -> new Cause(
-                                KIND,
+                                CauseKind.NOT_READY,
                                 self.name() + "/" + dead.getKey(),
                                 Condition.PLANNED,
                                 dead.getKey() + " on " + words.node(self.name()) + " is stopped",
@@ -86,7 +86,7 @@ public final class NotReadyCauses {
                 ? "the backends are drained or in a maintenance window"
                 : "this node does not know yet whether the backends are healthy";
         return new Cause(
-                KIND,
+                CauseKind.NOT_READY,
                 "services " + condition.word(),
                 condition,
                 "no backend takes new sessions for " + words.services(services),

@@ -11,11 +11,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.bolabaden.outrider.fleet.gone.GoneNames;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict;
 import org.bolabaden.outrider.report.verdict.Facts.OfBackend;
 import org.bolabaden.outrider.report.verdict.Facts.OfService;
 import org.bolabaden.outrider.support.cause.Cause;
+import org.bolabaden.outrider.support.cause.CauseKind;
 import org.bolabaden.outrider.support.cause.Condition;
 import org.bolabaden.outrider.support.cause.StepFault;
 
@@ -75,7 +75,7 @@ final class ServiceCauses {
     List<Cause> causes(Set<String> failed) {
         List<Cause> causes = new ArrayList<>();
         Set<String> stopped = facts.noted().stream()
-                .filter(cause -> cause.kind().equals(GoneNames.CAUSE))
+                .filter(cause -> cause.kind() == CauseKind.GONE)
                 .map(Cause::subject)
                 .collect(Collectors.toSet());
         for (OfService service : facts.services()) {
@@ -111,7 +111,7 @@ final class ServiceCauses {
                 ? "no node has a container of it"
                 : dead ? "no healthy backend" : "no backend takes new sessions";
         return new Cause(
-                "service",
+                CauseKind.SERVICE,
                 service.name(),
                 Condition.DOWN,
                 service.name() + " is down",
@@ -154,7 +154,7 @@ final class ServiceCauses {
 
     private Cause panic(OfService service, String why) {
         return new Cause(
-                DegradingCause.PANIC.word(),
+                CauseKind.PANIC,
                 service.name(),
                 Condition.TROUBLE,
                 service.name() + " is in panic",
@@ -168,7 +168,7 @@ final class ServiceCauses {
 
     private Cause ofBackend(OfService service, OfBackend backend) {
         return new Cause(
-                "backend",
+                CauseKind.BACKEND,
                 service.name() + "/" + backend.name(),
                 Condition.TROUBLE,
                 "a backend of " + service.name() + " on " + words.node(backend.node())

@@ -6,20 +6,19 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.config.registry.NodeName;
 import org.bolabaden.outrider.config.registry.ServiceName;
-import org.bolabaden.outrider.fleet.gone.GoneNames;
 import org.bolabaden.outrider.support.cause.Cause;
+import org.bolabaden.outrider.support.cause.CauseKind;
 import org.bolabaden.outrider.support.cause.Condition;
 
 /** Says in the verdict that a container is starting. That is a note while another copy serves, and else a part of the outage. Pure. */
 public final class StartingCopies {
-    private static final String KIND = "starting";
-    private static final Set<String> OF_THE_CONTAINER = Set.of("service", GoneNames.CAUSE);
+    private static final Set<CauseKind> OF_THE_CONTAINER = Set.of(CauseKind.SERVICE, CauseKind.GONE);
 
     private StartingCopies() {}
 
     public static Cause note(ServiceName service, NodeName node, Instant now) {
         return new Cause(
-                KIND,
+                CauseKind.STARTING,
                 service + "/" + node,
                 Condition.WELL,
                 service + " is starting on " + node,
@@ -34,7 +33,7 @@ public final class StartingCopies {
     /** Returns the verdict in which the outage of each service with such a note says so. */
     static Verdict named(Verdict verdict) {
         Set<String> starting = verdict.causes().stream()
-                .filter(cause -> cause.kind().equals(KIND))
+                .filter(cause -> cause.kind() == CauseKind.STARTING)
                 .flatMap(cause -> cause.about().service().stream())
                 .collect(Collectors.toSet());
         return verdict.with(cause -> OF_THE_CONTAINER.contains(cause.kind()) && starting.contains(cause.subject())

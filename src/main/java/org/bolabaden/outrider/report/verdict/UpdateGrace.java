@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.support.cause.Cause;
+import org.bolabaden.outrider.support.cause.CauseKind;
 import org.bolabaden.outrider.support.cause.Condition;
 import org.bolabaden.outrider.support.cause.VisitorStep;
 
@@ -25,7 +26,7 @@ public record UpdateGrace(Set<String> containers, Set<String> served, Set<String
     /** The reason of the drains that {@code outrider redeploy} makes. */
     public static final String REDEPLOY = "redeploy";
 
-    private static final Set<String> OF_ONE_COPY = Set.of("backend", "outlier");
+    private static final Set<CauseKind> OF_ONE_COPY = Set.of(CauseKind.BACKEND, CauseKind.OUTLIER);
 
     /** Finds what waits in a verdict on those facts. */
     public static UpdateGrace of(Facts facts, Verdict verdict, Set<String> containers) {
@@ -47,9 +48,9 @@ public record UpdateGrace(Set<String> containers, Set<String> served, Set<String
 
     private static boolean mayBeAnUpdate(Cause cause, Facts facts, Set<String> served) {
         return switch (cause.kind()) {
-            case "drain" -> cause.effect().equals(REDEPLOY);
-            case "node" -> hasOnlyLostCopies(cause.subject(), facts, served);
-            case "name" ->
+            case DRAIN -> cause.effect().equals(REDEPLOY);
+            case NODE -> hasOnlyLostCopies(cause.subject(), facts, served);
+            case NAME ->
                 facts.names().stream()
                         .filter(name -> NameCauses.subject(name.fault()).equals(cause.subject()))
                         .allMatch(name -> isOfAnUnusedCopy(name, facts, served));

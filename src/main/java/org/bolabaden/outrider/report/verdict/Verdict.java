@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.support.cause.Cause;
+import org.bolabaden.outrider.support.cause.CauseKind;
 import org.bolabaden.outrider.support.cause.Condition;
 
 /**
@@ -24,9 +25,6 @@ public record Verdict(
         Map<String, Condition> nodes,
         List<String> unverified,
         UpdateGrace grace) {
-
-    /** The kind of the notes that say what would verify a name. */
-    public static final String UNVERIFIED = "unverified";
 
     private static final Comparator<Cause> WORST_FIRST = Comparator.comparing(Cause::condition)
             .thenComparing(cause -> -cause.down().size())
@@ -71,7 +69,7 @@ public record Verdict(
         // A name that is wanted and has not even become a service is down too.
         ofNames.forEach(cause -> cause.down().forEach(name -> conditions.put(name, Condition.DOWN)));
         facts.noted().stream()
-                .filter(cause -> cause.kind().equals(WayEvidence.KIND))
+                .filter(cause -> cause.kind() == CauseKind.VISIT)
                 .forEach(cause -> cause.down().forEach(name -> conditions.put(name, Condition.DOWN)));
         Headline top = Headline.of(facts, words, causes, conditions);
         // The headline counts the services that are not ready by itself, so their causes are added after it.
@@ -83,10 +81,11 @@ public record Verdict(
 
     /**
      * Returns true if the status is {@code ok} and {@code outrider status} exits with 0: nothing is down, and no cause
-     * is a {@link DegradingCause}. Other trouble, such as one dead backend of two, leaves the status {@code ok}.
+     * {@linkplain CauseKind#degrades degrades} it. Other trouble, such as one dead backend of two, leaves the status {@code ok}.
      */
     public boolean isOk() {
-        return condition != Condition.DOWN && causes.stream().noneMatch(DegradingCause::includes);
+        return condition != Condition.DOWN
+                && causes.stream().noneMatch(cause -> cause.kind().degrades());
     }
 
     /** Returns the overview with the change applied to each cause. */

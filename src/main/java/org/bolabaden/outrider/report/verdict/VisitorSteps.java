@@ -9,6 +9,7 @@ import org.bolabaden.outrider.fleet.certificates.NameSet;
 import org.bolabaden.outrider.fleet.discovery.hops.NodeHop;
 import org.bolabaden.outrider.health.probe.FailureReason;
 import org.bolabaden.outrider.support.cause.Cause;
+import org.bolabaden.outrider.support.cause.CauseKind;
 import org.bolabaden.outrider.support.cause.VisitorStep;
 
 /**
@@ -91,7 +92,7 @@ public final class VisitorSteps {
     private Optional<WayEvidence> failedVisit() {
         return way.filter(seen -> verdict.causes().stream()
                 .anyMatch(cause ->
-                        cause.kind().equals(WayEvidence.KIND) && cause.subject().equals(seen.name())));
+                        cause.kind() == CauseKind.VISIT && cause.subject().equals(seen.name())));
     }
 
     private Optional<StepResult> unverified(VisitorStep step) {
@@ -110,7 +111,7 @@ public final class VisitorSteps {
                         .filter(seen -> seen.step() == step)
                         .map(seen -> StepResult.failed(step, seen.account(), seen.next())))
                 .or(() -> causeOfOutage()
-                        .filter(cause -> !cause.kind().equals(WayEvidence.KIND))
+                        .filter(cause -> cause.kind() != CauseKind.VISIT)
                         .filter(cause -> stepOf(cause) == step)
                         .map(cause -> StepResult.failed(
                                 step,
@@ -129,8 +130,8 @@ public final class VisitorSteps {
 
     private VisitorStep stepOf(Cause cause) {
         return switch (cause.kind()) {
-            case "proxy" -> VisitorStep.ROUTER;
-            case "link" -> VisitorStep.HOP;
+            case PROXY -> VisitorStep.ROUTER;
+            case LINK -> VisitorStep.HOP;
             default -> destination.map(Destination::failing).orElse(VisitorStep.CONTAINER);
         };
     }

@@ -23,7 +23,7 @@ public record WayEvidence(
         String passes,
         String curl) {
 
-    /** The kind of the causes and faults that a failed request makes. */
+    /** The kind of the faults that a failed request makes. */
     public static final String KIND = "visit";
 
     /** What the evidence shows, from the worst to the best. */

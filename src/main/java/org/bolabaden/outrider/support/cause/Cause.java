@@ -7,14 +7,14 @@ import java.util.Optional;
 /**
  * One fault or planned outage, with its consequences.
  *
- * @param kind {@code node}, {@code proxy}, {@code service} and so on; with the subject it tells one cause from another
+ * @param kind with the subject it tells one cause from another
  * @param title the fault in a few words
  * @param effect the visitors or services that it hits; empty if none in particular
  * @param next the remedy; empty if none is needed
  * @param down the services that are down because of it
  */
 public record Cause(
-        String kind,
+        CauseKind kind,
         String subject,
         Condition condition,
         String title,
@@ -40,12 +40,13 @@ public record Cause(
 
     /** Returns a cause in this node's configuration, under which the previous configuration goes on running. */
     public static Cause ofConfiguration(
-            String kind, String subject, String title, String why, String next, Instant since) {
+            CauseKind kind, String subject, String title, String why, String next, Instant since) {
         return new Cause(kind, subject, Condition.TROUBLE, title, "", why, next, since, About.CONFIGURATION, List.of());
     }
 
     /** Returns a cause for a service that still serves its visitors. */
-    public static Cause ofService(String kind, String service, String title, String why, String next, Instant since) {
+    public static Cause ofService(
+            CauseKind kind, String service, String title, String why, String next, Instant since) {
         return new Cause(
                 kind, service, Condition.TROUBLE, title, "", why, next, since, About.ofService(service), List.of());
     }
@@ -55,14 +56,20 @@ public record Cause(
      * the services as down.
      */
     public static Cause ofOutage(
-            String kind, String subject, String title, String why, String next, Instant since, List<String> services) {
+            CauseKind kind,
+            String subject,
+            String title,
+            String why,
+            String next,
+            Instant since,
+            List<String> services) {
         About about = services.size() == 1 ? About.ofService(services.getFirst()) : About.CONFIGURATION;
         return new Cause(kind, subject, Condition.DOWN, title, "", why, next, since, about, List.copyOf(services));
     }
 
     /** Returns the key that identifies the cause as long as it lasts. */
     public String key() {
-        return kind + " " + subject;
+        return kind.word() + " " + subject;
     }
 
     /** Returns a copy of this fault or outage that began at the given earlier time. */

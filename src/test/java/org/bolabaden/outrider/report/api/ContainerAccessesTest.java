@@ -13,6 +13,7 @@ import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.ServiceName;
 import org.bolabaden.outrider.config.registry.TcpAddresses;
 import org.bolabaden.outrider.support.cause.Cause;
+import org.bolabaden.outrider.support.cause.CauseKind;
 import org.junit.jupiter.api.Test;
 
 /** The lines with which a container reaches a tcp service, and what keeps them from working. */
@@ -48,9 +49,9 @@ class ContainerAccessesTest {
     void onlyTheCausesOnTheWayToThisServiceAreRepeated() {
         ContainerAccess access = access(
                 List.of(),
-                Cause.ofService("closed_port", "db", "", "it is closed", "Open it.", Instant.EPOCH),
-                Cause.ofService("closed_port", "cache", "", "another is closed", "", Instant.EPOCH),
-                Cause.ofService("data_loss", "db", "", "it lost data", "", Instant.EPOCH));
+                Cause.ofService(CauseKind.CLOSED_PORT, "db", "", "it is closed", "Open it.", Instant.EPOCH),
+                Cause.ofService(CauseKind.CLOSED_PORT, "cache", "", "another is closed", "", Instant.EPOCH),
+                Cause.ofService(CauseKind.DATA_LOSS, "db", "", "it lost data", "", Instant.EPOCH));
 
         assertThat(access.faults()).containsExactly(new ContainerAccess.Fault("it is closed", "Open it."));
     }

@@ -11,6 +11,7 @@ import org.bolabaden.outrider.report.verdict.CrashLoops;
 import org.bolabaden.outrider.report.verdict.UpdateGrace;
 import org.bolabaden.outrider.report.verdict.Verdict;
 import org.bolabaden.outrider.support.cause.Cause;
+import org.bolabaden.outrider.support.cause.CauseKind;
 import org.bolabaden.outrider.support.cause.Condition;
 import org.bolabaden.outrider.support.cause.StepFault;
 import org.junit.jupiter.api.Test;
@@ -27,7 +28,7 @@ class CrashLoopIncidentTest {
             Instant now = start.plusSeconds(second);
             boolean down = second < 120 && second % 12 < 8;
             Condition condition = down ? Condition.DOWN : Condition.WELL;
-            Cause crash = Cause.ofOutage("gone", "wiki", "wiki is down", "exited", "", now, List.of("wiki"));
+            Cause crash = Cause.ofOutage(CauseKind.GONE, "wiki", "wiki is down", "exited", "", now, List.of("wiki"));
             Verdict verdict =
                     new Verdict(condition, "", down ? List.of(crash) : List.of(), Map.of("wiki", condition), Map.of());
             loops = loops.after(verdict, now);
@@ -42,9 +43,19 @@ class CrashLoopIncidentTest {
     @Test
     void aNewSiteThatWaitsForItsCertificateIsInNoCrashLoop() {
         Instant start = Instant.parse("2026-11-28T10:00:00Z");
-        Cause down = Cause.ofOutage("name", "wiki", "wiki has no certificate yet", "", "", start, List.of("wiki"));
+        Cause down =
+                Cause.ofOutage(CauseKind.NAME, "wiki", "wiki has no certificate yet", "", "", start, List.of("wiki"));
         Cause awaited = new Cause(
-                "name", StepFault.AWAITED, Condition.DOWN, down.title(), "", "", "", start, down.about(), down.down());
+                CauseKind.NAME,
+                StepFault.AWAITED,
+                Condition.DOWN,
+                down.title(),
+                "",
+                "",
+                "",
+                start,
+                down.about(),
+                down.down());
         Verdict waiting = new Verdict(Condition.DOWN, "", List.of(awaited), Map.of("wiki", Condition.DOWN), Map.of());
         Verdict well = new Verdict(Condition.WELL, "", List.of(), Map.of("wiki", Condition.WELL), Map.of());
         CrashLoops loops = CrashLoops.NONE;

@@ -22,6 +22,7 @@ import org.bolabaden.outrider.report.verdict.NotReadyCauses;
 import org.bolabaden.outrider.report.verdict.UpdateGrace;
 import org.bolabaden.outrider.report.verdict.Verdict;
 import org.bolabaden.outrider.support.cause.Cause;
+import org.bolabaden.outrider.support.cause.CauseKind;
 import org.bolabaden.outrider.support.cause.Condition;
 import org.bolabaden.outrider.support.files.DirectoryListing;
 import org.bolabaden.outrider.support.json.JsonRecords;
@@ -64,7 +65,7 @@ class HistoryStageTest {
     private HistoryStage.Sample sample() {
         samples++;
         Cause down = new Cause(
-                "service",
+                CauseKind.SERVICE,
                 "www",
                 condition,
                 "www is down",
@@ -140,7 +141,7 @@ class HistoryStageTest {
         OpenIncidents open = new OpenIncidents(List.of(), now, now);
         List<Cause> causes = List.of(
                 NotReadyCauses.waiting("http.cfg", "http.cfg is being checked", "why", now),
-                Cause.ofConfiguration("dns", "", "the records are not right", "why", "next", now));
+                Cause.ofConfiguration(CauseKind.DNS, "", "the records are not right", "why", "next", now));
 
         open.see(causes, UpdateGrace.NONE, now);
         open.see(causes, UpdateGrace.NONE, now.plusSeconds(60));
@@ -261,7 +262,7 @@ class HistoryStageTest {
     @Test
     void aFaultThatAnUpdateWouldCauseIsAnIncidentOnlyIfItLasts() {
         Instant began = Instant.EPOCH;
-        List<Cause> copy = List.of(Cause.ofService("backend", "shop", "a copy is down", "", "", began));
+        List<Cause> copy = List.of(Cause.ofService(CauseKind.BACKEND, "shop", "a copy is down", "", "", began));
         UpdateGrace grace = new UpdateGrace(Set.of("shop"), Set.of("shop"), Set.of("backend shop"));
         OpenIncidents open = new OpenIncidents(List.of(), began, began);
 

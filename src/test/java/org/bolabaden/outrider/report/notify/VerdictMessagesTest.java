@@ -8,13 +8,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.bolabaden.outrider.health.replicas.ReplicaWatch;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict;
 import org.bolabaden.outrider.report.verdict.CrashLoops;
 import org.bolabaden.outrider.report.verdict.Facts;
 import org.bolabaden.outrider.report.verdict.UpdateGrace;
 import org.bolabaden.outrider.report.verdict.Verdict;
 import org.bolabaden.outrider.support.cause.Cause;
+import org.bolabaden.outrider.support.cause.CauseKind;
 import org.bolabaden.outrider.support.observe.Event;
 import org.junit.jupiter.api.Test;
 
@@ -88,7 +88,13 @@ class VerdictMessagesTest {
                 wiki(
                         false,
                         Cause.ofOutage(
-                                "gone", "wiki", "wiki is down", "exited", "Start it.", Heard.START, List.of("wiki"))));
+                                CauseKind.GONE,
+                                "wiki",
+                                "wiki is down",
+                                "exited",
+                                "Start it.",
+                                Heard.START,
+                                List.of("wiki"))));
         lasts(60, wiki(true));
 
         assertThat(titles()).containsExactly("wiki is down", "wiki is back, after 40 s");
@@ -119,7 +125,9 @@ class VerdictMessagesTest {
     @Test
     void aCauseOfAnyKindHasABeginningAndAnEnd() {
         heard = new Heard(Heard.rules());
-        lasts(20, wiki(true, Cause.ofConfiguration("unheard_of", "", "the disk is slow", "why", "next", Heard.START)));
+        lasts(
+                20,
+                wiki(true, Cause.ofConfiguration(CauseKind.OTHER, "", "the disk is slow", "why", "next", Heard.START)));
         lasts(20, wiki(true));
 
         assertThat(titles()).containsExactly("the disk is slow", "over, after 20 s: the disk is slow");
@@ -131,8 +139,8 @@ class VerdictMessagesTest {
                 20,
                 wiki(
                         true,
-                        Cause.ofConfiguration("dns", "", "a record is stale", "", "", Heard.START),
-                        Cause.ofService(ReplicaWatch.KIND, "wiki", "writes go to a replica", "", "", Heard.START)));
+                        Cause.ofConfiguration(CauseKind.DNS, "", "a record is stale", "", "", Heard.START),
+                        Cause.ofService(CauseKind.REPLICA, "wiki", "writes go to a replica", "", "", Heard.START)));
 
         assertThat(sent.getFirst().items()).hasSize(1);
         assertThat(titles()).containsExactly("writes go to a replica");
@@ -141,7 +149,7 @@ class VerdictMessagesTest {
     @Test
     void aFaultIsNotOverBecauseItsServiceIsDownNow() {
         heard = new Heard(Heard.rules());
-        lasts(20, wiki(true, Cause.ofService("crashed", "wiki", "a copy has failed", "", "", Heard.START)));
+        lasts(20, wiki(true, Cause.ofService(CauseKind.CRASHED, "wiki", "a copy has failed", "", "", Heard.START)));
         lasts(60, wiki(false));
 
         assertThat(sent)

@@ -25,6 +25,7 @@ import org.bolabaden.outrider.plan.Proxies;
 import org.bolabaden.outrider.plan.Situation;
 import org.bolabaden.outrider.report.verdict.WayEvidence.Result;
 import org.bolabaden.outrider.support.cause.Cause;
+import org.bolabaden.outrider.support.cause.CauseKind;
 import org.bolabaden.outrider.support.cause.Condition;
 import org.bolabaden.outrider.support.cause.VisitorStep;
 import org.junit.jupiter.api.Test;
@@ -92,7 +93,7 @@ class NodeJudgeTest {
     @Test
     void aFailureSaysWhatWasSeenUnlessAFinderKnowsWhy() {
         NodeState failing = state(PLAN, way("site", Result.FAILED));
-        Cause found = Cause.ofOutage("login", "site", "its login server is dead", "", "", NOW, List.of("site"));
+        Cause found = Cause.ofOutage(CauseKind.LOGIN, "site", "its login server is dead", "", "", NOW, List.of("site"));
 
         assertThat(Verdict.of(failing).causes())
                 .extracting(Cause::why)
@@ -143,7 +144,7 @@ class NodeJudgeTest {
     void aStartingContainerIsANoteUnlessItsSiteIsDown() {
         NodeState served = state(PLAN, way("site", Result.ANSWERED));
         Cause note = StartingCopies.note(BACKEND.id().service(), BACKEND.node(), NOW);
-        Cause gone = Cause.ofOutage("gone", "site", "site is down", "", "", NOW, List.of("site"));
+        Cause gone = Cause.ofOutage(CauseKind.GONE, "site", "site is down", "", "", NOW, List.of("site"));
 
         assertThat(Verdict.of(served.with(new Findings(List.of(note), List.of(), Map.of()))))
                 .returns(Condition.WELL, Verdict::condition)

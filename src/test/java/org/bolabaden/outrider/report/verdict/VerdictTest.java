@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict.Status;
 import org.bolabaden.outrider.report.verdict.Facts.Contact;
 import org.bolabaden.outrider.support.cause.Cause;
+import org.bolabaden.outrider.support.cause.CauseKind;
 import org.bolabaden.outrider.support.cause.Condition;
 import org.bolabaden.outrider.support.cause.NameFault;
 import org.bolabaden.outrider.support.cause.StepFault;
@@ -147,7 +148,8 @@ class VerdictTest {
 
     @Test
     void aSiteThatAStageKnowsToFailIsDownThoughItsChecksPass() {
-        Cause outage = Cause.ofOutage("front_door", "www", "www answers 404", "why", "next", NOW, List.of("www"));
+        Cause outage =
+                Cause.ofOutage(CauseKind.FRONT_DOOR, "www", "www answers 404", "why", "next", NOW, List.of("www"));
 
         Verdict verdict = of(Contact.ANSWERS, List.of(outage), site("www", on("a", Status.UP)));
 
@@ -235,7 +237,7 @@ class VerdictTest {
         "stuck, true"
     })
     void theKindOfAFaultDecidesWhetherTheStatusStaysOk(String kind, boolean ok) {
-        Cause fault = Cause.ofConfiguration(kind, "", "title", "why", "next", NOW);
+        Cause fault = Cause.ofConfiguration(CauseKind.of(kind), "", "title", "why", "next", NOW);
 
         assertThat(of(Contact.ANSWERS, List.of(fault), site("www", on("a", Status.UP)))
                         .isOk())

@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.NodeName;
 import org.bolabaden.outrider.support.cause.Cause;
+import org.bolabaden.outrider.support.cause.CauseKind;
 
 /** Reports the renamings and address changes of nodes that do not finish. Pure. */
 public final class MoveCauses {
@@ -24,7 +25,7 @@ public final class MoveCauses {
 
     private static Cause renamed(NodeName former, NodeName name, Instant since) {
         return Cause.ofConfiguration(
-                "move",
+                CauseKind.MOVE,
                 former.value(),
                 name + " is still served as " + former,
                 "services.yaml has " + name + " at the address of " + former
@@ -36,7 +37,7 @@ public final class MoveCauses {
 
     private static Cause moved(NodeName node, Instant since) {
         return Cause.ofConfiguration(
-                "move",
+                CauseKind.MOVE,
                 node.value(),
                 node + " is still reached at its former address",
                 "its new Traefik URL is not at its address in services.yaml, or does not answer; the former one is used for "

@@ -17,6 +17,7 @@ import org.bolabaden.outrider.config.registry.NodeName;
 import org.bolabaden.outrider.fleet.discovery.offers.OfferedRoute;
 import org.bolabaden.outrider.fleet.ownership.UnaskedPool;
 import org.bolabaden.outrider.support.cause.Cause;
+import org.bolabaden.outrider.support.cause.CauseKind;
 import org.bolabaden.outrider.support.cause.Condition;
 import org.bolabaden.outrider.support.observe.Event;
 
@@ -101,7 +102,7 @@ public record NewPools(Map<String, Instant> told) {
         return pools.stream()
                 .findFirst()
                 .map(first -> new Cause(
-                        "pool",
+                        CauseKind.POOL,
                         "",
                         Condition.WELL,
                         pools.size() == 1

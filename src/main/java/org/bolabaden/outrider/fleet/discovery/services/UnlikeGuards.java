@@ -7,6 +7,7 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.fleet.discovery.offers.OfferedRoute;
 import org.bolabaden.outrider.fleet.ownership.Claim;
 import org.bolabaden.outrider.support.cause.Cause;
+import org.bolabaden.outrider.support.cause.CauseKind;
 import org.bolabaden.outrider.support.observe.Event;
 
 /**
@@ -42,7 +43,7 @@ public record UnlikeGuards(SharedRoute route) {
 
     public Cause cause(Instant now) {
         return Cause.ofConfiguration(
-                "guards",
+                CauseKind.GUARDS,
                 route.name().value(),
                 "the copies of " + route.route().host() + " may let in different visitors",
                 what(),

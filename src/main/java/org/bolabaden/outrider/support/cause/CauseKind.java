@@ -1,0 +1,197 @@
+package org.bolabaden.outrider.support.cause;
+
+import com.fasterxml.jackson.annotation.JsonCreator;
+import com.fasterxml.jackson.annotation.JsonValue;
+import java.util.Set;
+import org.bolabaden.outrider.support.observe.Worded;
+
+/** The kinds of cause. Their words are public: the API, the history, metrics and webhooks have them. */
+public enum CauseKind implements Worded {
+    // Nodes
+    /** A host is down, or all its backends are. */
+    NODE,
+    /** A proxy is dead. */
+    PROXY,
+    /** A node's Outrider does not answer. */
+    SIDECAR,
+    /** This node is cut off. */
+    ISOLATION,
+    /** Only a third node reaches a node. */
+    LINK,
+    /** The hop to another node is broken. */
+    HOP(Trait.DEGRADES),
+    /** An operator has taken something out. */
+    DRAIN,
+    /** The nodes disagree. */
+    SKEW,
+    /** This node was removed from the fleet. */
+    REMOVED,
+    /** A removed node runs again. */
+    RETURNED,
+    /** A node is missing from the list of nodes. */
+    UNLISTED,
+    /** A node's address in the list is wrong. */
+    ADDRESS,
+
+    // Services
+    /** No backend serves. */
+    SERVICE,
+    /** One backend is down or flaps. */
+    BACKEND,
+    /** Checks fail for a reason outside their backends. */
+    CHECK,
+    /** Backends that are down get requests. */
+    PANIC(Trait.DEGRADES),
+    /** A service, a proxy or a file is not ready, by plan or for a moment. */
+    NOT_READY(Trait.DEGRADES),
+    /** Outrider's own request fails. */
+    VISIT(Trait.MEASURED),
+    /** Visitors' requests fail. */
+    FAILING(Trait.MEASURED),
+    /** One backend fails visitors whom the others serve. */
+    OUTLIER(Trait.MEASURED),
+    /** All backends are slow. */
+    OVERLOADED(Trait.MEASURED),
+    /** The proxy was not seen to serve a name. */
+    UNVERIFIED,
+    /** A step fails in DNS, at the hop or on the container's node. */
+    NAME,
+    /** This node's proxy lacks a router or a certificate. */
+    FRONT_DOOR,
+
+    // Containers
+    /** The last container of a name has stopped. */
+    GONE,
+    /** One copy has crashed. */
+    CRASHED,
+    /** A service goes down again and again. */
+    CRASH_LOOP(Trait.FAILS_CLIENTS),
+    /** A container is not ready yet. */
+    STARTING,
+    /** Different applications ask for one name or port. */
+    OWNER,
+    /** Copies do not share their clients as their labels say. */
+    COPIES,
+    /** Containers have newly become a pool. */
+    POOL,
+    /** Copies have different logins or allowlists. */
+    GUARDS,
+    /** A login is set up wrongly. */
+    LOGIN,
+    /** A host's TLS options do not hold everywhere. */
+    TLS_OPTIONS,
+    /** A catch-all router is in the way. */
+    CATCH_ALL,
+
+    // Data
+    /** A rival of a single copy is refused. */
+    SECOND_COPY,
+    /** This node cannot tell which copy may serve. */
+    TURN,
+    /** Another copy would take the writes. */
+    STAND_IN,
+    /** A name or port has gone to another container. */
+    MOVE,
+    /** Sessions last at a copy that no longer serves. */
+    LASTING_SESSIONS,
+    /** A pool of Redis servers has a replica. */
+    REPLICA(Trait.MEASURED, Trait.FAILS_CLIENTS),
+    /** Sentinel could not fail over. */
+    FAILOVER,
+    /** A Redis primary has restarted empty. */
+    DATA_LOSS,
+
+    // Ports
+    /** HAProxy cannot bind a port. */
+    HELD_PORT(Trait.FAILS_CLIENTS),
+    /** Another program has a container's port. */
+    TAKEN_PORT(Trait.FAILS_CLIENTS),
+    /** A port is closed to its clients. */
+    CLOSED_PORT,
+    /** A local server has the port of its service. */
+    OWN_PORT,
+
+    // This node's files and parts
+    /** The files have a mistake, and an earlier registry runs. */
+    REGISTRY(Trait.DEGRADES),
+    /** A change of the registry is held. */
+    REGISTRY_HELD(Trait.DEGRADES),
+    /** The registry cannot be fetched. */
+    DISTRIBUTION(Trait.DEGRADES),
+    /** The nodes have different editions of the registry. */
+    EDITION,
+    /** Two changes of the registry are in conflict. */
+    CONFLICT,
+    /** A file of the user's is not read. */
+    UNREAD,
+    /** The API does not listen where it should. */
+    LISTEN,
+    /** A thread of the sidecar hangs. */
+    STUCK,
+    /** A node names a Traefik that is not its own. */
+    EDGE,
+    /** A shared name may let strangers in. */
+    SHARED,
+    /** A rendered file is not in force. */
+    OUTPUT(Trait.DEGRADES),
+    /** A reload command fails. */
+    RELOAD,
+    /** Outrider's small files for Traefik cannot be written. */
+    ROUTERS(Trait.MEASURED),
+    /** HAProxy's runtime socket takes no commands. */
+    SOCKET(Trait.DEGRADES, Trait.FAILS_CLIENTS),
+    /** HAProxy lacks the servers of a service. */
+    NOT_STEERED,
+    /** HAProxy has other servers than the registry. */
+    HAPROXY_DIFFERS,
+    /** Traefik's routers cannot be read. */
+    DISCOVERY(Trait.DEGRADES),
+    /** This node's public DNS records are not right. */
+    DNS(Trait.DEGRADES),
+    /** A certificate is missing or ends soon. */
+    CERTIFICATE,
+    /** A source or an applier keeps failing. */
+    PART(Trait.MEASURED),
+    /** A kind that only a later release knows. */
+    OTHER;
+
+    private enum Trait {
+        DEGRADES,
+        MEASURED,
+        FAILS_CLIENTS
+    }
+
+    @SuppressWarnings("ImmutableEnumChecker") // Set.of is immutable.
+    private final Set<Trait> traits;
+
+    CauseKind(Trait... traits) {
+        this.traits = Set.of(traits);
+    }
+
+    /** Returns the kind with that word, or {@link #OTHER}. */
+    @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
+    public static CauseKind of(String word) {
+        return Worded.of(values(), word).orElse(OTHER);
+    }
+
+    @JsonValue
+    @Override
+    public String word() {
+        return Worded.super.word();
+    }
+
+    /** Returns true if the status is {@code degraded} although no service is down. Scripts depend on which kinds do that. */
+    public boolean degrades() {
+        return traits.contains(Trait.DEGRADES);
+    }
+
+    /** Returns true if such a cause is evidence by itself. The others are the work of a finder, and only explain. */
+    public boolean isMeasured() {
+        return degrades() || traits.contains(Trait.MEASURED);
+    }
+
+    /** Returns true if clients lose the service although it does not count as down, so that messages have the level {@code error}. */
+    public boolean failsClients() {
+        return traits.contains(Trait.FAILS_CLIENTS);
+    }
+}
