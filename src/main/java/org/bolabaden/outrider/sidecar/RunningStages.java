@@ -140,7 +140,7 @@ final class RunningStages {
 
     /** Returns the faults that the stages report as a {@link CauseSource}. */
     List<Cause> causes(Instant now) {
-        return all.stream()
+        return Stream.concat(all.stream(), Stream.of(notifications))
                 .flatMap(stage -> stage instanceof CauseSource source ? source.causes(now).stream() : Stream.empty())
                 .toList();
     }

@@ -51,6 +51,7 @@ import org.bolabaden.outrider.report.history.HistoryStage;
 import org.bolabaden.outrider.report.notify.send.DeliveryCounts;
 import org.bolabaden.outrider.report.notify.send.MessageSender;
 import org.bolabaden.outrider.report.notify.send.Notifications;
+import org.bolabaden.outrider.report.notify.send.PeerLink;
 import org.bolabaden.outrider.report.notify.send.UncleanStop;
 import org.bolabaden.outrider.report.otlp.OtlpExport;
 import org.bolabaden.outrider.report.stages.FailingParts;
@@ -170,6 +171,7 @@ class SidecarWiring {
                         clock),
                 verdict,
                 otlp,
+                notifications::reports,
                 running::causes,
                 this::series,
                 running::heartbeats);
@@ -180,6 +182,7 @@ class SidecarWiring {
         StageMetrics.register(stages, checks.engine(), meters);
         series = StageMetrics.series(stages, proxies.traefikMetrics());
         running.addAll(inOrder(context, configuration.poller(), proxies.feedback(), certificates.orders()));
+        notifications.shareWith(new PeerLink(stages.peers()::fleet, stages.peers()::publishSoon));
         notifications.resume(stages.history().openCauses());
         running.addAll(List.of(new UncleanStop(settings.stateDir(), notifications::tell)));
     }

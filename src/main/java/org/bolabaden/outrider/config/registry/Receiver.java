@@ -60,6 +60,12 @@ public record Receiver(String name, Target target, Optional<Path> ca, Selection 
 
     /** The destination of a receiver's notifications. */
     public sealed interface Target {
+        /** Returns false for a webhook and for Alertmanager, which are programs and get each node's own view. */
+        default boolean isReadByPeople() {
+            return !(this instanceof Webhook)
+                    && !(this instanceof Channel channel && channel.service() == Messenger.ALERTMANAGER);
+        }
+
         /** Returns the key that selects this kind of target in watcher.yaml. */
         default String kind() {
             return switch (this) {

@@ -49,6 +49,7 @@ import org.bolabaden.outrider.support.cause.NameFault;
  * @param addresses the addresses of its machine, by which the peers recognise its DNS records when it is dead
  * @param interfaces the addresses of all its interfaces, against which an edit of its entry is checked; earlier releases tell none
  * @param holders the holders that it has stored; empty from a release that keeps none
+ * @param receivers what it has delivered to the receivers that people read; earlier releases tell none
  */
 public record NodeReport(
         NodeName node,
@@ -72,7 +73,8 @@ public record NodeReport(
         GoneReport gone,
         List<String> addresses,
         Set<String> interfaces,
-        Optional<HolderReport> holders) {
+        Optional<HolderReport> holders,
+        List<ReceiverReport> receivers) {
     public NodeReport {
         containers = List.copyOf(containers);
         notUp = Map.copyOf(notUp);
@@ -117,7 +119,8 @@ public record NodeReport(
                 GoneReport.NONE,
                 List.of(),
                 Set.of(),
-                Optional.empty());
+                Optional.empty(),
+                List.of());
     }
 
     /**
@@ -151,6 +154,11 @@ public record NodeReport(
     /** Returns a copy with these holders. */
     public NodeReport keeping(HolderReport stored) {
         return NodeReportCopy.of(this, copy -> copy.holders = Optional.of(stored));
+    }
+
+    /** Returns a copy with these reports on receivers. */
+    public NodeReport withReceivers(List<ReceiverReport> own) {
+        return NodeReportCopy.of(this, copy -> copy.receivers = own);
     }
 
     /** Returns a copy with these gone names. */

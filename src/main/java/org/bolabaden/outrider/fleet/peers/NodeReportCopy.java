@@ -39,6 +39,7 @@ final class NodeReportCopy {
     List<String> addresses;
     Set<String> interfaces;
     Optional<HolderReport> holders;
+    List<ReceiverReport> receivers;
 
     private NodeReportCopy(NodeReport original) {
         node = original.node();
@@ -58,6 +59,7 @@ final class NodeReportCopy {
         addresses = original.addresses();
         interfaces = original.interfaces();
         holders = original.holders();
+        receivers = original.receivers();
     }
 
     /** Returns a copy of the report, with the parts that {@code change} assigns. */
@@ -86,6 +88,7 @@ final class NodeReportCopy {
                 copy.gone,
                 copy.addresses,
                 copy.interfaces,
-                copy.holders);
+                copy.holders,
+                copy.receivers);
     }
 }

@@ -79,7 +79,8 @@ public record NodeReportJson(
         Optional<GoneReportJson> gone,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> addresses,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> interfaces,
-        Optional<HolderReportJson> holders)
+        Optional<HolderReportJson> holders,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<ReceiverReportJson> receivers)
         implements JsonRecord {
     // The longest list that a report may have. No healthy fleet comes near it.
     private static final int MOST = 20_000;
@@ -174,7 +175,8 @@ public record NodeReportJson(
                 view.gone().equals(GoneReport.NONE) ? Optional.empty() : Optional.of(GoneReportJson.of(view.gone())),
                 view.addresses().stream().limit(MOST_ADDRESSES).toList(),
                 view.interfaces().stream().sorted().toList(),
-                view.holders().map(HolderReportJson::of));
+                view.holders().map(HolderReportJson::of),
+                view.receivers().stream().map(ReceiverReportJson::of).toList());
     }
 
     private static <K, V, E> List<E> sorted(Map<K, V> all, BiFunction<K, V, E> entry) {
@@ -263,7 +265,8 @@ public record NodeReportJson(
                         .filter(HostName::isAddress)
                         .map(KnownNodes::plain)
                         .collect(Collectors.toSet()),
-                holders.map(HolderReportJson::toReport));
+                holders.map(HolderReportJson::toReport),
+                receivers.stream().map(ReceiverReportJson::toReport).toList());
     }
 
     private static String printable(String text) {

@@ -285,6 +285,16 @@ public final class Peers implements DrainSource {
         return all;
     }
 
+    /** Returns what each peer that answers says about that receiver, by the peer's name. */
+    public Map<String, ReceiverReport> reportsOn(String receiver) {
+        Map<String, ReceiverReport> all = new LinkedHashMap<>();
+        members.forEach((node, member) -> member.heardView().filter(_ -> member.up()).stream()
+                .flatMap(view -> view.receivers().stream())
+                .filter(report -> report.receiver().equals(receiver))
+                .forEach(report -> all.merge(node.value(), report, ReceiverReport::and)));
+        return all;
+    }
+
     @Override
     public Drains made() {
         return made;

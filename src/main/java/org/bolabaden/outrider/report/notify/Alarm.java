@@ -59,6 +59,27 @@ public record Alarm(AlarmType type, String subject, Cause cause) {
         return type == AlarmType.SITE_DOWN || type == AlarmType.NODE_DOWN;
     }
 
+    /** Returns true for a site that is down at that node because the node's proxy is. */
+    boolean isSiteBehindProxyOf(String node) {
+        return type == AlarmType.SITE_DOWN
+                && cause.kind() == CauseKind.PROXY
+                && cause.about().node().equals(Optional.of(node));
+    }
+
+    /** Returns true for a fault that has taken sites down. */
+    boolean isRootFault() {
+        return type == AlarmType.FAULT && !cause.down().isEmpty();
+    }
+
+    /** Returns its place in a message: causes come before the sites that they have taken down, and other faults come last. */
+    int rank() {
+        return switch (type) {
+            case NODE_DOWN -> 0;
+            case SITE_DOWN -> cause.about().service().equals(service()) ? 2 : 3;
+            case FAULT, UNCLEAN_STOP -> isRootFault() ? 1 : 4;
+        };
+    }
+
     /** Returns how long the verdict must have had it before any receiver is told. */
     Duration patience() {
         if (cause.subject().startsWith(StepFault.AWAITED)) {

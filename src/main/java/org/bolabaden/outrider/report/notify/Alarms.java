@@ -88,6 +88,10 @@ public final class Alarms {
         raised.putIfAbsent(alarm.key(), alarm);
     }
 
+    boolean isDrained(String node) {
+        return verdict.nodes().get(node) == Condition.PLANNED;
+    }
+
     UpdateGrace grace() {
         return verdict.grace();
     }

@@ -3,7 +3,6 @@ package org.bolabaden.outrider.report.notify;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import java.util.stream.Stream;
 
 /**
  * Formats a message for the services that take little more than text. In every format, nothing in the message is
@@ -101,10 +100,7 @@ public final class ChannelBodies {
     }
 
     private static String text(Message message) {
-        return MessageText.fitting(
-                Stream.concat(MessageText.remarks(message).stream(), MessageText.lines(message).stream())
-                        .toList(),
-                ROOM);
+        return MessageText.body(message, ROOM);
     }
 
     private static String whole(Message message) {

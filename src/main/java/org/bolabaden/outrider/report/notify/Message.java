@@ -5,7 +5,6 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import org.bolabaden.outrider.support.observe.AlarmType;
 import org.bolabaden.outrider.support.observe.Event;
 
 /**
@@ -29,8 +28,7 @@ public record Message(
         boolean test) {
     private static final Comparator<MessageLine> ORDER = Comparator.comparing(MessageLine::kind)
             .thenComparing(MessageLine::level, Comparator.reverseOrder())
-            .thenComparingInt(
-                    item -> item.is(AlarmType.NODE_DOWN) ? 0 : item.alarm().isPresent() ? 1 : 2)
+            .thenComparingInt(item -> item.alarm().map(Alarm::rank).orElse(Integer.MAX_VALUE))
             .thenComparing(MessageLine::since)
             .thenComparing(item -> item.service().orElse(""))
             .thenComparing(item -> item.backend().orElse(""));

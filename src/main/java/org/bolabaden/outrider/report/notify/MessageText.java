@@ -37,13 +37,21 @@ final class MessageText {
         return message.node() + ": " + outages(leading).orElseGet(() -> others(leading));
     }
 
-    /** Names the sites and then the nodes that are down or back; empty if the items, which are of one kind, have none. */
+    /** Names the root cause and then the sites that are down or back; empty if the items, which are of one kind, have no outage. */
     private static Optional<String> outages(List<MessageLine> items) {
-        return Stream.of(AlarmType.SITE_DOWN, AlarmType.NODE_DOWN)
-                .map(type -> items.stream().filter(item -> item.is(type)).toList())
+        return Stream.of(
+                        items.stream().filter(item -> item.is(AlarmType.NODE_DOWN)),
+                        items.stream()
+                                .filter(item -> Message.isTrouble(item.kind())
+                                        && item.alarm()
+                                                .filter(Alarm::isRootFault)
+                                                .isPresent())
+                                .limit(1),
+                        items.stream().filter(item -> item.is(AlarmType.SITE_DOWN)))
+                .map(Stream::toList)
                 .filter(alike -> !alike.isEmpty())
                 .map(MessageText::sentence)
-                .reduce((sites, nodes) -> sites + "; " + nodes);
+                .reduce((cause, effect) -> cause + "; " + effect);
     }
 
     /** Says the first item, and names the services of the others. */
@@ -109,6 +117,12 @@ final class MessageText {
         return message.test()
                 ? List.of("This is a test by 'outrider notify --test'. Nothing is wrong.")
                 : shown(message).stream().map(MessageText::line).toList();
+    }
+
+    /** Returns as many lines as fit into that many UTF-16 units, and after them all remarks. */
+    static String body(Message message, int most) {
+        String remarks = remarks(message).stream().map(remark -> "\n" + remark).collect(Collectors.joining());
+        return (fitting(lines(message), most - remarks.length()) + remarks).stripLeading();
     }
 
     /** Returns the additional remarks: other open problems, a delay, and dropped events. */

@@ -29,9 +29,10 @@ record Notice(
         return new Notice(event, since, told, end, worse, Optional.of(latest));
     }
 
-    /** Returns true for a site or node that is down, of which the receiver does not know. */
+    /** Returns true for a site or node that is down, or for the cause of that, if the receiver does not know of it. */
     boolean isNewOutage() {
-        return told.isEmpty() && alarm.filter(Alarm::isOutage).isPresent();
+        return told.isEmpty()
+                && alarm.filter(one -> one.isOutage() || one.isRootFault()).isPresent();
     }
 
     /** Returns the fault after a further event about it. A fault that had ended is open again. */
@@ -52,6 +53,11 @@ record Notice(
 
     boolean isForgotten() {
         return end.filter(End::forgotten).isPresent();
+    }
+
+    /** Returns the fault as one of which the receiver does not know. */
+    Notice untold() {
+        return new Notice(event, since, Optional.empty(), end, false, alarm);
     }
 
     Notice toldAt(Instant at) {

@@ -21,6 +21,10 @@ record NoticeKey(String kind, Optional<String> service, Optional<String> backend
         return new NoticeKey(AlarmType.SITE_DOWN.word(), service, service);
     }
 
+    static NoticeKey ofNodeOutage(String node) {
+        return new NoticeKey(AlarmType.NODE_DOWN.word(), Optional.empty(), Optional.of(node));
+    }
+
     static EventRole role(Event event) {
         return NoticeKind.of(event).map(family -> family.role(event)).orElse(EventRole.NEWS);
     }

@@ -31,7 +31,7 @@ record NoticeKind(String name, Scope scope, List<String> opens, List<String> clo
             Scope.SERVICE,
             List.of("primary_withheld", "primary_unknown", "primary_contested"),
             List.of("primary_offered"));
-    private static final NoticeKind REGISTRY = new NoticeKind(
+    static final NoticeKind REGISTRY = new NoticeKind(
             "registry",
             Scope.NODE,
             List.of(

@@ -3,13 +3,17 @@ package org.bolabaden.outrider.report.notify;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.bolabaden.outrider.fleet.peers.ReceiverReport;
 import org.bolabaden.outrider.support.cause.Cause;
+import org.bolabaden.outrider.support.observe.AlarmType;
 import org.bolabaden.outrider.support.observe.Event;
 
 /**
@@ -28,6 +32,7 @@ import org.bolabaden.outrider.support.observe.Event;
  *   <li>A message beyond the {@link MessageRateLimit} waits, and then sums up what has happened. A site or node that is
  *       down does not wait. Its end does, so that one which comes and goes cannot flood the receiver.
  *   <li>While a site is down, no event reports that a fault of it is over.
+ *   <li>What a peer has delivered to the same people counts as told: see {@link Deliveries}.
  * </ul>
  */
 public final class NoticeTracker {
@@ -37,6 +42,9 @@ public final class NoticeTracker {
     // message of counts and some names.
     private static final int MOST_PROBLEMS = 10_000;
     private static final int MOST_NEWS = 200;
+    // What a node logs of itself while its owner reboots it.
+    private static final Set<String> OF_A_REBOOT =
+            Set.of("traefik_down", "haproxy_down", "isolated", AlarmType.UNCLEAN_STOP.word());
 
     private final String node;
     private final Map<NoticeKey, Notice> notices = new LinkedHashMap<>();
@@ -44,6 +52,8 @@ public final class NoticeTracker {
     private final Map<NoticeKey, Counted> briefs = new LinkedHashMap<>();
     private final WaitingAlarms waiting = new WaitingAlarms();
     private final WaitingEvents ofUpdates = new WaitingEvents();
+    private Deliveries deliveries;
+    private Set<NoticeKey> unfinished = Set.of();
     private ReceiverRules rules;
     private MessageRateLimit allowance;
     private Optional<Instant> waitingSince = Optional.empty();
@@ -72,6 +82,7 @@ public final class NoticeTracker {
     public NoticeTracker(String node, ReceiverRules rules, Instant now) {
         this.node = node;
         this.rules = rules;
+        this.deliveries = new Deliveries(node);
         this.allowance = MessageRateLimit.full(rules.pace().mostPerHour(), now);
     }
 
@@ -112,15 +123,14 @@ public final class NoticeTracker {
      * @return when to do so again even if the verdict has not changed
      */
     public Optional<Instant> judged(Alarms alarms, Instant now) {
-        waiting.lasting(alarms, now).forEach(this::raise);
+        if (alarms.isDrained(node) && rules.selection().events().isEmpty()) {
+            dropUntold(notice -> OF_A_REBOOT.contains(notice.event().name()));
+        }
+        waiting.lasting(alarms, alarm -> !rules.isOwnFailure(alarm) && !isKnownSymptom(alarm), now)
+                .forEach(this::raise);
         ofUpdates.lasting(alarms.grace(), now).forEach(notice -> opens(notice.event(), notice.since()));
-        waiting
-                .notFoundAgain(
-                        key -> notices.containsKey(key)
-                                && notices.get(key).told().isPresent(),
-                        now)
-                .stream()
-                .filter(alarm -> rules.isTold(alarm.asEvent()))
+        waiting.notFoundAgain(this::wasTold, now).stream()
+                .filter(alarm -> rules.isTold(alarm.asEvent()) && !rules.isOwnFailure(alarm))
                 .forEach(alarm -> notices.put(
                         alarm.key(),
                         Notice.open(alarm.asEvent(), alarm.cause().since())
@@ -137,6 +147,61 @@ public final class NoticeTracker {
         }
         waitFrom(now);
         return Stream.concat(waiting.nextReady(now).stream(), ofUpdates.ends()).min(Instant::compareTo);
+    }
+
+    /** The message that this node's proxy is down has said that its visitors get nothing. */
+    private boolean isKnownSymptom(Alarm alarm) {
+        return rules.skipsSymptoms() && alarm.isSiteBehindProxyOf(node) && wasTold(NoticeKey.ofNodeOutage(node));
+    }
+
+    private boolean wasTold(NoticeKey key) {
+        Notice notice = notices.get(key);
+        return notice != null && notice.told().isPresent();
+    }
+
+    private void dropUntold(Predicate<Notice> needless) {
+        notices.values().removeIf(notice -> notice.told().isEmpty() && needless.test(notice));
+        news.values().removeIf(one -> needless.test(one.notice()));
+        briefs.values().removeIf(one -> needless.test(one.notice()));
+    }
+
+    /** Compares the faults with what the peers that answer say about the same receiver. Call it before {@link #due}. */
+    public void compare(Collection<ReceiverReport> peers, Instant now) {
+        deliveries.hear(peers, now);
+        Map.copyOf(notices)
+                .forEach((key, notice) -> deliveries
+                        .compared(key, notice, now)
+                        .ifPresentOrElse(next -> notices.put(key, next), () -> notices.remove(key)));
+        List.of(news, briefs)
+                .forEach(all -> all.entrySet()
+                        .removeIf(one ->
+                                deliveries.hasNews(one.getKey(), one.getValue().notice())));
+        dropUntold(notice -> notice.alarm().filter(this::isKnownSymptom).isPresent());
+        unfinished = rules.readByPeople() ? deliveries.unfinished(notices, now) : Set.of();
+        waitFrom(now);
+    }
+
+    /** Returns what the peers are told about the receiver. */
+    public List<ReceiverReport.Delivered> delivered(Instant now) {
+        return deliveries.report(notices, now);
+    }
+
+    /** Stops telling the peers of earlier messages, because the receiver is now another place. */
+    public void moved() {
+        deliveries = new Deliveries(node);
+    }
+
+    /** Returns true if no fault is open and nothing is to be sent. */
+    public boolean isIdle() {
+        return notices.isEmpty() && waitingSince.isEmpty();
+    }
+
+    /** Makes a message of that event, whatever the receiver selects, unless another message waits already. */
+    public void ensureMessage(Event event, Instant at) {
+        if (waitingSince.isEmpty()) {
+            news(event, at);
+            waitFrom(at);
+        }
     }
 
     /** Takes the causes that the previous process left open. Those that do not come again are reported as over. */
@@ -175,11 +240,11 @@ public final class NoticeTracker {
     /** Returns true if the key's service is down, as the receiver knows or is about to learn. */
     private boolean isDown(NoticeKey subject) {
         Notice outage = notices.get(NoticeKey.ofOutage(subject.service()));
-        return outage != null && !outage.isOver();
+        return outage != null && (!outage.isOver() || unfinished.contains(NoticeKey.ofOutage(subject.service())));
     }
 
     private boolean endsLater(NoticeKey subject, Notice notice) {
-        return notice.isOver() && isDown(subject);
+        return notice.isOver() && (isDown(subject) || unfinished.contains(subject));
     }
 
     /** Returns true if a site or node is down, and the receiver has not been told. */
@@ -371,16 +436,24 @@ public final class NoticeTracker {
     public void told(Message message) {
         Instant now = message.at();
         if (takesOnlyOutages(now)) {
-            notices.replaceAll((_, notice) -> notice.isNewOutage() ? notice.toldAt(now) : notice);
+            notices.replaceAll((subject, notice) -> notice.isNewOutage() ? sent(subject, notice, now) : notice);
             waitFrom(now);
             return;
         }
-        notices.entrySet().removeIf(one -> one.getValue().isOver() && !isDown(one.getKey()));
-        notices.replaceAll((subject, notice) -> item(notice, now).isPresent() ? notice.toldAt(now) : notice);
+        notices.replaceAll((subject, notice) ->
+                !endsLater(subject, notice) && item(notice, now).isPresent() ? sent(subject, notice, now) : notice);
+        notices.entrySet().removeIf(one -> one.getValue().isOver() && !endsLater(one.getKey(), one.getValue()));
+        List.of(news, briefs)
+                .forEach(all -> all.forEach((subject, one) -> deliveries.sentNews(subject, one.notice(), now)));
         news.clear();
         briefs.clear();
         missed = 0;
         waitingSince = Optional.empty();
         allowance = allowance.spent(now, rules.pace().mostPerHour());
+    }
+
+    private Notice sent(NoticeKey subject, Notice notice, Instant now) {
+        deliveries.sent(subject, notice, now);
+        return notice.toldAt(now);
     }
 }

@@ -4,8 +4,6 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.nio.charset.StandardCharsets;
-import java.util.List;
-import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Receiver.Ntfy;
 import org.bolabaden.outrider.support.observe.Event;
 
@@ -58,13 +56,12 @@ public final class NtfyBody {
 
     /** Shortens the text until it fits ntfy's limit, which counts bytes; a character takes up to four. */
     private static String text(Message message) {
-        List<String> lines = Stream.concat(MessageText.remarks(message).stream(), MessageText.lines(message).stream())
-                .toList();
+
         int most = MOST_BYTES;
-        String text = MessageText.fitting(lines, most);
+        String text = MessageText.body(message, most);
         while (text.getBytes(StandardCharsets.UTF_8).length > MOST_BYTES) {
             most = most * 9 / 10;
-            text = MessageText.fitting(lines, most);
+            text = MessageText.body(message, most);
         }
         return text;
     }

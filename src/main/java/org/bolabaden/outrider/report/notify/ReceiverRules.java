@@ -1,19 +1,59 @@
 package org.bolabaden.outrider.report.notify;
 
+import java.util.Set;
 import org.bolabaden.outrider.config.registry.Receiver;
 import org.bolabaden.outrider.config.registry.Receiver.Selection;
 import org.bolabaden.outrider.config.registry.ServiceName;
+import org.bolabaden.outrider.support.cause.CauseKind;
 import org.bolabaden.outrider.support.observe.Event;
 
 /**
  * Which events one receiver is sent, and how often.
  *
  * @param receiver the receiver's name, so that it is not notified of its own failures
+ * @param readByPeople whether it gets one message for an incident from the whole fleet, and not each node's own view
  */
-public record ReceiverRules(String receiver, Selection selection, Receiver.Pace pace) {
+public record ReceiverRules(String receiver, Selection selection, Receiver.Pace pace, boolean readByPeople) {
+    // The verdict has a cause for each of these. Coming at times of their own, they would make more messages of one
+    // incident.
+    private static final Set<String> IN_THE_VERDICT = Set.of(
+            "backend_down",
+            "backend_held",
+            "backend_released",
+            "backend_ejected",
+            "site_failing",
+            "front_door_failed",
+            "route_lost",
+            "panic",
+            "isolated",
+            "haproxy_down",
+            "traefik_down",
+            "traefik_slow",
+            "traefik_api_failed",
+            "traefik_metrics_failed",
+            "docker_failed",
+            "peer_down",
+            "notification_failed");
+
     /** The rules of a receiver. */
     public static ReceiverRules of(Receiver receiver) {
-        return new ReceiverRules(receiver.name(), receiver.selection(), receiver.pace());
+        return new ReceiverRules(
+                receiver.name(),
+                receiver.selection(),
+                receiver.pace(),
+                receiver.target().isReadByPeople());
+    }
+
+    /** Returns true if the receiver is spared the symptoms of a cause. One that selects by names might not get the cause. */
+    boolean skipsSymptoms() {
+        return readByPeople
+                && selection.events().isEmpty()
+                && selection.services().isEmpty();
+    }
+
+    boolean isOwnFailure(Alarm alarm) {
+        return alarm.cause().kind() == CauseKind.RECEIVER
+                && alarm.cause().subject().equals(receiver);
     }
 
     /**
@@ -32,6 +72,7 @@ public record ReceiverRules(String receiver, Selection selection, Receiver.Pace 
     /** Returns whether the event is severe enough, selected by the receiver, and not muted. */
     boolean isTold(Event event) {
         return !event.isMuted()
+                && !(skipsSymptoms() && IN_THE_VERDICT.contains(event.name()))
                 && event.level().compareTo(selection.minLevel()) >= 0
                 && (selection.events().isEmpty() || selection.events().contains(event.name()))
                 && (selection.services().isEmpty()

@@ -6,7 +6,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.report.verdict.Verdict;
 import org.bolabaden.outrider.support.cause.Cause;
@@ -28,10 +30,11 @@ final class WaitingAlarms {
         }
     }
 
-    /** Records the present alarms, and returns those that have lasted long enough. */
-    List<Seen> lasting(Alarms alarms, Instant now) {
+    /** Records the alarms that are wanted, and returns those whose cause has lasted long enough. */
+    List<Seen> lasting(Alarms alarms, Predicate<Alarm> wanted, Instant now) {
         Map<NoticeKey, Seen> next = new LinkedHashMap<>();
-        alarms.raised().forEach((key, alarm) -> {
+        alarms.raised().values().stream().filter(wanted).forEach(alarm -> {
+            NoticeKey key = alarm.key();
             Seen before = seen.get(key);
             next.put(
                     key,
@@ -41,7 +44,14 @@ final class WaitingAlarms {
                             alarms.patience(alarm)));
         });
         seen = next;
-        return next.values().stream().filter(one -> !one.ready().isAfter(now)).toList();
+        // What falls a moment later by the same cause belongs into the same message.
+        Set<String> causes = next.values().stream()
+                .filter(one -> !one.ready().isAfter(now))
+                .map(one -> one.alarm().cause().key())
+                .collect(Collectors.toSet());
+        return next.values().stream()
+                .filter(one -> causes.contains(one.alarm().cause().key()))
+                .toList();
     }
 
     /** Takes the causes that the previous process left open. */

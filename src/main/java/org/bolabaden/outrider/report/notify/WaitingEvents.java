@@ -21,6 +21,8 @@ final class WaitingEvents {
             "backend_released",
             "backend_ejected",
             "front_door_failed",
+            "site_failing",
+            "route_lost",
             "route_contested");
 
     private final Map<NoticeKey, Notice> waiting = new LinkedHashMap<>();

@@ -32,6 +32,7 @@ import org.bolabaden.outrider.config.registry.running.RegistryStage;
 import org.bolabaden.outrider.fleet.peers.CheckSharingStage;
 import org.bolabaden.outrider.fleet.peers.NodeReport;
 import org.bolabaden.outrider.fleet.peers.PeerStage;
+import org.bolabaden.outrider.fleet.peers.ReceiverReport;
 import org.bolabaden.outrider.fleet.routing.OwnReport;
 import org.bolabaden.outrider.fleet.routing.Routing;
 import org.bolabaden.outrider.fleet.routing.RoutingStage;
@@ -105,6 +106,7 @@ public record Stages(
         HistoryStage history,
         VerdictStage verdict,
         Optional<OtlpExport> otlp,
+        Supplier<List<ReceiverReport>> receivers,
         CauseSource noted,
         Supplier<List<MetricsWriter.Source>> series,
         Supplier<Stream<Heartbeat>> heartbeats) {
@@ -242,6 +244,7 @@ public record Stages(
                 .withFaults(OwnFaults.of(this))
                 .withInterfaces(peers.membership().ownAddresses())
                 .holding(certificates.report())
+                .withReceivers(receivers.get())
                 .publishing(editions.edition());
     }
 

@@ -152,6 +152,8 @@ public enum CauseKind implements Worded {
     CERTIFICATE,
     /** A source or an applier keeps failing. */
     PART(Trait.MEASURED),
+    /** A receiver does not take messages. */
+    RECEIVER(Trait.MEASURED),
     /** A kind that only a later release knows. */
     OTHER;
 

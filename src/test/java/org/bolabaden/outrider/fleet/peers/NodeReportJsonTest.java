@@ -17,6 +17,7 @@ import org.bolabaden.outrider.health.drain.Drains;
 import org.bolabaden.outrider.health.drain.LocalDrains;
 import org.bolabaden.outrider.health.drain.RemainingSessions;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict;
+import org.bolabaden.outrider.support.observe.Event;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -35,24 +36,29 @@ class NodeReportJsonTest {
         Drain drain = new Drain(
                 new DrainTarget.OfNode(TWO), Optional.of("kernel"), NOW, Optional.of(NOW.plusSeconds(9)), true, ONE);
         NodeReport view = new NodeReport(
-                ONE,
-                "0.1.0",
-                "abc",
-                NOW,
-                Optional.of("nobody answers"),
-                3,
-                Map.of(
-                        TestBackends.peer("site", "node2", 80).id(), BackendVerdict.Status.DOWN,
-                        TestBackends.peer("site", "fd00::1", 80).id(), BackendVerdict.Status.HELD),
-                LocalDrains.NONE
-                        .with(new Drains(List.of(drain)))
-                        .and(new DrainId(new DrainTarget.OfNode(ONE), TWO, NOW)),
-                Map.of(
-                        drain.id(),
-                        new RemainingSessions(Optional.of(7L), true),
-                        new DrainId(new DrainTarget.OfNode(ONE), TWO, NOW),
-                        new RemainingSessions(Optional.empty(), false)),
-                Map.of(TWO, true, new NodeName("node3"), false));
+                        ONE,
+                        "0.1.0",
+                        "abc",
+                        NOW,
+                        Optional.of("nobody answers"),
+                        3,
+                        Map.of(
+                                TestBackends.peer("site", "node2", 80).id(), BackendVerdict.Status.DOWN,
+                                TestBackends.peer("site", "fd00::1", 80).id(), BackendVerdict.Status.HELD),
+                        LocalDrains.NONE
+                                .with(new Drains(List.of(drain)))
+                                .and(new DrainId(new DrainTarget.OfNode(ONE), TWO, NOW)),
+                        Map.of(
+                                drain.id(),
+                                new RemainingSessions(Optional.of(7L), true),
+                                new DrainId(new DrainTarget.OfNode(ONE), TWO, NOW),
+                                new RemainingSessions(Optional.empty(), false)),
+                        Map.of(TWO, true, new NodeName("node3"), false))
+                .withReceivers(List.of(new ReceiverReport(
+                        "phone",
+                        true,
+                        List.of(new ReceiverReport.Delivered(
+                                "wiki", "first", ReceiverReport.Phase.ENDED, Event.Level.ERROR, 2)))));
 
         assertThat(NodeReportJson.read(NodeReportJson.write(view))).isEqualTo(view);
         assertThat(NodeReportJson.write(NodeReportJson.read(NodeReportJson.write(view))))
@@ -63,10 +69,12 @@ class NodeReportJsonTest {
     void aLaterVersionsWordsDoNotMatter() {
         NodeReport view = NodeReportJson.read(bytes("""
                 {"node": "node1", "version": "9", "registry": {"version": "abc", "since": "2026-11-28T10:00:00Z"},
-                 "backends": {"total": 1, "not_up": [{"backend": "site/node2:80", "status": "dreaming"}]}, "more": []}
+                 "backends": {"total": 1, "not_up": [{"backend": "site/node2:80", "status": "dreaming"}]}, "more": [],
+                 "receivers": [7, {"receiver": "a", "delivered": [{}, {"problem": "b", "incident": "c", "phase": "read", "level": "warn"}]}]}
                 """));
 
         assertThat(view.notUp()).isEmpty();
+        assertThat(view.receivers()).flatExtracting(ReceiverReport::delivered).isEmpty();
         assertThat(view.registry()).isEqualTo("abc");
     }
 

@@ -22,7 +22,7 @@ final class Heard {
     }
 
     static ReceiverRules rules() {
-        return new ReceiverRules("phone", Selection.DEFAULT, Pace.DEFAULT);
+        return new ReceiverRules("phone", Selection.DEFAULT, Pace.DEFAULT, false);
     }
 
     static ReceiverRules rules(Event.Level level, Set<String> events, Set<String> services) {
@@ -30,7 +30,8 @@ final class Heard {
                 "phone",
                 new Selection(
                         level, events, services.stream().map(ServiceName::new).collect(Collectors.toSet())),
-                Pace.DEFAULT);
+                Pace.DEFAULT,
+                false);
     }
 
     static Event down(String service, String backend) {

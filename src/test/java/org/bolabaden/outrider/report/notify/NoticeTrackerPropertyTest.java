@@ -85,7 +85,10 @@ class NoticeTrackerPropertyTest {
 
     private static ReceiverRules rules(int mostPerHour) {
         return new ReceiverRules(
-                "phone", Selection.DEFAULT, new Pace(Duration.ofSeconds(10), Duration.ofMinutes(5), mostPerHour));
+                "phone",
+                Selection.DEFAULT,
+                new Pace(Duration.ofSeconds(10), Duration.ofMinutes(5), mostPerHour),
+                false);
     }
 
     private static Reader play(Heard heard, List<Step> history, Set<NoticeKey> bad) {

@@ -107,8 +107,8 @@ class VerdictMessagesTest {
 
         assertThat(titles())
                 .containsExactly(
-                        "shop and wiki are down; birch is down",
-                        "shop and wiki are back, after 30 s; birch is back, after 30 s");
+                        "birch is down; shop and wiki are down",
+                        "birch is back, after 30 s; shop and wiki are back, after 30 s");
     }
 
     @Test
@@ -318,7 +318,7 @@ class VerdictMessagesTest {
         wikiFailsOnBirch(20, false);
         lasts(11, twins(false, true, false, Facts.Contact.ANSWERS));
 
-        assertThat(titles()).singleElement().asString().startsWith("wiki is down");
+        assertThat(titles()).containsExactly("all backends on alder are down; wiki is down");
     }
 
     @Test

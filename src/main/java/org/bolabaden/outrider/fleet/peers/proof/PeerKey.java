@@ -81,6 +81,11 @@ public final class PeerKey {
         return mac(bytes("ACME account"), bytes(thumbprint));
     }
 
+    /** Returns a text by which two nodes can compare their secrets without showing them. */
+    public String fingerprint() {
+        return mac(bytes("fingerprint"));
+    }
+
     /** Derives a key for another purpose, whose proofs are not valid for this key. */
     PeerKey derived(String purpose, String what, String forKey) {
         return new PeerKey(macOf(bytes(purpose), bytes(what), bytes(forKey)));

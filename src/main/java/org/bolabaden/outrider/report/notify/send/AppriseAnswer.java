@@ -18,7 +18,7 @@ final class AppriseAnswer {
 
     static Outcome judge(Outcome http) {
         if (http.equals(new Outcome.Delivered("HTTP 204"))) {
-            return Outcome.Failed.because("Apprise has no URLs under this key: add them there, or correct url");
+            return Outcome.Failed.refused("Apprise has no URLs under this key: add them there, or correct url");
         }
         return http.words().startsWith("HTTP 424") && SENT.matcher(http.words()).find()
                 ? new Outcome.PartlyDelivered(

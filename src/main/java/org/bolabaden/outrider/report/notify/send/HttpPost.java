@@ -9,6 +9,7 @@ import io.vertx.core.http.RequestOptions;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import org.bolabaden.outrider.support.http.HttpCaller;
 import org.bolabaden.outrider.support.json.JsonTrees;
 import org.bolabaden.outrider.support.tls.HostRoots;
@@ -16,6 +17,10 @@ import org.bolabaden.outrider.support.tls.HostRoots;
 /** Posts one message over HTTP, and interprets the response. */
 final class HttpPost {
     private static final int TOO_MANY = 429;
+    // Apprise's answer if the services behind it fail.
+    private static final int TARGETS_FAILED = 424;
+    private static final Pattern WEB_PAGE = Pattern.compile("(?i)HTTP 2..: \\s*<(!doctype html|html)");
+    private static final Pattern NOT_OK = Pattern.compile("HTTP 2..: \\s*\\{\\s*\"ok\"\\s*:\\s*false");
     private static final int LONGEST_READ = 4_096;
     private static final double LONGEST_PAUSE_SECONDS = 3_600;
 
@@ -40,9 +45,25 @@ final class HttpPost {
             return new Outcome.Delivered(words);
         }
         if (answer.status() >= 300 && answer.status() < 400) {
-            return Outcome.Failed.because(words + "; redirects are not followed, expected the URL that they lead to");
+            return Outcome.Failed.refused(words + "; redirects are not followed, expected the URL that they lead to");
         }
-        return new Outcome.Failed(words, pause(answer), answer.status() == TOO_MANY);
+        return new Outcome.Failed(words, pause(answer), failure(answer.status()));
+    }
+
+    private static Outcome.Failure failure(int status) {
+        if (status == TOO_MANY) {
+            return Outcome.Failure.LIMITED;
+        }
+        return status >= 500 || status == TARGETS_FAILED ? Outcome.Failure.SERVER_ERROR : Outcome.Failure.REFUSED;
+    }
+
+    /** Returns a failure in place of a 2xx that no messaging service gives for a message that it has taken. */
+    static Outcome ofMessagingService(Outcome outcome) {
+        if (WEB_PAGE.matcher(outcome.words()).lookingAt()) {
+            return Outcome.Failed.refused(
+                    "a web page answered, expected the service itself: correct the URL, or let Outrider past the login in front of it");
+        }
+        return NOT_OK.matcher(outcome.words()).lookingAt() ? Outcome.Failed.refused(outcome.words()) : outcome;
     }
 
     private static String told(String body) {

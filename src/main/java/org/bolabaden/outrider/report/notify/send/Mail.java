@@ -7,6 +7,7 @@ import io.vertx.ext.mail.MailClient;
 import io.vertx.ext.mail.MailConfig;
 import io.vertx.ext.mail.MailMessage;
 import io.vertx.ext.mail.MailResult;
+import io.vertx.ext.mail.SMTPException;
 import io.vertx.ext.mail.StartTLSOptions;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -15,6 +16,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.bolabaden.outrider.config.registry.Receiver.Email;
 import org.bolabaden.outrider.report.notify.MailText;
+import org.bolabaden.outrider.support.http.HttpCaller;
 import org.bolabaden.outrider.support.names.HostResolver;
 import org.bolabaden.outrider.support.secret.Login;
 import org.bolabaden.outrider.support.tls.HostRoots;
@@ -33,7 +35,7 @@ final class Mail {
     }
 
     /**
-     * Sends the mail; the future fails when the server refuses it.
+     * Sends the mail; the future fails if the server does not answer.
      *
      * @param node this node's name, for the SMTP greeting
      * @throws IOException when the password cannot be read
@@ -51,7 +53,14 @@ final class Mail {
                 .compose(address -> send(mail, config.setHostname(HostResolver.text(address))))
                 .<Outcome>map(sent -> new Outcome.Delivered(
                         "taken by " + how.server() + " for " + String.join(", ", sent.getRecipients())))
+                .recover(Mail::refusal)
                 .timeout(deadline.toMillis(), TimeUnit.MILLISECONDS);
+    }
+
+    private static Future<Outcome> refusal(Throwable failed) {
+        return failed instanceof SMTPException
+                ? Future.succeededFuture(Outcome.Failed.refused(HttpCaller.words(failed)))
+                : Future.failedFuture(failed);
     }
 
     /** Closes the SMTP client by the deadline, even if the server has not answered. */

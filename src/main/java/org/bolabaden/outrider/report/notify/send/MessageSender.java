@@ -62,7 +62,7 @@ public final class MessageSender {
             case Outcome.PartlyDelivered partly -> partly;
             case Outcome.Failed failed ->
                 new Outcome.Failed(
-                        told(failed.words(), secrets) + remedy(failed.words()), failed.retryAfter(), failed.limited());
+                        told(failed.words(), secrets) + remedy(failed.words()), failed.retryAfter(), failed.failure());
         };
     }
 
@@ -93,7 +93,8 @@ public final class MessageSender {
     private Outcome attempt(Delivery delivery, Receiver receiver, SecretFiles secrets, Duration within)
             throws InterruptedException {
         try {
-            return HttpCaller.await(send(delivery, receiver, secrets), within);
+            Outcome outcome = HttpCaller.await(send(delivery, receiver, secrets), within);
+            return receiver.target() instanceof Webhook ? outcome : HttpPost.ofMessagingService(outcome);
         } catch (IOException failed) {
             return Outcome.Failed.because(HttpCaller.words(failed));
         } catch (IllegalArgumentException impossible) {

@@ -1,5 +1,6 @@
 package org.bolabaden.outrider.report.notify.send;
 
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -14,17 +15,19 @@ import org.bolabaden.outrider.config.registry.NodeSettings;
 import org.bolabaden.outrider.config.registry.Receiver;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.Stage;
+import org.bolabaden.outrider.fleet.peers.ReceiverReport;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.report.notify.Alarms;
 import org.bolabaden.outrider.report.notify.NoticeTracker;
 import org.bolabaden.outrider.report.verdict.LatestVerdict;
 import org.bolabaden.outrider.support.cause.Cause;
+import org.bolabaden.outrider.support.cause.CauseSource;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventLog;
 import org.bolabaden.outrider.support.observe.RecordedEvent;
 
 /** The stage that notifies all receivers. It follows the verdict, the event log, and the settings as they change. */
-public final class Notifications implements Stage {
+public final class Notifications implements Stage, CauseSource {
     private final String node;
     private final MessageSender sender;
     private final InstantSource clock;
@@ -33,6 +36,7 @@ public final class Notifications implements Stage {
     private final LatestVerdict verdict;
     private final Supplier<Plan> plan;
     private final Runnable unfollow;
+    private volatile PeerLink link = PeerLink.NONE;
     private volatile Map<String, ReceiverWorker> receiverWorkers = Map.of();
 
     /** Subscribes to the verdict and the event log. No receiver is notified before {@link #follow} is called. */
@@ -61,6 +65,25 @@ public final class Notifications implements Stage {
                 .map(service -> service.service().name().value())
                 .collect(Collectors.toSet());
         return verdict.get().map(overview -> new Alarms(overview, muted::contains));
+    }
+
+    /** Takes the way to the peers, whose stage is made after this one. */
+    public void shareWith(PeerLink peers) {
+        link = peers;
+    }
+
+    /** Returns what the peers are told about the receivers. */
+    public List<ReceiverReport> reports() {
+        return receiverWorkers.values().stream()
+                .flatMap(worker -> worker.report().stream())
+                .toList();
+    }
+
+    @Override
+    public List<Cause> causes(Instant now) {
+        return receiverWorkers.values().stream()
+                .flatMap(worker -> worker.cause().stream())
+                .toList();
     }
 
     /** Takes the causes that the previous process left open, so that the receivers learn of their end. */
@@ -101,7 +124,7 @@ public final class Notifications implements Stage {
         ReceiverWorker known = receiverWorkers.get(receiver.name());
         if (known == null) {
             counts.begin(receiver.name());
-            return new ReceiverWorker(receiver, node, sender, clock, events, counts, this::alarms);
+            return new ReceiverWorker(receiver, node, sender, clock, events, counts, this::alarms, () -> link);
         }
         if (!known.receiver().equals(receiver)) {
             known.change(receiver);

@@ -21,11 +21,25 @@ public sealed interface Outcome {
      * The message was not delivered.
      *
      * @param retryAfter how long the receiver asks Outrider to wait; empty if it did not say
-     * @param limited whether the receiver is only rate-limiting, which is not a fault
      */
-    record Failed(String words, Optional<Duration> retryAfter, boolean limited) implements Outcome {
+    record Failed(String words, Optional<Duration> retryAfter, Failure failure) implements Outcome {
         static Failed because(String words) {
-            return new Failed(words, Optional.empty(), false);
+            return new Failed(words, Optional.empty(), Failure.NO_ANSWER);
         }
+
+        static Failed refused(String words) {
+            return new Failed(words, Optional.empty(), Failure.REFUSED);
+        }
+    }
+
+    /** How an attempt has failed. */
+    enum Failure {
+        NO_ANSWER,
+        /** The receiver has a fault of its own, which may pass. */
+        SERVER_ERROR,
+        /** The receiver will give the same answer until a setting is corrected. */
+        REFUSED,
+        /** The receiver has had too many messages. */
+        LIMITED
     }
 }

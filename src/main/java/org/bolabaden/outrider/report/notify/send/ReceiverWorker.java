@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
@@ -13,17 +14,17 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Receiver;
+import org.bolabaden.outrider.fleet.peers.ReceiverReport;
 import org.bolabaden.outrider.report.notify.Alarms;
 import org.bolabaden.outrider.report.notify.Message;
 import org.bolabaden.outrider.report.notify.NoticeTracker;
 import org.bolabaden.outrider.report.notify.ReceiverRules;
+import org.bolabaden.outrider.report.notify.SendingTurn;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
 import org.bolabaden.outrider.support.observe.RecordedEvent;
-import org.bolabaden.outrider.support.observe.TrackedFault;
 import org.bolabaden.outrider.support.observe.Worker;
-import org.bolabaden.outrider.support.time.Backoff;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,10 +32,12 @@ import org.jspecify.annotations.Nullable;
  * sent. A slow or retried delivery holds up nothing else, and the next attempt reports the state by then.
  */
 final class ReceiverWorker implements AutoCloseable {
-    private static final Backoff RETRIES = new Backoff(Duration.ofSeconds(1), Duration.ofMinutes(5));
-    // After a power cut the network may come up later than Outrider, and an outage must not wait minutes for the next
-    // attempt.
-    private static final Duration LONGEST_PAUSE_IN_AN_OUTAGE = Duration.ofSeconds(15);
+    // Only a delivery shows that a receiver works again. If nothing else is left to send by then, a message says just
+    // that.
+    private static final Duration UNTIL_A_TRIAL = Duration.ofMinutes(1);
+    // How often the peers' reports are read while a fault is open, and while a message waits for its turn.
+    private static final Duration WHILE_OPEN = Duration.ofSeconds(2);
+    private static final Duration WHILE_ANNOUNCED = Duration.ofMillis(250);
     // The queue must hold a mass failure of 1,000 backends, plus the events that arrive during a delivery of 30 s.
     private static final int QUEUE = 4_096;
     private static final Duration LONGEST_SLEEP = Duration.ofMinutes(1);
@@ -51,16 +54,16 @@ final class ReceiverWorker implements AutoCloseable {
     private final AtomicReference<@Nullable Predicate<NoticeTracker.Listed>> listed = new AtomicReference<>();
     private final AtomicReference<@Nullable List<Cause>> inherited = new AtomicReference<>();
     private final Worker worker;
-    private final TrackedFault outage;
+    private final ReceiverFault fault;
+    private final Supplier<PeerLink> link;
+    private final SendingTurn sendingTurn;
+    private final ReceiverIdentity identity = new ReceiverIdentity();
+    private volatile Optional<ReceiverReport> report = Optional.empty();
     private volatile Receiver receiver;
     // This field and the following ones are used only by the worker's thread.
     private Receiver followed;
-    private int failures;
     private Optional<Delivery> undelivered = Optional.empty();
-    private Instant notBefore = Instant.EPOCH;
-    private Instant outageNotBefore = Instant.EPOCH;
-    private Instant failedAt = Instant.EPOCH;
-    private Instant failingSince = Instant.EPOCH;
+    private Optional<Retries> retries = Optional.empty();
 
     ReceiverWorker(
             Receiver receiver,
@@ -69,7 +72,9 @@ final class ReceiverWorker implements AutoCloseable {
             InstantSource clock,
             EventSink events,
             DeliveryCounts counts,
-            Supplier<Optional<Alarms>> alarms) {
+            Supplier<Optional<Alarms>> alarms,
+            Supplier<PeerLink> link) {
+        this.link = link;
         this.alarms = alarms;
         this.receiver = receiver;
         this.followed = receiver;
@@ -77,7 +82,8 @@ final class ReceiverWorker implements AutoCloseable {
         this.clock = clock;
         this.events = events;
         this.counts = counts;
-        this.outage = new TrackedFault(events);
+        this.fault = new ReceiverFault(receiver.name(), events);
+        this.sendingTurn = new SendingTurn(node);
         this.tracker = new NoticeTracker(node, ReceiverRules.of(receiver), clock.instant());
         this.worker = new Worker(
                 "notify-" + receiver.name(), LONGEST_TURN, LONGEST_SLEEP, Duration.ZERO, this::turn, this::failed);
@@ -90,6 +96,15 @@ final class ReceiverWorker implements AutoCloseable {
 
     Receiver receiver() {
         return receiver;
+    }
+
+    Optional<Cause> cause() {
+        return fault.cause();
+    }
+
+    /** Returns what the peers are told; empty for a receiver that hears from every node. */
+    Optional<ReceiverReport> report() {
+        return report;
     }
 
     /** Queues an event for the receiver, without blocking. */
@@ -130,25 +145,52 @@ final class ReceiverWorker implements AutoCloseable {
         applyUpdates();
         Instant now = clock.instant();
         Optional<Instant> judgeAgain = alarms.get().flatMap(present -> tracker.judged(present, now));
-        if (due(now).filter(at -> !at.isAfter(now)).isPresent()) {
-            send(now);
+        Optional<String> place = identity.of(followed.target());
+        if (!place.equals(report.map(ReceiverReport::receiver))) {
+            tracker.moved();
         }
-        Instant after = clock.instant();
-        return Stream.concat(due(after).stream(), judgeAgain.stream())
+        Map<String, ReceiverReport> peers =
+                place.map(link.get().peers().get()::reportsOn).orElse(Map.of());
+        tracker.compare(peers.values(), now);
+        if (retries.filter(last -> !last.at().plus(UNTIL_A_TRIAL).isAfter(now)).isPresent()) {
+            tryAgain(now);
+        }
+        if (sendingTurn.take(due(now), peers, now)) {
+            send(now);
+            sendingTurn.end();
+        }
+        publish(place.map(id -> new ReceiverReport(id, sendingTurn.isAnnounced(), tracker.delivered(now))));
+        return sendingTurn.isAnnounced() && !peers.isEmpty()
+                ? WHILE_ANNOUNCED
+                : sleep(judgeAgain, place.isPresent() && !tracker.isIdle() ? WHILE_OPEN : LONGEST_SLEEP);
+    }
+
+    private Duration sleep(Optional<Instant> judgeAgain, Duration longest) {
+        Instant now = clock.instant();
+        return Stream.concat(due(now).stream(), judgeAgain.stream())
                 .min(Instant::compareTo)
-                .map(at -> Duration.between(after, at))
-                .filter(wait -> wait.compareTo(LONGEST_SLEEP) < 0)
-                .orElse(LONGEST_SLEEP);
+                .map(at -> Duration.between(now, at))
+                .filter(wait -> wait.compareTo(longest) < 0)
+                .orElse(longest);
+    }
+
+    private void publish(Optional<ReceiverReport> present) {
+        if (!present.equals(report)) {
+            report = present;
+            link.get().changed().run();
+        }
+    }
+
+    private void tryAgain(Instant now) {
+        if (fault.cause().isPresent()) {
+            tracker.ensureMessage(fault.recovery(), now);
+        }
     }
 
     private Optional<Instant> due(Instant now) {
-        // If the clock was put back, the pause before a retry ends instead of growing.
-        Instant next = now.isBefore(failedAt) ? now : nextAttempt();
+        Instant next =
+                retries.map(last -> last.next(tracker.hasNewOutage(), now)).orElse(now);
         return tracker.due(now).map(at -> at.isBefore(next) ? next : at);
-    }
-
-    private Instant nextAttempt() {
-        return tracker.hasNewOutage() && outageNotBefore.isBefore(notBefore) ? outageNotBefore : notBefore;
     }
 
     /** Applies the events and the configuration changes that have arrived since the last turn. */
@@ -166,19 +208,13 @@ final class ReceiverWorker implements AutoCloseable {
         if (!wanted.equals(followed)) {
             followed = wanted;
             tracker.follow(ReceiverRules.of(wanted));
-            notBefore = Instant.EPOCH;
-            failures = 0;
+            retries = Optional.empty();
+            tryAgain(clock.instant());
         }
         Predicate<NoticeTracker.Listed> now = listed.getAndSet(null);
         if (now != null) {
             tracker.retain(now, clock.instant());
         }
-    }
-
-    /** Returns the pause before a failed delivery is retried, or the receiver's own wish if that is longer. */
-    private Duration pauseAfter(Outcome.Failed last) {
-        Duration own = RETRIES.after(failures);
-        return last.retryAfter().filter(asked -> asked.compareTo(own) > 0).orElse(own);
     }
 
     private void send(Instant now) throws InterruptedException {
@@ -187,28 +223,24 @@ final class ReceiverWorker implements AutoCloseable {
             return;
         }
         Delivery delivery = undelivered.map(last -> last.retry(message)).orElseGet(() -> Delivery.first(message));
-        switch (sender.deliver(delivery, receiver)) {
+        switch (sender.deliver(delivery, followed)) {
             case Outcome.Delivered taken -> {
                 markDelivered(message);
                 counts.delivered(receiver.name());
-                recovered();
+                fault.ends(clock.instant());
             }
             case Outcome.PartlyDelivered partly -> {
                 markDelivered(message);
                 counts.failed(receiver.name());
-                failing(partly.words() + "; the message is not sent again", now);
+                fault.begins(partly.words() + "; the message is not sent again", now);
             }
             case Outcome.Failed failed -> {
                 undelivered = Optional.of(delivery);
                 counts.failed(receiver.name());
-                failures++;
-                failedAt = clock.instant();
-                notBefore = failedAt.plus(pauseAfter(failed));
-                outageNotBefore = failedAt.plus(failed.retryAfter()
-                        .filter(asked -> asked.compareTo(LONGEST_PAUSE_IN_AN_OUTAGE) > 0)
-                        .orElse(LONGEST_PAUSE_IN_AN_OUTAGE));
-                if (!failed.limited()) {
-                    failing(failed.words() + "; it is tried again, and what there is to tell is kept", now);
+                Retries next = new Retries(retries.map(Retries::failures).orElse(0) + 1, failed, clock.instant());
+                retries = Optional.of(next);
+                if (next.isFault()) {
+                    fault.begins(failed.words() + "; it is tried again, and what there is to tell is kept", now);
                 }
             }
         }
@@ -216,24 +248,8 @@ final class ReceiverWorker implements AutoCloseable {
 
     private void markDelivered(Message message) {
         tracker.told(message);
-        notBefore = Instant.EPOCH;
         undelivered = Optional.empty();
-        failures = 0;
-    }
-
-    private void failing(String why, Instant since) {
-        if (!outage.isPresent()) {
-            failingSince = since;
-        }
-        outage.begins(
-                () -> Event.warn("notification_failed").backend(receiver.name()).reason(why));
-    }
-
-    private void recovered() {
-        outage.ends(() -> Event.info("notification_recovered")
-                .backend(receiver.name())
-                .reason("messages arrive again")
-                .took(Duration.between(failingSince, clock.instant())));
+        retries = Optional.empty();
     }
 
     /** Stops the thread. Messages that have not been sent are dropped. */

@@ -168,7 +168,8 @@ class MessageSenderTest {
     void whoTakesNoMoreForNowSaysForHowLong() throws Exception {
         server.answers(429, Map.of("Retry-After", "7"), "slow down");
         assertThat(deliver(new Receiver.Slack(url("/x"))))
-                .isEqualTo(new Outcome.Failed("HTTP 429: slow down", Optional.of(Duration.ofSeconds(7)), true));
+                .isEqualTo(new Outcome.Failed(
+                        "HTTP 429: slow down", Optional.of(Duration.ofSeconds(7)), Outcome.Failure.LIMITED));
 
         server.answers(
                 429,

@@ -14,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -22,8 +23,10 @@ import java.util.Set;
 import org.bolabaden.outrider.config.registry.Receiver;
 import org.bolabaden.outrider.config.registry.Receiver.Pace;
 import org.bolabaden.outrider.config.registry.Receiver.Selection;
+import org.bolabaden.outrider.fleet.peers.ReceiverReport;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.report.verdict.LatestVerdict;
+import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventJson;
 import org.bolabaden.outrider.support.observe.EventLog;
@@ -31,6 +34,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** From the event log to receivers that work, fail and hang. */
 @Tag("slow")
@@ -84,7 +89,7 @@ class NotificationsTest {
                         Optional.empty(),
                         "!a:b.org"),
                 Optional.empty(),
-                Selection.DEFAULT,
+                new Selection(Event.Level.WARN, Set.of("backend_down"), Set.of()),
                 new Pace(Duration.ZERO, Duration.ZERO, 1_000));
     }
 
@@ -191,6 +196,33 @@ class NotificationsTest {
         await().atMost(PATIENCE).until(() -> count("hook", "success") == 1);
 
         assertThat(emitted("notification_failed")).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "429, daily quota reached",
+        "403, forbidden",
+        "302, ''",
+        "200, <!DOCTYPE html>Log in",
+        "200, {\"ok\":false}"
+    })
+    void aReceiverThatTakesNothingIsACauseUntilItIsCorrected(int status, String body) {
+        server.answers(status, Map.of(), body);
+        notifications.follow(List.of(channel(Receiver.Messenger.MATTERMOST)));
+        events.emit(down("node1:80"));
+        await().atMost(PATIENCE)
+                .untilAsserted(() -> assertThat(notifications.causes(Instant.now()))
+                        .extracting(Cause::title)
+                        .containsExactly("the receiver channel does not take messages"));
+        assertThat(notifications.reports())
+                .flatExtracting(ReceiverReport::delivered)
+                .isEmpty();
+
+        events.emit(up("node1:80"));
+        server.answers(200, Map.of(), "ok");
+        notifications.follow(List.of(channel(Receiver.Messenger.TEAMS)));
+
+        await().atMost(PATIENCE).until(() -> notifications.causes(Instant.now()).isEmpty());
     }
 
     @Test

@@ -1,0 +1,109 @@
+package org.bolabaden.outrider.report.notify;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.bolabaden.outrider.config.registry.Receiver;
+import org.bolabaden.outrider.fleet.peers.ReceiverReport;
+import org.bolabaden.outrider.report.verdict.Verdict;
+import org.bolabaden.outrider.support.cause.Cause;
+import org.bolabaden.outrider.support.cause.Condition;
+import org.bolabaden.outrider.support.observe.Event;
+
+/** Three nodes that send to one phone. Time passes in seconds, and each node hears its peers every two. */
+final class SharedPhone {
+    final Node alder = new Node("alder");
+    final Node birch = new Node("birch");
+    final Node cedar = new Node("cedar");
+    final List<Node> nodes = List.of(alder, birch, cedar);
+    final List<Message> messages = new ArrayList<>();
+    private int second;
+
+    final class Node {
+        final String name;
+        boolean runs = true;
+        boolean reachesThePhone = true;
+        /** False for a node that is cut off from its peers, or runs a release that tells them nothing of its messages. */
+        boolean shares = true;
+
+        Condition own = Condition.WELL;
+        private final SendingTurn turn;
+        private NoticeTracker tracker;
+        private List<Cause> causes = List.of();
+        private Map<String, ReceiverReport> heard = Map.of();
+
+        Node(String name) {
+            this.name = name;
+            turn = new SendingTurn(name);
+            restart();
+        }
+
+        void restart() {
+            tracker = new NoticeTracker(
+                    name, new ReceiverRules("phone", Receiver.Selection.DEFAULT, Receiver.Pace.DEFAULT, true), now());
+            tracker.resume(causes, now());
+            runs = true;
+        }
+
+        void sees(Cause... present) {
+            causes = List.of(present);
+        }
+
+        void logs(Event event) {
+            tracker.heard(event, now());
+        }
+
+        private void poll() {
+            heard = nodes.stream()
+                    .filter(peer -> peer != this && peer.runs && peer.shares && shares)
+                    .collect(Collectors.toMap(
+                            peer -> peer.name,
+                            peer -> new ReceiverReport(
+                                    "phone", peer.turn.isAnnounced(), peer.tracker.delivered(now()))));
+        }
+
+        private void work() {
+            Verdict verdict = new Verdict(
+                    Condition.WELL,
+                    "",
+                    causes,
+                    Map.of("wiki", Condition.WELL, "shop", Condition.WELL),
+                    nodes.stream().collect(Collectors.toMap(node -> node.name, node -> node.own)));
+            var _ = tracker.judged(new Alarms(verdict, _ -> false), now());
+            tracker.compare(heard.values(), now());
+            // A node that does not reach the phone hangs in its attempt, and stays announced.
+            if (turn.take(tracker.due(now()), heard, now()) && reachesThePhone) {
+                messages.add(tracker.message(now()));
+                tracker.told(messages.getLast());
+                turn.end();
+            }
+        }
+    }
+
+    private Instant now() {
+        return Heard.START.plusSeconds(second);
+    }
+
+    void allSee(int seconds, Cause... causes) {
+        nodes.forEach(node -> node.sees(causes));
+        pass(seconds);
+    }
+
+    void pass(int seconds) {
+        for (int end = second + seconds; second < end; second++) {
+            nodes.stream()
+                    .filter(node -> (second + nodes.indexOf(node)) % 2 == 0)
+                    .forEach(Node::poll);
+            nodes.stream().filter(node -> node.runs).forEach(Node::work);
+        }
+    }
+
+    /** Returns the titles without their durations. */
+    List<String> titles() {
+        return messages.stream()
+                .map(message -> MessageText.title(message).replaceAll(", after [0-9.]+ \\w+", ""))
+                .toList();
+    }
+}
