@@ -34,6 +34,7 @@ class ImportedRedisIT {
         Artefact.Ended imported = Artefact.runIn(
                 directory, "import", directory.resolve("original.cfg").toString());
 
+        assertThat(imported.out()).contains("outrider run --haproxy SOCKET");
         try (RunningServer _ = redis(directory, primary, "");
                 RunningServer _ = redis(directory, replica, " --replicaof 127.0.0.1 " + primary);
                 SiteNode node = new SiteNode(HaproxyVersion.V2_6.name(), directory)) {

@@ -37,6 +37,15 @@ public record Import(String node, RunningRouters traefik) {
         return Stream.concat(found.stream(), files.found().stream()).toList();
     }
 
+    /** Returns the comment that stands above the import of these files; empty if they need none. */
+    public static String heading(List<SourceFile> sources) {
+        return sources.stream().anyMatch(ImportSources::isHaproxy) ? """
+                # This file replaces haproxy.cfg, and lacks what its comments name, such as backup servers.
+                # To keep your haproxy.cfg, import nothing. This command follows all its backends and servers:
+                #   outrider run --haproxy SOCKET
+                """ : "";
+    }
+
     /** Imports the containers that Docker lists. */
     public List<Finding> ofContainers(List<Container> containers) {
         return TraefikImport.read(ImportSources.NONE, containers, List.of(), traefik, node);

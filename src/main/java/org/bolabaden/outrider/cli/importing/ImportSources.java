@@ -50,9 +50,9 @@ record ImportSources(
             String flush = unindented(text);
             if (COMPOSE.matcher(flush).find()) {
                 read.others.add(file);
-            } else if (YAML.matcher(flush).find() || TOML.matcher(text).find()) {
+            } else if (isTraefik(text, flush)) {
                 tree(file, text, mistakes).ifPresent(tree -> read.add(name, tree));
-            } else if (HAPROXY.matcher(text).find()) {
+            } else if (isHaproxy(file)) {
                 read.found.addAll(new HaproxyFile(name, ProxySection.of(text, read.found.isEmpty())).read());
             } else {
                 read.others.add(file);
@@ -60,6 +60,17 @@ record ImportSources(
         }
         mistakes.throwIfAny();
         return read;
+    }
+
+    /** Returns true for a haproxy.cfg, and false for a file of Compose or Traefik that has such lines in a value. */
+    static boolean isHaproxy(SourceFile file) {
+        String text = SavedText.ofAscii(file.bytes());
+        String flush = unindented(text);
+        return HAPROXY.matcher(text).find() && !COMPOSE.matcher(flush).find() && !isTraefik(text, flush);
+    }
+
+    private static boolean isTraefik(String text, String flush) {
+        return YAML.matcher(flush).find() || TOML.matcher(text).find();
     }
 
     /** Adds a file of Traefik's. A static file may name itself as the dynamic one, and then counts as both. */

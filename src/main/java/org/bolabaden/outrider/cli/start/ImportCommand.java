@@ -66,10 +66,11 @@ public final class ImportCommand extends BaseCommand {
         RunningRouters routers =
                 traefik == null ? RunningRouters.NONE : RunningRouters.read(TraefikApi.at(traefik)::list);
         Import reader = new Import(node == null ? settings.node().value() : node, routers);
+        List<SourceFile> sources = sources();
         List<Finding> findings = files.isEmpty()
                 ? reader.ofContainers(new DockerApi(docker).containers())
-                : reader.ofFiles(sources(), System.getenv(), ComposeProgram.INSTALLED);
-        terminal().print(ServicesText.of(findings, existing(settings)));
+                : reader.ofFiles(sources, System.getenv(), ComposeProgram.INSTALLED);
+        terminal().print(Import.heading(sources) + ServicesText.of(findings, existing(settings)));
         terminal().out().flush();
         return FINE;
     }

@@ -42,6 +42,10 @@ class ImportSourcesTest {
         assertThat(ConfigurationDirectory.ofFile(Files.writeString(directory.resolve("services.yaml"), text), Map.of())
                         .lint())
                 .isEmpty();
+        assertThat(Import.heading(List.of(SourceFile.of(file, Files.readAllBytes(file))))
+                        .contains("outrider run --haproxy"))
+                .as("points to the sidecar without a file")
+                .isEqualTo(name.equals("haproxy.cfg"));
         for (Charset saved : List.of(StandardCharsets.UTF_8, StandardCharsets.UTF_16LE)) {
             assertThat(imported(file, ("\uFEFF" + Files.readString(file).replace("\n", "\r\n")).getBytes(saved)))
                     .as("saved on Windows in %s", saved)
