@@ -19,7 +19,11 @@ import org.bolabaden.outrider.support.names.Endpoint;
  * s after the cut. If the Sentinels or the replicas had failed earlier on their own, a short delay of the rest must not
  * look like a cut, so both signs then have to last {@link #PATIENT}.
  *
- * @param healthy whether the Sentinels still answered when a replica last acknowledged
+ * <p>So they have during a failover and just after it. The questions are then at their fast pace already, so an overdue
+ * acknowledgement causes no new one, and the next may come later than {@link #ANSWER}. Besides, the replicas are
+ * synchronising, and the Sentinels are writing their files.
+ *
+ * @param healthy whether the Sentinels answered when a replica last acknowledged, and have been calm since
  * @param cut empty: the primary is not cut off
  */
 record CutOffWatch(ReplicaAcks acks, MajorityContact sentinels, boolean healthy, Optional<Cut> cut) {
@@ -69,6 +73,11 @@ record CutOffWatch(ReplicaAcks acks, MajorityContact sentinels, boolean healthy,
         }
         SentinelQuorum all = input.roster();
         return !here || !there || voices.size() < all.size() || all.size() - 2 >= all.majority();
+    }
+
+    /** Gives both signs {@link #PATIENT}, until a replica acknowledges again. */
+    CutOffWatch patient() {
+        return new CutOffWatch(acks, sentinels, false, cut);
     }
 
     /** Forgets the acknowledgements, which answers that are a second apart cannot time. */

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.ServiceName;
 import org.bolabaden.outrider.support.names.Endpoint;
@@ -13,7 +14,7 @@ import org.bolabaden.outrider.support.names.Endpoint;
 /**
  * What is known about the servers and Sentinels on which the next failover of one service depends. Immutable and pure.
  *
- * @param primary the offered primary; empty if there is none, or it does not answer as a primary
+ * @param primary the offered primary, or before the first offer the one that all Sentinels name; empty if it does not answer as a primary
  * @param sentinels the configured and the discovered Sentinels, sorted by address
  * @param said what each connected Sentinel has said about the master
  * @param servers the listed Redis servers, sorted by address
@@ -39,8 +40,9 @@ record FailoverReadiness(
                 .filter(ConnectionStatus::up)
                 .map(ConnectionStatus::address)
                 .forEach(server -> tracker.reports().roles().last(server).ifPresent(role -> roles.put(server, role)));
-        Optional<Endpoint> primary =
-                tracker.offeredAt().filter(server -> roles.get(server) instanceof RedisRole.Master);
+        Optional<Endpoint> primary = tracker.offeredAt()
+                .or(() -> namedBeforeAnyOffer(tracker))
+                .filter(server -> roles.get(server) instanceof RedisRole.Master);
         return new FailoverReadiness(
                 tracker.followed(),
                 primary,
@@ -50,6 +52,15 @@ record FailoverReadiness(
                 roles,
                 connector.unpromotable(),
                 primary.map(connector.facts()::get).flatMap(PrimaryFacts::replicas));
+    }
+
+    /** What keeps the Sentinels from a failover can keep a new node from its first offer too. */
+    private static Optional<Endpoint> namedBeforeAnyOffer(MasterTracker tracker) {
+        List<Endpoint> named = tracker.heard().values().stream()
+                .map(one -> one.view().address())
+                .distinct()
+                .toList();
+        return tracker.standing().isNew() && named.size() == 1 ? Optional.of(named.getFirst()) : Optional.empty();
     }
 
     private static List<ConnectionStatus> concerning(ServiceName service, List<ConnectionStatus> all) {
@@ -73,6 +84,15 @@ record FailoverReadiness(
                 .filter(server -> roles.get(server) instanceof RedisRole.Replica replica
                         && replica.linked()
                         && primary.equals(Optional.of(replica.of())))
+                .toList();
+    }
+
+    /** Returns the Sentinels of whose facts the test holds, sorted by address. */
+    List<Endpoint> sentinelsThat(Predicate<SentinelFacts> test) {
+        return said.entrySet().stream()
+                .filter(one -> test.test(one.getValue()))
+                .map(Map.Entry::getKey)
+                .sorted()
                 .toList();
     }
 }

@@ -21,13 +21,18 @@ final class FailoverWatch {
                 Cause cause = risk.cause(readiness.followed().service(), now);
                 Instant first = Collections.min(List.of(since.getOrDefault(cause.key(), now), now));
                 if (present.putIfAbsent(cause.key(), first) == null
-                        && !first.plus(risk.patience()).isAfter(now)) {
+                        && (isReported(cause) || !first.plus(risk.patience()).isAfter(now))) {
                     lasting.add(cause.began(first));
                 }
             }
         }
         since = present;
         causes = List.copyOf(lasting);
+    }
+
+    /** A reported fault stays reported when it takes a form that has more patience. */
+    private boolean isReported(Cause cause) {
+        return causes.stream().anyMatch(known -> known.key().equals(cause.key()));
     }
 
     /** Returns true if the last look found no risk, however new. */

@@ -125,10 +125,10 @@ record MasterTracker(
 
     @Override
     public boolean urgent() {
-        FailoverInput now = input(reports);
-        if (cutOff.urgent(reports.at())) {
-            return true;
-        }
+        return cutOff.urgent(reports.at()) || expectsChange(input(reports));
+    }
+
+    private boolean expectsChange(FailoverInput now) {
         // Asking the servers more often is useless while no majority of the Sentinels is heard, since no new primary
         // can be confirmed then.
         return now.quorate()
@@ -185,7 +185,8 @@ record MasterTracker(
             return CutOffWatch.begin(now);
         }
         boolean resumed = input.roles().listening().equals(now);
-        CutOffWatch watch = (resumed ? cutOff.resumed(now) : cutOff).after(signal, input);
+        CutOffWatch before = resumed ? cutOff.resumed(now) : cutOff;
+        CutOffWatch watch = (expectsChange(input) ? before.patient() : before).after(signal, input);
         if (watch.cut().isEmpty() && !CutOffWatch.isPossible(input, followed.ownHosts())) {
             return watch.withoutAcks();
         }

@@ -30,6 +30,9 @@ record ReplicaAcks(
     // protects a busy machine: fast polling (25 ms) starts only once the Sentinels are queried too, so if that query is
     // late, so is the conclusion that this node is cut off.
     private static final int ENOUGH = 5;
+    // Questions are further apart than this only if this process was paused. The Sentinels were not asked either then,
+    // so the count begins anew.
+    private static final Duration PAUSE = Duration.ofMillis(700);
 
     ReplicaAcks after(RedisRole.Offsets offsets, Instant at) {
         if (offsets.acknowledged() >= offsets.written()) {
@@ -43,7 +46,7 @@ record ReplicaAcks(
                 offsets.acknowledged(),
                 waitingSince,
                 overdueSince.isEmpty() && due ? Optional.of(at) : overdueSince,
-                overdueSince.isPresent() ? Math.min(overdueAnswers + 1, ENOUGH) : 0,
+                overdueSince.isPresent() && at.isBefore(asked.plus(PAUSE)) ? Math.min(overdueAnswers + 1, ENOUGH) : 0,
                 at);
     }
 

@@ -85,7 +85,13 @@ final class ReplyParser {
         return others;
     }
 
-    private static Optional<Endpoint> place(Map<String, String> fields) {
+    /** Returns the field's value; 0 if it is missing, negative or no number. */
+    static long number(Map<String, String> fields, String name) {
+        String value = fields.getOrDefault(name, "");
+        return isNumber(value) ? Long.parseLong(value) : 0;
+    }
+
+    static Optional<Endpoint> place(Map<String, String> fields) {
         return SentinelEvents.endpoint(fields.getOrDefault("ip", ""), fields.getOrDefault("port", ""));
     }
 

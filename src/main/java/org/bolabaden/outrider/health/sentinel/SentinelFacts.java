@@ -16,8 +16,27 @@ import org.bolabaden.outrider.support.names.HostResolver;
  * @param quorum how many Sentinels must see the primary as down before this one begins a failover
  * @param replicas how many replicas it knows
  * @param peers the other Sentinels that it knows; empty if the login may not ask for them
+ * @param watched those of its replicas that it lists; none if the login may not ask for them
  */
-record SentinelFacts(MasterView view, int quorum, int replicas, Optional<List<Peer>> peers) {
+record SentinelFacts(
+        MasterView view,
+        int quorum,
+        int replicas,
+        Optional<List<Peer>> peers,
+        List<WatchedReplica> watched,
+        Timers timers) {
+
+    // A Sentinel pings the primary every second.
+    private static final long MISSED_MILLIS = 3_000;
+
+    /**
+     * What the Sentinel waits for before it acts.
+     *
+     * @param tilt whether it is in TILT mode, in which it calls no server down and begins no failover
+     * @param missesPrimary whether its last pings of the primary got no valid answer
+     */
+    record Timers(boolean tilt, boolean missesPrimary, long downAfterMillis, long failoverTimeoutMillis) {}
+
     /**
      * Another Sentinel, as this one knows it.
      *
@@ -31,15 +50,41 @@ record SentinelFacts(MasterView view, int quorum, int replicas, Optional<List<Pe
      *
      * @param master the fields of {@code SENTINEL MASTER}
      * @param others the fields of each entry of {@code SENTINEL SENTINELS}
+     * @param replicas the fields of each entry of {@code SENTINEL REPLICAS}
      */
-    static SentinelFacts of(MasterView view, Map<String, String> master, Optional<List<Map<String, String>>> others) {
+    static SentinelFacts of(
+            MasterView view,
+            Map<String, String> master,
+            Optional<List<Map<String, String>>> others,
+            List<Map<String, String>> replicas,
+            boolean tilt) {
         return new SentinelFacts(
-                view, number(master, "quorum"), number(master, "num-slaves"), others.map(SentinelFacts::peers));
+                view,
+                count(master, "quorum"),
+                count(master, "num-slaves"),
+                others.map(SentinelFacts::peers),
+                replicas.stream()
+                        .flatMap(fields -> WatchedReplica.parse(fields, master).stream())
+                        .sorted(Comparator.comparing(WatchedReplica::address))
+                        .toList(),
+                new Timers(
+                        tilt,
+                        ReplyParser.number(master, "last-ok-ping-reply") > MISSED_MILLIS,
+                        ReplyParser.number(master, "down-after-milliseconds"),
+                        ReplyParser.number(master, "failover-timeout")));
     }
 
-    private static int number(Map<String, String> fields, String name) {
-        String value = fields.getOrDefault(name, "");
-        return ReplyParser.isNumber(value) && value.length() <= 9 ? Integer.parseInt(value) : 0;
+    private static int count(Map<String, String> fields, String name) {
+        return Math.clamp(ReplyParser.number(fields, name), 0, Integer.MAX_VALUE);
+    }
+
+    boolean callsPrimaryDown() {
+        return view.flags().contains(MasterView.Flag.SUBJECTIVELY_DOWN);
+    }
+
+    /** Returns true if the Sentinel calls the primary down, or will when its timers allow. */
+    boolean lacksPrimary() {
+        return callsPrimaryDown() || timers.missesPrimary();
     }
 
     private static List<Peer> peers(List<Map<String, String>> others) {
@@ -64,6 +109,11 @@ record SentinelFacts(MasterView view, int quorum, int replicas, Optional<List<Pe
                 about.canonical(view, names),
                 quorum,
                 replicas,
-                peers.map(all -> all.stream().map(spelled).toList()));
+                peers.map(all -> all.stream().map(spelled).toList()),
+                watched.stream()
+                        .map(one -> new WatchedReplica(
+                                names.canonical(one.address(), about.listed().keySet()), one.flaw()))
+                        .toList(),
+                timers);
     }
 }

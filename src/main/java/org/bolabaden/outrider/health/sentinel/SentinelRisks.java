@@ -1,5 +1,6 @@
 package org.bolabaden.outrider.health.sentinel;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -13,6 +14,10 @@ import org.bolabaden.outrider.support.redis.ConnectionError;
 
 /** Finds what keeps the Sentinels of a service from replacing its primary. Pure. */
 final class SentinelRisks {
+    private static final String MAJORITY = "majority";
+    // One pause or step of the clock causes 30 s of TILT, which end by themselves.
+    private static final Duration LASTING_TILT = Duration.ofSeconds(35);
+
     private final FailoverReadiness known;
     private final String master;
 
@@ -30,8 +35,16 @@ final class SentinelRisks {
     /** Returns the risks. Sentinels that share an id also disturb the others, so nothing more is said about those. */
     Stream<FailoverRisk> all() {
         List<FailoverRisk> shared = sharedIds().toList();
+        List<FailoverRisk> missing = missing().toList();
+        if (!shared.isEmpty()) {
+            return Stream.concat(missing.stream(), shared.stream());
+        }
+        boolean explained = missing.stream().anyMatch(risk -> risk.subject().equals(MAJORITY));
         return Stream.concat(
-                missing(), shared.isEmpty() ? known.primary().stream().flatMap(this::ofWorking) : shared.stream());
+                missing.stream(),
+                known.primary()
+                        .map(this::ofWorking)
+                        .orElseGet(() -> explained ? Stream.empty() : new StalledFailover(known).risk().stream()));
     }
 
     private Stream<FailoverRisk> missing() {
@@ -42,7 +55,7 @@ final class SentinelRisks {
         int all = working.size() + missing.size();
         if (!missing.isEmpty() && working.size() <= all / 2) {
             return Stream.of(new FailoverRisk(
-                    "majority",
+                    MAJORITY,
                     "the Sentinels of " + known.followed().service() + " have no majority",
                     working.size() + " of " + all + " work; "
                             + missing.stream().map(SentinelRisks::reason).collect(Collectors.joining("; ")),
@@ -107,8 +120,18 @@ final class SentinelRisks {
                         .ifPresentOrElse(risks::add, () -> watching.put(at, said)));
         watching.keySet().retainAll(working.keySet());
         watching.forEach((at, said) -> withoutReplicas(at, said).ifPresent(risks::add));
+        known.sentinelsThat(said -> said.timers().tilt()).forEach(at -> risks.add(tilted(at)));
         SentinelVotes votes = new SentinelVotes(known.followed(), primary, working, watching);
         return Stream.concat(risks.stream(), votes.risks());
+    }
+
+    private static FailoverRisk tilted(Endpoint sentinel) {
+        return new FailoverRisk(
+                        "tilt " + sentinel,
+                        "the Sentinel at " + sentinel + " stays in TILT mode",
+                        "its process keeps pausing or its clock keeps jumping, and it calls no primary down meanwhile",
+                        "Look at the load, the disk, the name server and the clock of " + sentinel.host() + ".")
+                .after(LASTING_TILT);
     }
 
     private Optional<FailoverRisk> aboutPrimary(Endpoint sentinel, MasterView view, Endpoint primary) {

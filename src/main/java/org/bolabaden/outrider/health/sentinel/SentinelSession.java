@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
+import org.bolabaden.outrider.config.registry.ServiceName;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.observe.Cadence;
 import org.bolabaden.outrider.support.redis.ConnectionError;
@@ -53,8 +54,9 @@ final class SentinelSession {
     private final SentinelSet listener;
     private final Map<String, Map<SentinelId, Endpoint>> othersByMaster = new HashMap<>();
 
+    private final ReplicaQuestion replicas = new ReplicaQuestion();
     private Set<String> masters = Set.of();
-    private boolean urgent;
+    private Set<ServiceName> urgent = Set.of();
     private int failedAttempts;
     private @Nullable RedisConnection events;
     private @Nullable RedisConnection questions;
@@ -88,10 +90,14 @@ final class SentinelSession {
         return Optional.ofNullable(id);
     }
 
-    /** Sets the masters that the Sentinel is asked about, and whether it is asked more often. */
-    void about(Set<String> wanted, boolean soon) {
+    /**
+     * Sets the masters that the Sentinel is asked about.
+     *
+     * @param soon the services whose primary may change soon; each new one causes a question at once, on which {@link CutOffWatch} relies
+     */
+    void about(Set<String> wanted, Set<ServiceName> soon) {
         boolean more = !masters.containsAll(wanted);
-        boolean sooner = soon && !urgent;
+        boolean sooner = !urgent.containsAll(soon);
         masters = Set.copyOf(wanted);
         urgent = soon;
         othersByMaster.keySet().retainAll(masters);
@@ -188,7 +194,7 @@ final class SentinelSession {
 
     /** Schedules the next tick. All sessions tick at the same instant, because waking up costs more than asking. */
     private void awaitTick() {
-        ticker = dialer.vertx().setTimer(Cadence.millisToNext(urgent ? URGENT : CALM), fired -> {
+        ticker = dialer.vertx().setTimer(Cadence.millisToNext(urgent.isEmpty() ? CALM : URGENT), fired -> {
             awaitTick();
             tick();
         });
@@ -206,7 +212,7 @@ final class SentinelSession {
         }
         if (nextQuestion.hasPassed()) {
             ask(thorough
-                    || urgent
+                    || !urgent.isEmpty()
                     || tilt
                     || subscriptionRefused
                     || !othersByMaster.keySet().containsAll(masters));
@@ -287,7 +293,7 @@ final class SentinelSession {
                 return;
             }
             if (view.succeeded()) {
-                answered(own, master, view.result(), known(address), known(others));
+                answered(own, link, master, view.result(), known(address), known(others));
             } else if (view.cause() instanceof RedisRefusedException refused
                     && String.valueOf(refused.getMessage()).contains("No such master")) {
                 useful();
@@ -329,7 +335,8 @@ final class SentinelSession {
         return answer.succeeded() ? answer.result() : null;
     }
 
-    private void answered(int own, String master, Reply view, @Nullable Reply address, @Nullable Reply others) {
+    private void answered(
+            int own, RedisConnection link, String master, Reply view, @Nullable Reply address, @Nullable Reply others) {
         Map<String, String> fields = ReplyParser.pairs(view.words());
         Optional<MasterView> seen = ReplyParser.master(fields, address == null ? List.of() : address.words());
         if (seen.isEmpty() && fields.getOrDefault("ip", "?").isEmpty()) {
@@ -348,10 +355,13 @@ final class SentinelSession {
         Map<SentinelId, Endpoint> named = ReplyParser.others(sentinels);
         othersByMaster.put(master, named);
         listener.viewed(this, master, seen.get(), named);
-        listener.learned(
-                this,
-                master,
-                SentinelFacts.of(seen.get(), fields, others == null ? Optional.empty() : Optional.of(sentinels)));
+        Optional<List<Map<String, String>>> peers = others == null ? Optional.empty() : Optional.of(sentinels);
+        replicas.ask(link, master, seen.get(), ReplyParser.number(fields, "num-slaves"))
+                .onSuccess(watched -> {
+                    if (own == generation) {
+                        listener.learned(this, master, SentinelFacts.of(seen.get(), fields, peers, watched, tilt));
+                    }
+                });
     }
 
     /** Reports the Sentinel as up once it answers a question; a login that may only subscribe is of no use. */

@@ -169,7 +169,7 @@ final class SentinelSet {
                         .flatMap(Stream::ofNullable)
                         .map(TrackedMaster::master)
                         .collect(Collectors.toSet()),
-                services.stream().anyMatch(urgent::contains));
+                services.stream().filter(urgent::contains).collect(Collectors.toSet()));
         member.relays.values().forEach(OrderedSignals::settled);
     }
 

@@ -73,6 +73,7 @@ final class NodeJudge {
         List<Cause> noted = Stream.of(state.failures(), state.findings().causes(), seen)
                 .flatMap(List::stream)
                 .filter(cause -> !isAvertedByHaproxy(cause))
+                .filter(cause -> !RepeatedCauses.includes(cause, services, state.now()))
                 .map(this::withLostWrites)
                 .toList();
         return new Facts(

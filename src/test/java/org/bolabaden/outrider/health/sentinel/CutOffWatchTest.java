@@ -77,6 +77,50 @@ class CutOffWatchTest {
         assertThat(run(10_000, 3, false)).isEmpty();
     }
 
+    /** While a Sentinel ends its failover, the primary is asked every 25 ms, and the Sentinels as seldom as every 400 ms. */
+    private Optional<Integer> runAfterAFailover(int millis, int phase, int sentinelsHeard) {
+        for (int passed = 0; passed <= millis; passed += 25) {
+            scene.after(0.025);
+            if (passed == 0 || passed % 400 == phase) {
+                scene.names(1, OLD, 1, MasterView.Flag.FAILOVER_IN_PROGRESS);
+                IntStream.rangeClosed(2, sentinelsHeard).forEach(one -> scene.names(one, OLD, 1));
+            }
+            written += 100;
+            answer();
+            if (scene.offered().isEmpty()) {
+                return Optional.of(passed);
+            }
+        }
+        return Optional.empty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 100, 200, 300})
+    void aLateReplicaJustAfterAFailoverIsNoCut(int phase) {
+        run(3_000, 3, true);
+
+        assertThat(runAfterAFailover(5_000, phase, 3)).isEmpty();
+    }
+
+    @Test
+    void aCutJustAfterAFailoverIsStillNoticedBeforeTheOthersCanElect() {
+        run(3_000, 3, true);
+
+        assertThat(runAfterAFailover(2_000, 0, 1)).isPresent();
+    }
+
+    @Test
+    void aPauseOfThisProcessIsNoSilenceOfTheSentinels() {
+        run(3_000, 3, true);
+        run(10_000, 3, false);
+
+        scene.clockSet(2);
+        answer();
+
+        assertThat(scene.offered()).contains(OLD);
+        assertThat(run(3_000, 3, false)).isEmpty();
+    }
+
     @Test
     void aCutInTwoStepsIsNoticedInEitherOrder() {
         run(3_000, 3, true);

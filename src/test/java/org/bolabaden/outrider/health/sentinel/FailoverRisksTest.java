@@ -24,6 +24,7 @@ import org.junit.jupiter.api.Test;
 class FailoverRisksTest {
     private static final ServiceName SERVICE = new ServiceName("redis-main");
     private static final Instant START = Instant.parse("2026-03-01T10:00:00Z");
+    private static final SentinelFacts.Timers CALM = new SentinelFacts.Timers(false, false, 2_000, 30_000);
 
     private final Map<Endpoint, SentinelId> ids = new TreeMap<>();
     private final Map<Endpoint, SentinelFacts> said = new HashMap<>();
@@ -33,6 +34,8 @@ class FailoverRisksTest {
     private final List<Endpoint> attached = new ArrayList<>();
     private final List<Endpoint> servers = new ArrayList<>();
     private boolean refusingLogins;
+    private final List<Endpoint> lagging = new ArrayList<>();
+    private long fullCopies;
 
     @BeforeEach
     void threeHosts() {
@@ -76,7 +79,7 @@ class FailoverRisksTest {
     }
 
     private void says(Endpoint at, MasterView view, int quorum, List<SentinelFacts.Peer> peers) {
-        said.put(at, new SentinelFacts(view, quorum, attached.size(), Optional.of(peers)));
+        said.put(at, new SentinelFacts(view, quorum, attached.size(), Optional.of(peers), List.of(), CALM));
     }
 
     private void stops(Endpoint at, String why) {
@@ -106,7 +109,7 @@ class FailoverRisksTest {
                 servers.stream().map(this::status).toList(),
                 roles,
                 unpromotable,
-                Optional.of(new AttachedReplicas(attached, 0, refusingLogins)));
+                Optional.of(new AttachedReplicas(attached, 0, refusingLogins, lagging, List.of(0L, fullCopies))));
     }
 
     private void assertOneRisk(String... words) {
@@ -172,16 +175,106 @@ class FailoverRisksTest {
     }
 
     @Test
-    void aPrimaryThatIsDownIsNoFaultOfTheSentinelsOrTheReplicas() {
-        stops(redis(1), "connection refused");
+    void aPrimaryThatOneSentinelMissesHasTooFewVotesAgainstIt() {
+        stops(redis(1), "no answer");
+        roles.put(redis(2), new RedisRole.Replica(redis(1), false));
+        assertThat(readiness().risks()).as("while only this node misses it").isEmpty();
+
         says(
                 sentinel(2),
                 new MasterView(redis(1), Epoch.ZERO, Set.of(MasterView.Flag.SUBJECTIVELY_DOWN)),
                 2,
-                List.of());
-        roles.put(redis(2), new RedisRole.Replica(redis(1), false));
+                peersOf(sentinel(2)));
+
+        assertOneRisk("too few votes", "still answers 10.8.0.1:26379, 10.8.0.3:26379");
+    }
+
+    @Test
+    void sentinelsThatCannotReachEachOtherAreNoGhosts() {
+        stops(redis(1), "connection refused");
+        ids.keySet()
+                .forEach(at -> says(
+                        at,
+                        failed(),
+                        1,
+                        peersOf(at).stream()
+                                .map(peer -> new SentinelFacts.Peer(peer.id(), peer.address(), true))
+                                .toList()));
+
+        assertOneRisk("no Sentinel can be elected", "needs 2 votes and can get 1");
+    }
+
+    @Test
+    void aFailoverWithoutAnObstacleGetsTimeAndThenNamesTheNextAttempt() {
+        stops(redis(1), "connection refused");
+        ids.keySet().forEach(at -> says(at, failed(), 2, peersOf(at)));
+
+        assertThat(causesAfter(11)).isEmpty();
+        assertOneRisk("have promoted no replica", "every 60 s", "+sentinel|replicas");
+    }
+
+    @Test
+    void tiltBesideAHealthyPrimaryIsACauseOnlyIfItDoesNotEndByItself() {
+        said.put(
+                sentinel(2),
+                new SentinelFacts(
+                        healthy(),
+                        2,
+                        2,
+                        Optional.empty(),
+                        List.of(),
+                        new SentinelFacts.Timers(true, false, 2_000, 30_000)));
+
+        assertThat(causesAfter(31)).isEmpty();
+        assertThat(causesAfter(35)).containsExactly("the Sentinel at 10.8.0.2:26379 stays in TILT mode");
+    }
+
+    @Test
+    void aRemovedReplicaThatTheSentinelsRememberIsNoRisk() {
+        said.put(
+                sentinel(2),
+                new SentinelFacts(
+                        healthy(),
+                        2,
+                        3,
+                        Optional.empty(),
+                        List.of(new WatchedReplica(redis(9), Optional.of(WatchedReplica.Flaw.DOWN))),
+                        CALM));
 
         assertThat(readiness().risks()).isEmpty();
+    }
+
+    @Test
+    void thePrimaryTellsOfAReplicaThatDoesNotAcknowledge() {
+        lagging.addAll(AttachedReplicas.parse(
+                        "slave0:ip=10.8.0.2,port=6380,state=online,offset=7,lag=12\r\nslave1:ip=10.8.0.3,port=6380,state=online,offset=9,lag=1\r\n")
+                .lagging());
+        assertOneRisk("10.8.0.2:6380 has stopped replicating");
+
+        stops(redis(2), "no answer");
+        assertOneRisk("10.8.0.2:6380 is down", "does not replicate");
+    }
+
+    @Test
+    void oneFullCopyForEachReplicaIsNoFaultButMoreAre() {
+        roles.put(redis(2), new RedisRole.Replica(redis(1), false));
+        fullCopies = 2;
+        assertThat(causesAfter(60)).isEmpty();
+
+        fullCopies = 3;
+        assertThat(causesAfter(12)).containsExactly("the replica at 10.8.0.2:6380 does not finish its synchronisation");
+    }
+
+    private static MasterView failed() {
+        return new MasterView(
+                redis(1), Epoch.ZERO, Set.of(MasterView.Flag.SUBJECTIVELY_DOWN, MasterView.Flag.OBJECTIVELY_DOWN));
+    }
+
+    private List<String> causesAfter(int seconds) {
+        FailoverWatch watch = new FailoverWatch();
+        watch.look(List.of(readiness()), START);
+        watch.look(List.of(readiness()), START.plusSeconds(seconds));
+        return watch.causes().stream().map(Cause::title).toList();
     }
 
     @Test
@@ -222,7 +315,7 @@ class FailoverRisksTest {
         says(sentinel(2), healthy(), 2, List.of(new SentinelFacts.Peer(id(1), sentinel(1), false)));
         assertOneRisk("10.8.0.2:26379 does not know the Sentinel at 10.8.0.3:26379");
 
-        said.put(sentinel(2), new SentinelFacts(healthy(), 2, 2, Optional.empty()));
+        said.put(sentinel(2), new SentinelFacts(healthy(), 2, 2, Optional.empty(), List.of(), CALM));
         assertThat(readiness().risks()).isEmpty();
     }
 
@@ -256,7 +349,7 @@ class FailoverRisksTest {
 
     @Test
     void aSentinelWithoutReplicasIsNamed() {
-        said.put(sentinel(2), new SentinelFacts(healthy(), 2, 0, Optional.empty()));
+        said.put(sentinel(2), new SentinelFacts(healthy(), 2, 0, Optional.empty(), List.of(), CALM));
 
         assertOneRisk("10.8.0.2:26379 knows no replica");
     }
@@ -264,7 +357,7 @@ class FailoverRisksTest {
     @Test
     void aReplicaWithoutALinkIsNoRiskWhileItLoadsThePrimarysData() {
         roles.put(redis(2), new RedisRole.Replica(redis(1), false));
-        assertThat(readiness().risks()).isEmpty();
+        assertThat(causesAfter(599)).isEmpty();
 
         attached.remove(redis(2));
         assertOneRisk("10.8.0.2:6380 has no link", "Open 10.8.0.1:6380 to 10.8.0.2");

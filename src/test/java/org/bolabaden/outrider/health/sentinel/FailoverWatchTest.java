@@ -64,6 +64,46 @@ class FailoverWatchTest {
         }
     }
 
+    @Test
+    void replicasThatHangOrThatOnlyTheSentinelsCallDownAreCauses() {
+        try (RedisFleet fleet = RedisFleet.in(directory).start();
+                FollowingStage following = FollowingStage.of(directory, fleet)) {
+            following.awaitOffered(fleet.primary());
+            RedisProcess replica = fleet.redis().get(1);
+
+            replica.ask("ACL", "SETUSER", "default", "-ping");
+            awaitCauses(following, "Sentinels call the replica at " + replica.endpoint() + " down");
+            replica.ask("ACL", "SETUSER", "default", "+ping");
+            replica.freeze();
+            awaitCauses(following, replica.endpoint() + " is down: Sentinel calls it down at");
+
+            replica.thaw();
+            awaitCauses(following);
+        }
+    }
+
+    @Test
+    void aReplicaThatCannotStoreItsCopyIsACause() throws Exception {
+        try (RedisFleet fleet = RedisFleet.in(directory)
+                        .redis("repl-diskless-sync-delay 1")
+                        .start();
+                FollowingStage following = FollowingStage.of(directory, fleet)) {
+            following.awaitOffered(fleet.primary());
+            RedisProcess replica = fleet.redis().get(1);
+            Path dump = replica.directory().resolve("dump.rdb");
+            Files.deleteIfExists(dump);
+            Files.createDirectory(dump);
+
+            replica.ask("REPLICAOF", "NO", "ONE");
+            replica.ask(
+                    "REPLICAOF", "127.0.0.1", Integer.toString(fleet.primary().port()));
+            awaitCauses(following, "one full copy after the other");
+
+            Files.delete(dump);
+            awaitCauses(following);
+        }
+    }
+
     private static void awaitCauses(FollowingStage following, String... words) {
         await().atMost(FollowingStage.PATIENCE).untilAsserted(() -> {
             List<String> causes = following.stage().causes(Instant.now()).stream()

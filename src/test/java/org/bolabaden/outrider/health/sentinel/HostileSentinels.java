@@ -60,6 +60,8 @@ public final class HostileSentinels {
                 || !AttachedReplicas.parse(text).addresses().isEmpty();
         Optional<MasterView> master =
                 ReplyParser.master(ReplyParser.pairs(words), words.subList(0, Math.min(2, words.size())));
+        master.ifPresent(
+                view -> SentinelFacts.of(view, ReplyParser.pairs(words), Optional.of(several), several, false));
         return Reading.of(role.isPresent()
                 || tilt.isPresent()
                 || least.isPresent()
