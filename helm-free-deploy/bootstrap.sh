@@ -126,6 +126,8 @@ say_containers() {
         services=$(planned $action)
         if [ -n "$services" ]; then step "$action $services"; fi
     done
+    if [[ ${PLANNED[traefik]:-} =~ ^re(place|start)$ ]]; then say "     Traefik starts anew: $(traefik_restart_cost)"; fi
+    if [ "${PLANNED[haproxy]:-}" = replace ]; then say "     HAProxy starts anew: connections to databases and WebSockets to other nodes end"; fi
     if [[ " $(planned replace) " == *" redis "* ]]; then
         say "     Redis here is away for some seconds; of several nodes upgrade.sh moves its primary to another one first"
     fi

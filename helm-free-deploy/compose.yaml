@@ -75,7 +75,7 @@ services:
       timeout: 3s
       retries: 3
       start_period: 5s
-    # Sessions still open after this time are cut. Waiting for hard-stop-after (30m) would make a stop too slow.
+    # Sessions still open after this time are cut. HAProxy itself would wait for the last one.
     stop_grace_period: 30s
 
   outrider:

@@ -37,7 +37,7 @@
 set -euo pipefail
 
 HERE=$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")
-for part in messages settings files secrets containers redis moving archive fleet/{members,ssh,network,payload,upgrade,add,remove,address,restore}; do
+for part in messages settings files merge secrets containers redis moving archive fleet/{members,ssh,network,payload,upgrade,add,remove,address,restore}; do
     # shellcheck source=/dev/null
     . "$HERE/lib/$part.sh"
 done

@@ -182,6 +182,8 @@ reload() { # SERVICE
     compose exec -T "$1" sh -c "kill -$signal 1"
 }
 
+traefik_restart_cost() { echo "no visitor is refused, but open WebSockets and long downloads end"; }
+
 # Replaces a proxy. The new container listens before the old one stops, so that no client is refused. The Traefik of an older compose.yaml
 # does not share its ports, and has to stop first.
 roll() { # SERVICE

@@ -5,7 +5,7 @@
 # Run the last command of a pipeline in this shell, so that `... | put` can update CHANGES and TOUCHED.
 shopt -s lastpipe
 
-ROOT='' WRITE=no
+ROOT='' WRITE=no LOADED=no
 CHANGES=()
 declare -A TOUCHED=()
 
@@ -44,6 +44,7 @@ directory() { # MODE OWNER PATH
 }
 
 # Replaces a file by standard input if that differs. It writes beside the file and renames, so that no reader sees half of it.
+# With LOADED=yes the change means nothing to the program that reads the file, which is then neither reloaded nor restarted.
 put() { # MODE OWNER PATH
     local path=$ROOT$3 next present='' draft LC_ALL=C
     IFS= read -r -d '' next || true
@@ -53,10 +54,10 @@ put() { # MODE OWNER PATH
         return
     fi
     changed "$path"
-    TOUCHED[$3]=yes
+    if [ "$LOADED" = no ]; then TOUCHED[$3]=yes; fi
     if writing; then
         mkdir -p "${path%/*}"
-        echo "$3" >>"$(unfinished)"
+        if [ "$LOADED" = no ]; then echo "$3" >>"$(unfinished)"; fi
         draft=$(mktemp)
         printf '%s' "$next" >"$draft"
         install -m "$1" "$draft" "$path.next"

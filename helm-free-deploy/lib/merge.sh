@@ -20,6 +20,9 @@ unfold_nodes() {
           for (i = 1; i <= count; i++) { sub(/.*=/, "", node[i]); print indent "- \"" node[i] "\"  " mark } }'
 }
 
+# Prints what the traefik.yml on standard input means to Traefik, or would mean with one more node.
+effective_settings() { awk -v mark="$NODE_MARK" -v also="${1:-}" -f "$HERE/lib/effective.awk"; } # [ADDRESS]
+
 # Prints the merge base for a node that has no stored copy: the version of the template, released or current, closest to the node's file.
 made_by_release() { # TEMPLATE FILE
     local candidate best=$1 distance least
@@ -41,16 +44,28 @@ merge_neighbours() { # DIRECTORY
     awk -f "$HERE/lib/merge.awk" "$1/yours.diff" "$1/new.diff" "$1/made" >"$1/neighbours" && mv "$1/neighbours" "$1/joined"
 }
 
+# Earlier releases wrote hard-stop-after into base.cfg. If the owner has changed or deleted that line, it leaves the merge base together with
+# its comment. The owner's version then counts as an addition, and does not conflict with the line's removal.
+without_owned_clock() { # FILE
+    if grep -qE '^  hard-stop-after 30m[[:cntrl:]]?$' "$1"; then cat; else sed '/^  # What a long session may take/d; /^  hard-stop-after 30m$/d'; fi
+}
+
+# Succeeds if the proxy has loaded the present file, and the next one only adds or drops nodes that it trusts anyway.
+means_the_same() { # PATH CHECKSUM'S PATH NEXT FILE
+    [ -s "$ROOT$1" ] && ! grep -qsxF -e "$1" -e "$2" "$(unfinished)" && sha256sum <"$ROOT$1" | cmp -s - "$ROOT$2" &&
+        [ "$(effective_settings <"$ROOT$1")" = "$(effective_settings <"$3")" ]
+}
+
 # Merges the new version on standard input into the file. The stored checksum covers the owner's edits too, so that they also cause a reload
 # or restart.
 put_merged() { # TEMPLATE PATH
-    local file=$ROOT$2 made=${SETTINGS[BOLABADEN_STATE]}/made/${2##*/} work
+    local file=$ROOT$2 made=${SETTINGS[BOLABADEN_STATE]}/made/${2##*/} work loaded=no
     work=$(mktemp -d)
     cat >"$work/new"
     if [ ! -s "$file" ]; then
         cp "$work/new" "$work/merged"
     else
-        if [ -e "$ROOT$made" ]; then cat "$ROOT$made"; else made_by_release "$1" "$file"; fi | name_lists >"$work/made"
+        if [ -e "$ROOT$made" ]; then cat "$ROOT$made"; else made_by_release "$1" "$file"; fi | without_owned_clock "$file" | name_lists >"$work/made"
         fold_nodes <"$file" | name_lists >"$work/yours"
         name_lists <"$work/new" >"$work/next"
         if ! diff3 -m -E -L yours -L before -L new "$work/yours" "$work/made" "$work/next" >"$work/joined" &&
@@ -66,9 +81,11 @@ put_merged() { # TEMPLATE PATH
                 "Write it without aliases, with each key and each address on a line of its own, and run this again"
         fi
     fi
-    unfold_nodes <"$work/merged" | put 0644 0:0 "$2"
+    unfold_nodes <"$work/merged" >"$work/whole"
+    if means_the_same "$2" "$made.sha256" "$work/whole"; then loaded=yes; fi
+    LOADED=$loaded put 0644 0:0 "$2" <"$work/whole"
     put 0644 0:0 "$made" <"$work/new"
-    unfold_nodes <"$work/merged" | sha256sum | put 0644 0:0 "$made.sha256"
+    sha256sum <"$work/whole" | LOADED=$loaded put 0644 0:0 "$made.sha256"
     rm -r "$work"
 }
 

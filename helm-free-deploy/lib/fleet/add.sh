@@ -96,6 +96,7 @@ say_how_to_add() { # IMAGES HOW IT STARTS
     if [ -n "${GIVEN[LOKI_URL]:-}" ]; then step "have Loki, which has no login, take its logs at $(loki_host):3100"; fi
     step "$2"
     step "$(if is_beside; then echo "make it known"; else echo "have Traefik trust it"; fi) on $(words "$(members_but "${NEW[NODE]}" | sed 's/=.*//')")"
+    say_traefik_restarts "${NEW[NODE_ADDRESS]}" "$(address_of "${NEW[NODE]}" | grep -vxF "${NEW[NODE_ADDRESS]}")" "${NEW[NODE]}"
 }
 
 prepare_host() { # TARGET IMAGES [OPTION OF node enter]

@@ -127,6 +127,7 @@ say_how_to_move() { # FORMER NEW
     if has_profile redis; then step "move Redis' primary if it is here, and restart Redis at $2"; fi
     step "write $2 into watcher.yaml, node.env and services.yaml, and restart Outrider"
     step "end the nodes' trust in $1"
+    if [ "$1" != "$2" ]; then say_traefik_restarts "$2" "$1"; fi
 }
 
 address_node() { # ADDRESS

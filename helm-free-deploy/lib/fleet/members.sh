@@ -153,6 +153,34 @@ await_syncs() { # WHAT THEY THEN DO
     SYNCS=()
 }
 
+# Prints traefik.yml. Fails if it was edited since bootstrap.sh last ran, so that Traefik has not loaded it.
+loaded_traefik_settings() { # STATE [ETC]
+    local file=${2:-$(installed_etc)}/traefik/traefik.yml
+    sha256sum <"$file" | cmp -s - "$1/made/traefik.yml.sha256" && cat "$file"
+}
+
+# Succeeds if that member's Traefik has to restart for these changes of the nodes' addresses. One that cannot be asked is taken to.
+must_restart_traefik() { # NAME=ADDRESS ADDED REMOVED
+    local file
+    if [ "${1%%=*}" = "${SETTINGS[NODE]}" ]; then
+        file=$(loaded_traefik_settings "${SETTINGS[BOLABADEN_STATE]}" "${SETTINGS[BOLABADEN_ETC]}")
+    else
+        [ -n "${REACHED[${1%%=*}]:-}" ] && file=$(call_on "$(target_of "$1")" loaded_traefik_settings "${SETTINGS[BOLABADEN_STATE]}" </dev/null)
+    fi 2>/dev/null || return 0
+    [ "$(effective_settings <<<"$file")" != "$(effective_settings "$2" <<<"$file")" ] ||
+        [ "$(effective_settings <<<"$file")" != "$(grep -vF "\"$3\"  $NODE_MARK" <<<"$file" | effective_settings)" ]
+}
+
+# Traefik reads the addresses that it trusts only at its start.
+say_traefik_restarts() { # ADDED REMOVED [NAME OF A NODE TO LEAVE OUT]
+    local member names=()
+    if is_beside; then return; fi
+    for member in $(members_but "${@:3}"); do
+        if must_restart_traefik "$member" "$1" "$2"; then names+=("${member%%=*}"); fi
+    done
+    if [ ${#names[@]} -gt 0 ]; then step "restart Traefik for that on ${names[*]}: $(traefik_restart_cost)"; fi
+}
+
 trusts_or_knows() { if is_beside; then echo knows; else echo trusts; fi; }
 
 # Resets one Sentinel at a time, so that the others can still elect a primary.

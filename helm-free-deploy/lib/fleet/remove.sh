@@ -57,6 +57,7 @@ say_how_to_remove() { # NAME ALIVE REACHED
         step "take it and its backends out of services.yaml"
     fi
     step "$(if is_beside; then echo "have it forgotten"; else echo "end Traefik's trust in it"; fi) on $(words "$(members_but "$1" | sed 's/=.*//')")"
+    say_traefik_restarts '' "$(MEMBERS="$MEMBERS ${SETTINGS[NODES]}" address_of "$1" | tail -n 1)" "$1"
     if [ "$3" = yes ]; then step "uninstall Outrider there; its other containers go on running"; fi
 }
 

@@ -17,6 +17,7 @@ import org.bolabaden.outrider.config.registry.running.RegistryStage;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
 import org.bolabaden.outrider.fleet.peers.PeerContact;
 import org.bolabaden.outrider.fleet.peers.PeerStage;
+import org.bolabaden.outrider.fleet.routing.LastDiscovered;
 import org.bolabaden.outrider.fleet.routing.RoutingStage;
 import org.bolabaden.outrider.fleet.traefik.TraefikPoller;
 import org.bolabaden.outrider.health.drain.ClockSteps;
@@ -59,7 +60,7 @@ record ConfigurationStages(
                 history,
                 clock,
                 events,
-                new RegistryStage.Start(context.settings(), read, launch.force, guard)));
+                new RegistryStage.Start(context.settings(), read, launch.force, guard, LastDiscovered::count)));
         peers.membership().configure(registry.running());
         DrainStage drains = new DrainStage(
                 state, context.settings().node(), peers::fleet, events, clock, new ClockSteps(clock, System::nanoTime));

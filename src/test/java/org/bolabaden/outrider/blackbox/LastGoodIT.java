@@ -72,7 +72,10 @@ class LastGoodIT {
         sidecar.services(services(1, 4)).start();
         awaitServed(names(1, 4));
         sidecar.stop();
-        sidecar.services("version: 1\ntcp: {s1: {prot: 1}}\n").start();
+        sidecar.services("version: 1\ntcp: {s1: {prot: 1}}\n");
+        assertAnswersBesideTheMistake("explain", "s2");
+        assertAnswersBesideTheMistake("probe", "s2");
+        sidecar.start();
 
         sidecar.awaitEvent("registry_last_good", event -> true);
         assertThat(sidecar.get("/api/v1/backends").json()).hasSize(4);
@@ -80,10 +83,17 @@ class LastGoodIT {
         assertThat(registry().path("error").asText()).contains("services.yaml:2:");
         assertThat(sidecar.get("/health/ready").body()).contains("last_good").contains("services.yaml:2:");
         assertThat(sidecar.get("/metrics", "text/plain").body()).contains("outrider_registry_serving_last_good 1");
+        assertAnswersBesideTheMistake("explain", "s2");
 
         sidecar.services(services(1, 5));
         awaitServed(names(1, 5));
         assertThat(registry().path("last_good").asBoolean()).isFalse();
+    }
+
+    private void assertAnswersBesideTheMistake(String... command) {
+        Artefact.Ended ended = outrider(command);
+        assertThat(ended.out()).contains("127.0.0.1:7202");
+        assertThat(ended.err()).contains("last good configuration", "services.yaml:2:");
     }
 
     @Test

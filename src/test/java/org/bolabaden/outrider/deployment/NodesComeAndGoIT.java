@@ -79,7 +79,11 @@ class NodesComeAndGoIT {
         first.sh("echo fleets-secret >/etc/bolabaden/secrets/registry/password");
         first.sh("sed -i 's/^PROFILES=.*/PROFILES=\"edge observability\"/' /etc/bolabaden/node.env");
 
-        assertThat(first.sh(ADD_SECOND)).contains("bring the images", "node2.example.org is a node, one of 2");
+        assertThat(first.sh(ADD_SECOND))
+                .containsSubsequence(
+                        "bring the images",
+                        "restart Traefik for that on node1.example.org:",
+                        "node2.example.org is a node, one of 2");
 
         String secrets =
                 "cd /etc/bolabaden/secrets; cat peers_token registry/password; stat -c '%a %u:%g' . peers_token";

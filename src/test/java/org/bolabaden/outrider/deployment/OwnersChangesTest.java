@@ -95,6 +95,7 @@ class OwnersChangesTest {
     void aNodeOfAReleaseKeepsItsFilesAndGetsNoDiscovery(String commit, @TempDir Path scripts) {
         Bootstrapped node = released(commit, scripts);
         node.edit(node.etc().resolve("traefik/traefik.yml"), "level: INFO", "level: DEBUG");
+        node.edit(node.etc().resolve("haproxy/base.cfg"), "maxconn 8000", "maxconn 9000");
         List<Path> own = List.of(
                 node.etc().resolve("node.env"),
                 node.etc().resolve("watcher.yaml"),
@@ -105,9 +106,26 @@ class OwnersChangesTest {
 
         assertThat(own).noneMatch(Files::isSymbolicLink).map(Deployment::text).isEqualTo(before);
         assertThat(node.etc().resolve("distribution.yaml")).doesNotExist();
+        assertThat(node.etc().resolve("haproxy/base.cfg"))
+                .content()
+                .contains("maxconn 9000")
+                .doesNotContain("hard-stop-after");
         assertThat(traefik(node).toString())
                 .contains("DEBUG", "aliasHeadersStrategy", "reusePort", "cloudflare")
                 .doesNotContain("docker", "proxyProtocol");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"  hard-stop-after 30m", "  hard-stop-after 24h", ""})
+    void anUpgradeTakesItsOwnClockForOldWorkersAwayAndLeavesTheOwners(String line, @TempDir Path scripts) {
+        Bootstrapped node = released("633e50a", scripts);
+        Path base = node.etc().resolve("haproxy/base.cfg");
+        node.edit(base, "  hard-stop-after 30m", line, "maxconn 8000", "maxconn 9000");
+
+        again();
+
+        assertThat(Deployment.text(base).lines().filter(one -> one.contains("hard-stop-after")))
+                .isEqualTo(line.contains("24h") ? List.of(line) : List.of());
     }
 
     @Test

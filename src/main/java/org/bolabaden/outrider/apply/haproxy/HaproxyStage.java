@@ -56,8 +56,11 @@ public final class HaproxyStage implements Stage, CauseSource {
         RuntimeSocket runtime = rendered || master.isEmpty()
                 ? new RuntimeSocket(socket)
                 : AbandonedSocket.noticedBy(master.get(), socket);
-        sessionShutdown =
-                new SessionShutdown(runtime, master, events, listeners.switches(), Clock.systemUTC(), Ticker.SYSTEM);
+        Optional<OldWorkerSweep> sweep = master.filter(
+                        _ -> ours.stream().anyMatch(NodeSettings.Template::isBuiltinOrCopy))
+                .map(reachable -> new OldWorkerSweep(runtime, reachable, events));
+        sessionShutdown = new SessionShutdown(
+                runtime, master, sweep, events, listeners.switches(), Clock.systemUTC(), Ticker.SYSTEM);
         applier = new RuntimeApplier(
                 runtime,
                 new ConfigurationFiles(

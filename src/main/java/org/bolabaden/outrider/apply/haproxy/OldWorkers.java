@@ -4,8 +4,10 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.SequencedMap;
 import java.util.Set;
 import java.util.function.Predicate;
 
@@ -80,7 +82,22 @@ record OldWorkers(MasterSocket master) {
         }
     }
 
-    private void shut(long pid, List<Session> sessions) throws IOException {
+    /** Returns the sessions of those workers that answer, in their order. The current worker is skipped. */
+    SequencedMap<Long, List<Session>> sessions(List<Long> workers, long current) {
+        SequencedMap<Long, List<Session>> sessions = new LinkedHashMap<>();
+        for (long worker : workers) {
+            try {
+                if (worker != current) {
+                    sessions.put(worker, Session.parse(master.ask(worker, List.of("show sess"))));
+                }
+            } catch (IOException silent) {
+                // A worker that has just ended, or hangs, must not hide the others.
+            }
+        }
+        return sessions;
+    }
+
+    void shut(long pid, List<Session> sessions) throws IOException {
         for (int from = 0; from < sessions.size(); from += BATCH) {
             List<String> commands = new ArrayList<>();
             sessions.subList(from, Math.min(from + BATCH, sessions.size()))

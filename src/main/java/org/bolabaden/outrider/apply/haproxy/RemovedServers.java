@@ -17,8 +17,7 @@ import org.bolabaden.outrider.support.observe.EventSink;
  */
 final class RemovedServers {
     /**
-     * The longest wait for a removed server's sessions. It equals {@code hard-stop-after} of the built-in templates,
-     * which bounds the same sessions after a reload.
+     * The longest wait for a removed server's sessions. {@link OldWorkerLimits} bounds the same sessions after a reload.
      */
     static final Duration LONGEST_DRAIN = Duration.ofMinutes(30);
 

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Cuts the sessions to all servers of a single-primary pool but the offered one, in the current worker and in old
  * workers. It runs on its own thread, and looks often after a switch or a reload, then every few seconds. Without such
- * a pool it does nothing.
+ * a pool its thread only runs the {@link OldWorkerSweep}.
  *
  * <p>The applier shuts a server's sessions in the same line that takes the server out; this class handles the sessions
  * that the applier cannot reach or that end late. Stopping it changes nothing in HAProxy.
@@ -36,6 +36,7 @@ public final class SessionShutdown implements SinglePrimaryListener, Stage {
 
     private final CurrentWorker current;
     private final OldWorkerSessions old;
+    private final Optional<OldWorkerSweep> sweep;
     private final EventSink events;
     private final SwitchListener listener;
     private final Clock clock;
@@ -54,11 +55,13 @@ public final class SessionShutdown implements SinglePrimaryListener, Stage {
      *
      * @param socket the current worker's runtime API
      * @param master the master socket; without it old workers cannot be reached, which is reported when it matters
+     * @param sweep empty if the life of old workers is up to a file of the user's
      * @param listener is called on the cutter's thread
      */
     SessionShutdown(
             RuntimeSocket socket,
             Optional<MasterSocket> master,
+            Optional<OldWorkerSweep> sweep,
             EventSink events,
             SwitchListener listener,
             Clock clock,
@@ -66,6 +69,7 @@ public final class SessionShutdown implements SinglePrimaryListener, Stage {
         this.ticks = ticks;
         this.current = new CurrentWorker(socket);
         this.old = new OldWorkerSessions(master, events, ticks);
+        this.sweep = sweep;
         this.events = events;
         this.listener = listener;
         this.clock = clock;
@@ -135,6 +139,7 @@ public final class SessionShutdown implements SinglePrimaryListener, Stage {
             schedule.checkSoon(ticks.nanos());
         }
         old.reloaded();
+        sweep.ifPresent(OldWorkerSweep::reloaded);
         worker.wake();
     }
 
@@ -160,7 +165,8 @@ public final class SessionShutdown implements SinglePrimaryListener, Stage {
             }
         }
         if (wait > 0) {
-            return Math.min(wait, LONGEST_REST);
+            long untilSweep = sweep.map(due -> due.turn(began)).orElse(LONGEST_REST);
+            return Math.min(Math.min(wait, untilSweep), LONGEST_REST);
         }
         SessionShutdownSchedule.Look look = look(pools);
         List<SessionShutdownSchedule.Report> reports;

@@ -47,20 +47,22 @@ public final class ExplainCommand extends JsonCommand {
 
     @Override
     public Integer call() throws Exception {
-        LoadedConfiguration configured = LoadedConfiguration.load(files());
-        SidecarClient sidecar = new SidecarClient(configured.settings());
+        SidecarClient sidecar = sidecar();
         JsonNode response;
         Optional<Isolation> isolation = Optional.empty();
         Optional<NameJson> steps = Optional.empty();
         try {
+            StatusJson.Status status = sidecar.get("/api/v1/status", StatusJson.Status.class);
+            status.registry().error().map(LoadedConfiguration::lastGoodIsUsed).ifPresent(terminal()::remark);
+            isolation = status.isolation();
             steps = steps(sidecar);
             if (steps.filter(name -> name.service().isEmpty()).isPresent()) {
                 NameJson unserved = steps.get();
                 return tell(unserved, false, terminal -> StepsText.print(terminal, unserved));
             }
             response = sidecar.get("/api/v1/services/" + SidecarClient.encode(host));
-            isolation = sidecar.get("/api/v1/status", StatusJson.Status.class).isolation();
         } catch (SidecarClient.NotRunningException notRunning) {
+            LoadedConfiguration configured = LoadedConfiguration.load(files(), terminal()::remark);
             Service found = HostClaim.find(configured.registry().services().values(), host)
                     .orElseThrow(
                             () -> new IOException(TargetParser.noService(host, configured.registry()), notRunning));

@@ -29,7 +29,7 @@ public final class ProbeCommand extends JsonCommand {
 
     @Override
     public Integer call() throws Exception {
-        LoadedConfiguration configured = LoadedConfiguration.load(files());
+        LoadedConfiguration configured = LoadedConfiguration.load(files(), terminal()::remark);
         Registry registry = configured.registry();
         List<Backend> backends = registry.services().values().stream()
                 .flatMap(service -> service.backends().stream()

@@ -55,7 +55,7 @@ public final class SimulateCommand extends JsonCommand {
         if (down.isEmpty() || down.stream().anyMatch(String::isBlank)) {
             throw misused("--down is empty, expected nodes or backends such as --down node1,redis-main/node2:6379");
         }
-        LoadedConfiguration configured = LoadedConfiguration.load(files());
+        LoadedConfiguration configured = LoadedConfiguration.load(files(), terminal()::remark);
         Registry registry = configured.registry();
         List<BackendId> dead = new ArrayList<>();
         for (String target : down) {

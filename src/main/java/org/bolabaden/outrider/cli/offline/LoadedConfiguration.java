@@ -1,8 +1,10 @@
 package org.bolabaden.outrider.cli.offline;
 
+import java.util.function.Consumer;
 import org.bolabaden.outrider.config.registry.NodeSettings;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
+import org.bolabaden.outrider.config.registry.running.RegistryHistory;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
 import org.bolabaden.outrider.fleet.routing.LastDiscovered;
 
@@ -13,9 +15,33 @@ import org.bolabaden.outrider.fleet.routing.LastDiscovered;
  * @param registry the services and nodes that all nodes share
  */
 public record LoadedConfiguration(NodeSettings settings, Registry registry) {
-    public static LoadedConfiguration load(ConfigurationDirectory files) throws ConfigurationException {
+    /**
+     * Loads the files. If services.yaml has a mistake, it takes the last good version, as the sidecar does.
+     *
+     * @param remark is told of that mistake
+     * @throws ConfigurationException if watcher.yaml has a mistake, or services.yaml has one and no earlier version
+     */
+    public static LoadedConfiguration load(ConfigurationDirectory files, Consumer<String> remark)
+            throws ConfigurationException {
         NodeSettings settings = files.settings();
-        return new LoadedConfiguration(settings, files.registry(settings)).discovered();
+        try {
+            return new LoadedConfiguration(settings, files.registry(settings)).discovered();
+        } catch (ConfigurationException mistakes) {
+            RegistryHistory history = new RegistryHistory(files, settings.stateDir(), event -> {});
+            Registry last = history.pinned(settings)
+                    .map(pinned -> pinned.lastGood())
+                    .or(() -> history.newest(settings))
+                    .orElseThrow(() -> mistakes)
+                    .registry();
+            remark.accept(lastGoodIsUsed(mistakes.errors().getFirst().toString()));
+            return new LoadedConfiguration(settings, last).discovered();
+        }
+    }
+
+    /** Returns the remark that an answer is not about the files as they are now. */
+    public static String lastGoodIsUsed(String why) {
+        return "warning: this answer is for the last good configuration, not for the files: "
+                + why.lines().findFirst().orElse("");
     }
 
     /** Returns this configuration with the services added that the sidecar last discovered in container labels. */

@@ -18,6 +18,7 @@ import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
 import org.bolabaden.outrider.config.registry.running.MassRemovalGuard;
 import org.bolabaden.outrider.config.registry.running.RegistryHistory;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
+import org.bolabaden.outrider.fleet.routing.LastDiscovered;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.sidecar.ProxyOutputs;
 import org.bolabaden.outrider.support.observe.EventSink;
@@ -59,7 +60,8 @@ public record OfflinePlan(
         return registry.allowShrink()
                 ? Optional.empty()
                 : history.newest(settings)
-                        .flatMap(last -> MassRemovalGuard.suspect(last.registry(), registry))
+                        .flatMap(last -> MassRemovalGuard.suspect(
+                                last.registry(), registry, () -> LastDiscovered.count(settings, registry)))
                         .map(loss -> "services.yaml would lose " + loss
                                 + ", so the sidecar does not take it; if that is meant, run 'outrider render"
                                 + " --allow-shrink', or set 'allow_shrink: true' in services.yaml");

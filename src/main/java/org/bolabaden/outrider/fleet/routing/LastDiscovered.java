@@ -15,6 +15,11 @@ public final class LastDiscovered {
 
     private LastDiscovered() {}
 
+    /** Returns how many services the fleet's labels add to the registry. */
+    public static int count(NodeSettings settings, Registry registry) {
+        return added(settings, registry).services().size() - registry.services().size();
+    }
+
     /** Returns the registry with the discovered services added; unchanged if discovery is off. */
     public static Registry added(NodeSettings settings, Registry registry) {
         if (settings.discovery().isEmpty()) {

@@ -87,6 +87,7 @@ public final class EventNames {
             "notification_failed",
             "notification_recovered",
             "notifications_fault",
+            "old_sessions_cut",
             "old_workers_reachable",
             "old_workers_unreachable",
             "otlp_failed",

@@ -69,7 +69,13 @@ public final class SimulatedDriver {
         socket = new RuntimeSocket("simulated", around.worker()::say);
         MasterSocket master = new MasterSocket("simulated", around.master()::say, around.master()::say);
         cutter = new SessionShutdown(
-                socket, Optional.of(master), around.events(), (service, kind, at, detail) -> {}, around.clock(), ticks);
+                socket,
+                Optional.of(master),
+                Optional.empty(),
+                around.events(),
+                (service, kind, at, detail) -> {},
+                around.clock(),
+                ticks);
         applier = new RuntimeApplier(
                 socket,
                 new ConfigurationFiles(Optional.of(around.configuration()), List.of(around.configuration())),

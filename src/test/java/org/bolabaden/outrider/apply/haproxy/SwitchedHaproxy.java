@@ -38,6 +38,7 @@ final class SwitchedHaproxy implements AutoCloseable {
                 master
                         ? Optional.of(new MasterSocket(haproxy.masterSocket(), RuntimeSocket.DEFAULT_DEADLINE))
                         : Optional.empty(),
+                Optional.empty(),
                 this::told,
                 (service, kind, at, detail) -> {},
                 Clock.systemUTC(),

@@ -4,7 +4,9 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.IntSupplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.BackendId;
 import org.bolabaden.outrider.config.registry.Registry;
@@ -16,9 +18,13 @@ import org.bolabaden.outrider.config.registry.ServiceName;
  * <p>A truncated file, an include that no longer matches, or an unmounted directory still gives valid YAML. The sign of
  * such an accident is that more than half of the services, or of the backends, are gone and their number has fallen.
  * Renaming everything keeps the number and passes. Removing one of two is not more than half, and passes too.
+ *
+ * <p>Where labels make most services, the file has few, and an ordinary edit removes most of those. So a change of a few services passes
+ * beside at least as many with labels. A file that loses many is still held, however many containers run.
  */
 public final class MassRemovalGuard {
     private static final int MOST_NAMED = 5;
+    private static final int FEW_SERVICES = 3;
 
     private MassRemovalGuard() {}
 
@@ -62,6 +68,22 @@ public final class MassRemovalGuard {
         return suspicious
                 ? Optional.of(new Loss(services, before.services().size(), backends, had.size()))
                 : Optional.empty();
+    }
+
+    /**
+     * Judges the change on a node that may have services from labels too.
+     *
+     * @param labelled counts those, and is called only if the answer depends on it
+     */
+    public static Optional<Loss> suspect(Registry before, Registry after, IntSupplier labelled) {
+        boolean emptied = after.nodes().isEmpty() && !before.nodes().isEmpty();
+        return suspect(before, after).filter(loss -> {
+            long touched = Stream.concat(
+                            loss.services().stream(), loss.backends().stream().map(BackendId::service))
+                    .distinct()
+                    .count();
+            return emptied || touched > FEW_SERVICES || touched > labelled.getAsInt();
+        });
     }
 
     private static boolean tooMany(List<?> gone, int before, int after) {

@@ -51,7 +51,7 @@ sealed interface RegistryDecision {
      * @param pinned the registry that an operator rolled back to
      * @param before supplies the previous registry, and is called only if that is needed
      * @param force whether the change is intended, whatever it does
-     * @param ofFleet judges a change from the previous registry to that of the files
+     * @param guard judges a change from the previous registry to that of the files
      * @throws ConfigurationException when the files have mistakes and there is no previous registry
      */
     static RegistryDecision of(
@@ -59,7 +59,7 @@ sealed interface RegistryDecision {
             Optional<PinnedRegistry> pinned,
             Supplier<Optional<LastGood>> before,
             boolean force,
-            BiFunction<LastGood, Registry, Optional<HeldChange>> ofFleet)
+            BiFunction<LastGood, Registry, Optional<HeldChange>> guard)
             throws ConfigurationException {
         Supplier<Optional<LastGood>> last =
                 () -> pinned.map(PinnedRegistry::lastGood).or(before);
@@ -70,20 +70,16 @@ sealed interface RegistryDecision {
                 if (pinned.isPresent() && pinned.get().overrides().equals(registry.version())) {
                     yield new RolledBack(pinned.get().lastGood());
                 }
-                yield force || registry.allowShrink() ? new Take(good) : guarded(good, last.get(), ofFleet);
+                yield force || registry.allowShrink() ? new Take(good) : guarded(good, last.get(), guard);
             }
         };
     }
 
     private static RegistryDecision guarded(
-            Reading.Good good,
-            Optional<LastGood> before,
-            BiFunction<LastGood, Registry, Optional<HeldChange>> ofFleet) {
+            Reading.Good good, Optional<LastGood> before, BiFunction<LastGood, Registry, Optional<HeldChange>> guard) {
         Registry registry = good.loaded().registry();
-        return before.flatMap(ran -> MassRemovalGuard.suspect(ran.registry(), registry)
-                        .map(HeldChange::of)
-                        .or(() -> ofFleet.apply(ran, registry))
-                        .map(change -> new Hold(ran, registry.version(), change)))
+        return before.flatMap(
+                        ran -> guard.apply(ran, registry).map(change -> new Hold(ran, registry.version(), change)))
                 .<RegistryDecision>map(hold -> hold)
                 .orElseGet(() -> new Take(good));
     }

@@ -13,6 +13,7 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
+import java.util.function.ToIntBiFunction;
 import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.NodeSettings;
 import org.bolabaden.outrider.config.registry.Registry;
@@ -42,6 +43,7 @@ public final class RegistryStage implements RetriedWrite {
     private final AtomicLong held = new AtomicLong();
     private final NodeSettings startedWith;
     private final ChangeGuard guard;
+    private final ToIntBiFunction<NodeSettings, Registry> labelled;
     private Optional<PinnedRegistry> lastPinned = Optional.empty();
     private volatile Configuration running;
     private volatile Optional<HeldChange> holding = Optional.empty();
@@ -53,8 +55,19 @@ public final class RegistryStage implements RetriedWrite {
      * @param read the registry, if it has already been read with these settings
      * @param force whether to accept the files however much of the previous registry they remove
      * @param guard judges this load and all later ones
+     * @param labelled counts the services that labels add to a registry
      */
-    public record Start(NodeSettings settings, Optional<LoadedRegistry> read, boolean force, ChangeGuard guard) {
+    public record Start(
+            NodeSettings settings,
+            Optional<LoadedRegistry> read,
+            boolean force,
+            ChangeGuard guard,
+            ToIntBiFunction<NodeSettings, Registry> labelled) {
+        /** Creates the inputs for a node that has no services from labels. */
+        public Start(NodeSettings settings, Optional<LoadedRegistry> read, boolean force, ChangeGuard guard) {
+            this(settings, read, force, guard, (_, _) -> 0);
+        }
+
         /** Creates the inputs for a node that knows no fleet. */
         public Start(NodeSettings settings, Optional<LoadedRegistry> read, boolean force) {
             this(settings, read, force, ChangeGuard.NONE);
@@ -93,6 +106,7 @@ public final class RegistryStage implements RetriedWrite {
         this.notices = new ConfigurationEvents(events);
         this.startedWith = start.settings();
         this.guard = start.guard();
+        this.labelled = start.labelled();
         Reading reading = start.read()
                 .<Reading>map(registry -> new Reading.Good(startedWith, registry))
                 .orElseGet(() -> read(startedWith));
@@ -171,7 +185,8 @@ public final class RegistryStage implements RetriedWrite {
                 pinned,
                 before,
                 force,
-                (ran, next) -> suspect(reading.settings(), ran, next, present.isPresent()));
+                (ran, next) -> massRemoval(reading.settings(), ran.registry(), next)
+                        .or(() -> suspect(reading.settings(), ran, next, present.isPresent())));
         holding = decision instanceof RegistryDecision.Hold hold ? Optional.of(hold.change()) : Optional.empty();
         return switch (decision) {
             case RegistryDecision.Take take -> {
@@ -189,6 +204,11 @@ public final class RegistryStage implements RetriedWrite {
                         settings, stay.stays().registry(), stay.stays().since());
             }
         };
+    }
+
+    private Optional<HeldChange> massRemoval(NodeSettings settings, Registry ran, Registry next) {
+        return MassRemovalGuard.suspect(ran, next, () -> labelled.applyAsInt(settings, next))
+                .map(HeldChange::of);
     }
 
     private Optional<HeldChange> suspect(NodeSettings settings, LastGood ran, Registry next, boolean runs) {

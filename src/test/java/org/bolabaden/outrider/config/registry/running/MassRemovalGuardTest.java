@@ -99,4 +99,24 @@ class MassRemovalGuardTest {
         assertThat(MassRemovalGuard.suspect(before, after).map(MassRemovalGuard.Loss::toString))
                 .isEqualTo(Optional.of("0 of 2 services and 3 of 5 backends (s1/n:1, s1/n:2, s1/n:3)"));
     }
+
+    @Test
+    void aFewServicesMayGoBesideAsManyWithLabels() {
+        Registry one = registry(Map.of(1, Set.of(1, 2, 3)));
+        Registry two = registry(Map.of(1, Set.of(1), 2, Set.of(1)));
+
+        assertThat(MassRemovalGuard.suspect(one, Registry.EMPTY, () -> 8)).isEmpty();
+        assertThat(MassRemovalGuard.suspect(one, registry(Map.of(1, Set.of(1))), () -> 1))
+                .isEmpty();
+        assertThat(MassRemovalGuard.suspect(two, Registry.EMPTY, () -> 2)).isEmpty();
+        assertThat(MassRemovalGuard.suspect(two, Registry.EMPTY, () -> 1)).isPresent();
+        assertThat(MassRemovalGuard.suspect(one, Registry.EMPTY, () -> 0)).isPresent();
+    }
+
+    @Test
+    void labelsDoNotExcuseAFileThatLosesManyServices() {
+        Registry four = registry(Map.of(1, Set.of(1), 2, Set.of(1), 3, Set.of(1), 4, Set.of(1)));
+
+        assertThat(MassRemovalGuard.suspect(four, Registry.EMPTY, () -> 60)).isPresent();
+    }
 }
