@@ -1,6 +1,7 @@
 package org.bolabaden.outrider;
 
 import io.quarkus.runtime.annotations.QuarkusMain;
+import org.bolabaden.outrider.cli.Arguments;
 import org.bolabaden.outrider.cli.CommandLineInterface;
 import org.bolabaden.outrider.config.registry.MachineName;
 import org.bolabaden.outrider.support.names.JdkNameCache;
@@ -13,6 +14,6 @@ public final class Main {
     /** Runs one command and exits with its exit code. Without a command, it runs the sidecar. */
     public static void main(String... args) {
         JdkNameCache.switchOff(MachineName.read().value());
-        System.exit(CommandLineInterface.execute(args));
+        System.exit(CommandLineInterface.execute(Arguments.asTyped(args)));
     }
 }

@@ -9,6 +9,7 @@ import org.bolabaden.outrider.config.registry.BackendId;
 import org.bolabaden.outrider.config.registry.Forwarding;
 import org.bolabaden.outrider.config.registry.ServiceName;
 import org.bolabaden.outrider.fleet.routing.PlannedRouting;
+import org.bolabaden.outrider.health.drain.SiteClosure;
 import org.bolabaden.outrider.health.outliers.Rotation;
 import org.bolabaden.outrider.plan.ServerPlan.Admin;
 
@@ -19,14 +20,25 @@ import org.bolabaden.outrider.plan.ServerPlan.Admin;
  * @param services the services by name, in the registry's order
  * @param forwarding what the proxies need for discovered routes, as the registry has it
  * @param routing the passed names, and the files beside the rendered ones
+ * @param closed the services whose visitors get the maintenance page, also those that have no container now
  */
-public record Plan(long sequence, Map<ServiceName, ServicePlan> services, Forwarding forwarding, PlannedRouting routing)
+public record Plan(
+        long sequence,
+        Map<ServiceName, ServicePlan> services,
+        Forwarding forwarding,
+        PlannedRouting routing,
+        Map<ServiceName, SiteClosure> closed)
         implements Rotation {
     /** The plan before anything is known. */
     public static final Plan EMPTY = new Plan(0, Map.of());
 
     public Plan {
         services = Collections.unmodifiableMap(new LinkedHashMap<>(services));
+    }
+
+    /** Creates a plan in which no site is closed. */
+    public Plan(long sequence, Map<ServiceName, ServicePlan> services, Forwarding forwarding, PlannedRouting routing) {
+        this(sequence, services, forwarding, routing, Map.of());
     }
 
     /** Creates the plan of a node without discovery. */
@@ -36,18 +48,18 @@ public record Plan(long sequence, Map<ServiceName, ServicePlan> services, Forwar
 
     /** Returns this plan with other plans for its services. */
     public Plan with(Map<ServiceName, ServicePlan> others) {
-        return new Plan(sequence, others, forwarding, routing);
+        return new Plan(sequence, others, forwarding, routing, closed);
     }
 
     /** Returns this plan under another number, and without any lowered weight. */
     public Plan atFullWeights(long next) {
         Map<ServiceName, ServicePlan> full = new LinkedHashMap<>(services);
         full.replaceAll((_, service) -> service.atFullWeights());
-        return new Plan(next, full, forwarding, routing);
+        return new Plan(next, full, forwarding, routing, closed);
     }
 
     Plan with(PlannedRouting other) {
-        return new Plan(sequence, services, forwarding, other);
+        return new Plan(sequence, services, forwarding, other, closed);
     }
 
     /** Returns the backends that take sessions in the services that have a single primary. */

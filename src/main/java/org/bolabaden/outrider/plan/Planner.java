@@ -188,7 +188,12 @@ public final class Planner {
         ActiveMaintenance.nextEdge(input.registry(), input.now()).ifPresent(again::add);
         input.drains().nextEnd(input.now()).ifPresent(again::add);
         return new PlanResult(
-                new Plan(sequence, services, input.registry().forwarding(), PlannedRouting.NONE),
+                new Plan(
+                        sequence,
+                        services,
+                        input.registry().forwarding(),
+                        PlannedRouting.NONE,
+                        input.drains().at(input.now()).closures()),
                 new PlanCarryOver(panic, drained, undrained),
                 again.build().min(Comparator.naturalOrder()));
     }

@@ -21,6 +21,7 @@ import org.bolabaden.outrider.fleet.traefik.model.Rule;
 import org.bolabaden.outrider.health.drain.Drain;
 import org.bolabaden.outrider.health.drain.DrainTarget;
 import org.bolabaden.outrider.health.drain.Drains;
+import org.bolabaden.outrider.health.drain.SiteClosure;
 import org.bolabaden.outrider.health.probe.FailureReason;
 import org.bolabaden.outrider.health.sentinel.Primary;
 
@@ -45,6 +46,8 @@ final class CaseFacts {
             case "removed" -> value.texts().forEach(place -> Objects.requireNonNull(containers.remove(place), place));
             case "dead" -> value.texts().forEach(node -> dead.put(new NodeName(node), now));
             case "drained" -> value.texts().forEach(node -> drain(new NodeName(node), now));
+            case "closed" ->
+                value.keys().forEach(host -> close(host, value.at(host).text(), now));
             case "checks_fail" ->
                 value.keys()
                         .forEach(backend -> failingChecks.put(
@@ -61,6 +64,18 @@ final class CaseFacts {
     private void drain(NodeName node, Instant now) {
         drains = drains.with(
                 new Drain(new DrainTarget.OfNode(node), Optional.empty(), now, Optional.empty(), false, node));
+    }
+
+    private void close(String host, String message, Instant now) {
+        SiteClosure closure = new SiteClosure(host, Optional.of(message), host, "Host(`" + host + "`)");
+        drains = drains.with(new Drain(
+                DrainTarget.of("service", host),
+                Optional.empty(),
+                now,
+                Optional.empty(),
+                true,
+                new NodeName("node1"),
+                Optional.of(closure)));
     }
 
     private void promote(BackendId backend, Instant now) {

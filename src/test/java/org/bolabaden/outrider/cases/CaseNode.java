@@ -106,7 +106,7 @@ final class CaseNode {
                 facts.drains,
                 now);
         Plan pools = Planner.plan(0, input).plan();
-        plan = new Plan(0, pools.services(), pools.forwarding(), routing.planned());
+        plan = new Plan(0, pools.services(), pools.forwarding(), routing.planned(), pools.closed());
     }
 
     private FleetFacts.OwnNode own() throws IOException {

@@ -16,6 +16,7 @@ public enum ManualSection {
     FAILOVER("docs/get-started.md", "See a failover", "sh sh text sh"),
     COPIES("docs/deploy.md", "Run several copies", "yaml"),
     UPDATE("docs/deploy.md", "Update a container", "sh console"),
+    MAINTENANCE("docs/deploy.md", "Close a site for maintenance", "console"),
     REBOOT("docs/deploy.md", "Reboot a host", "console console console"),
     LOCAL_SITE("docs/deploy.md", "Keep a site local", "yaml console"),
     WITHOUT_LABELS("docs/deploy.md", "A service without labels", "sh sh"),

@@ -71,8 +71,11 @@ final class HeldPorts {
      * the hop by headers.
      */
     private static boolean canBindHop(TemplateModel model, Set<BindAddress> haproxyBinds, BindTrials trials) {
-        return model.hop().bind().isEmpty()
-                || BindAddress.parse("bind " + model.hop().bind()).stream()
+        String wanted = model.hop().bind().isEmpty()
+                ? model.maintenance().bind()
+                : model.hop().bind();
+        return wanted.isEmpty()
+                || BindAddress.parse("bind " + wanted).stream()
                         .allMatch(bind -> haproxyBinds.contains(bind)
                                 || trials.fault(bind).isEmpty());
     }

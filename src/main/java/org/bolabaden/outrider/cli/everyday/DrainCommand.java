@@ -21,6 +21,7 @@ import picocli.CommandLine.Option;
         name = "drain",
         description = {
             "Takes a node, a service or a backend out: it gets no new sessions, and open ones go on.",
+            "The visitors of a site that is drained by its name get a maintenance page.",
             "Exit code 1 if sessions were left when --wait gave up; the drain stays in force."
         })
 public final class DrainCommand extends JsonCommand {
@@ -29,6 +30,9 @@ public final class DrainCommand extends JsonCommand {
 
     @Option(names = "--reason", paramLabel = "TEXT", description = "What the drain is for, in one line")
     private @Nullable String reason;
+
+    @Option(names = "--message", paramLabel = "TEXT", description = "Close a site, and show its visitors this line")
+    private @Nullable String message;
 
     @Option(
             names = "--for",
@@ -75,7 +79,10 @@ public final class DrainCommand extends JsonCommand {
                 .put("reason", reason)
                 .put("for", time)
                 .put("force", force);
-        // The field is sent only when set, because a sidecar of an earlier release does not know it.
+        // These fields are sent only when set, because a sidecar of an earlier release does not know them.
+        if (message != null) {
+            request.put("message", message);
+        }
         return movePrimary ? request.put("move_primary", true) : request;
     }
 }

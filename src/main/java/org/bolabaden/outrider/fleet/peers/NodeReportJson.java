@@ -295,7 +295,8 @@ public record NodeReportJson(
                         drain.since(),
                         drain.until(),
                         drain.forced(),
-                        author))
+                        author,
+                        drain.closure()))
                 .toList();
         return new LocalDrains(
                 new Drains(made),

@@ -16,6 +16,7 @@ import org.bolabaden.outrider.config.registry.NodeName;
  * @param until when it ends by itself; empty if it does not
  * @param forced whether it holds even if no other backend can serve; otherwise its backends serve while no other is up
  * @param by the node on which it was made
+ * @param closure what visitors get instead, if it closes a site
  */
 public record Drain(
         DrainTarget target,
@@ -23,7 +24,24 @@ public record Drain(
         Instant since,
         Optional<Instant> until,
         boolean forced,
-        NodeName by) {
+        NodeName by,
+        Optional<SiteClosure> closure) {
+
+    /** Creates a drain that closes no site. */
+    public Drain(
+            DrainTarget target,
+            Optional<String> reason,
+            Instant since,
+            Optional<Instant> until,
+            boolean forced,
+            NodeName by) {
+        this(target, reason, since, until, forced, by, Optional.empty());
+    }
+
+    /** Returns this drain for a site that is closed, and so stays drained whatever its backends do. */
+    Drain closing(SiteClosure site) {
+        return new Drain(target, reason, since, until, true, by, Optional.of(site));
+    }
 
     public DrainId id() {
         return new DrainId(target, by, since);
@@ -32,7 +50,7 @@ public record Drain(
     /** Returns this drain with its end shifted. An end that would overflow, which only a broken peer sends, is kept. */
     Drain later(Duration by) {
         try {
-            return new Drain(target, reason, since, until.map(end -> end.plus(by)), forced, this.by);
+            return new Drain(target, reason, since, until.map(end -> end.plus(by)), forced, this.by, closure);
         } catch (DateTimeException | ArithmeticException beyondTime) {
             return this;
         }

@@ -21,7 +21,8 @@ public record DrainJson(
         Instant since,
         Optional<Instant> until,
         boolean forced,
-        Optional<String> by)
+        Optional<String> by,
+        Optional<SiteClosure> closes)
         implements JsonRecord {
     /** Returns a node's own drains. */
     public static List<DrainJson> made(LocalDrains own) {
@@ -33,7 +34,8 @@ public record DrainJson(
                         drain.since(),
                         drain.until(),
                         drain.forced(),
-                        Optional.empty()))
+                        Optional.empty(),
+                        drain.closure()))
                 .toList();
     }
 
@@ -58,7 +60,8 @@ public record DrainJson(
                 since,
                 until,
                 forced,
-                by.map(NodeName::new).orElse(author));
+                by.map(NodeName::new).orElse(author),
+                closes);
     }
 
     /** A drain's id as JSON. */

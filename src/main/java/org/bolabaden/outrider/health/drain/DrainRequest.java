@@ -15,9 +15,15 @@ import org.bolabaden.outrider.support.observe.PrintableText;
  * @param time how long, from 1 s to 365 days; empty means until it is undrained
  * @param forced whether it holds even if no other backend can serve
  * @param movesPrimaries whether its primaries are first moved away by a failover of their Sentinels
+ * @param message the text of a site's maintenance page: one line of 1 to 200 characters
  */
-public record DrainRequest(Optional<String> reason, Optional<Duration> time, boolean forced, boolean movesPrimaries) {
-    private static final int LONGEST_REASON = 200;
+public record DrainRequest(
+        Optional<String> reason,
+        Optional<Duration> time,
+        boolean forced,
+        boolean movesPrimaries,
+        Optional<String> message) {
+    public static final int LONGEST_TEXT = 200;
     private static final Duration SHORTEST = Duration.ofSeconds(1);
     private static final Duration LONGEST = Duration.ofDays(365);
 
@@ -28,7 +34,9 @@ public record DrainRequest(Optional<String> reason, Optional<Duration> time, boo
      */
     public DrainRequest {
         reason = reason.map(String::strip).filter(text -> !text.isEmpty());
-        reason.ifPresent(DrainRequest::requireLine);
+        reason.ifPresent(text -> requireLine("the reason", text));
+        message = message.map(String::strip).filter(text -> !text.isEmpty());
+        message.ifPresent(text -> requireLine("the message", text));
         time.filter(span -> span.compareTo(SHORTEST) < 0 || span.compareTo(LONGEST) > 0)
                 .ifPresent(span -> {
                     throw new IllegalArgumentException(
@@ -36,13 +44,18 @@ public record DrainRequest(Optional<String> reason, Optional<Duration> time, boo
                 });
     }
 
-    private static void requireLine(String text) {
-        if (text.length() > LONGEST_REASON) {
+    /** Creates a request without a message. */
+    public DrainRequest(Optional<String> reason, Optional<Duration> time, boolean forced, boolean movesPrimaries) {
+        this(reason, time, forced, movesPrimaries, Optional.empty());
+    }
+
+    private static void requireLine(String what, String text) {
+        if (text.length() > LONGEST_TEXT) {
             throw new IllegalArgumentException(
-                    "the reason has " + text.length() + " characters, expected at most " + LONGEST_REASON);
+                    what + " has " + text.length() + " characters, expected at most " + LONGEST_TEXT);
         }
         if (text.codePoints().anyMatch(PrintableText::isHidden)) {
-            throw new IllegalArgumentException("the reason has a line break or another invisible character in it");
+            throw new IllegalArgumentException(what + " has a line break or another invisible character in it");
         }
     }
 

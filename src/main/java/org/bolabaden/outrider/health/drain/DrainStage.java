@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.bolabaden.outrider.config.registry.NodeName;
+import org.bolabaden.outrider.config.registry.ServiceName;
 import org.bolabaden.outrider.support.files.BackgroundWriter;
 import org.bolabaden.outrider.support.files.RetriedWrite;
 import org.bolabaden.outrider.support.files.StateWriter;
@@ -153,18 +154,37 @@ public final class DrainStage implements RetriedWrite {
             if (!request.forced() && !impact.isNothing()) {
                 throw new DrainRefusedException(target, impact);
             }
-            Optional<Drain> before =
-                    own().drains().at(now).without(others.get().revoked()).of(target);
-            Drain drain = request.begin(target, self, now, before);
-            keep(own().with(own().drains().with(drain)));
-            tell(
-                    "drain_started",
-                    target,
-                    target + " " + drain
-                            + (before.isPresent() ? "; instead of: " + before.get() : "")
-                            + (impact.isNothing() ? "" : "; forced, although " + impact));
-            return drain;
+            return start(begun(target, request, now), impact.isNothing() ? "" : "; forced, although " + impact);
         }
+    }
+
+    /** Starts or changes the drain of a service whose visitors get the maintenance page, and saves it before returning. */
+    public Drain closeSite(ServiceName service, DrainRequest request, SiteClosure closure) {
+        synchronized (changing) {
+            return start(
+                    begun(new DrainTarget.OfService(service), request, clock.instant())
+                            .closing(closure),
+                    "; its visitors get 503");
+        }
+    }
+
+    private Optional<Drain> ownOf(DrainTarget target) {
+        return own().drains()
+                .at(clock.instant())
+                .without(others.get().revoked())
+                .of(target);
+    }
+
+    private Drain begun(DrainTarget target, DrainRequest request, Instant now) {
+        return request.begin(target, self, now, ownOf(target));
+    }
+
+    private Drain start(Drain drain, String remark) {
+        String replaced =
+                ownOf(drain.target()).map(before -> "; instead of: " + before).orElse("");
+        keep(own().with(own().drains().with(drain)));
+        tell("drain_started", drain.target(), drain.target() + " " + drain + replaced + remark);
+        return drain;
     }
 
     /**

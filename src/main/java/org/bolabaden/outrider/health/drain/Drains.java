@@ -5,13 +5,16 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.NodeName;
 import org.bolabaden.outrider.config.registry.Service;
+import org.bolabaden.outrider.config.registry.ServiceName;
 
 /**
  * A set of drains from any nodes, with at most one for each target and originating node. Immutable.
@@ -126,6 +129,20 @@ public record Drains(List<Drain> all) {
         }
         return all.subList(first, all.size()).stream()
                 .takeWhile(drain -> drain.target().equals(target));
+    }
+
+    /** Returns the services whose visitors get the maintenance page. Of two nodes' pages for one service, the later one counts. */
+    public Map<ServiceName, SiteClosure> closures() {
+        Map<ServiceName, SiteClosure> closures = new TreeMap<>();
+        all.stream()
+                .filter(drain -> drain.closure().isPresent())
+                .sorted(Comparator.comparing(Drain::since))
+                .forEach(drain -> {
+                    if (drain.target() instanceof DrainTarget.OfService of) {
+                        closures.put(of.service(), drain.closure().orElseThrow());
+                    }
+                });
+        return closures;
     }
 
     /** Whether a node is drained, by any of its names. */

@@ -13,9 +13,9 @@ import org.bolabaden.outrider.support.observe.PrintableText;
 /** Parses the options of a drain from a request's body. */
 final class DrainRequests {
     private static final String EXPECTED =
-            "expected {\"reason\": \"…\", \"for\": \"30m\", \"force\": true, \"move_primary\": true}, all optional";
+            "expected {\"reason\": \"…\", \"for\": \"30m\", \"force\": true, \"move_primary\": true, \"message\": \"…\"}, all optional";
     private static final int LONGEST_SHOWN = 100;
-    private static final Set<String> FIELDS = Set.of("reason", "for", "force", "move_primary");
+    private static final Set<String> FIELDS = Set.of("reason", "for", "force", "move_primary", "message");
 
     private DrainRequests() {}
 
@@ -35,7 +35,8 @@ final class DrainRequests {
                 text(root, "reason"),
                 text(root, "for").map(DrainRequests::duration),
                 flag(root, "force"),
-                flag(root, "move_primary"));
+                flag(root, "move_primary"),
+                text(root, "message"));
     }
 
     private static JsonNode parse(String body) {

@@ -33,6 +33,7 @@ public final class DrainsJson {
      *     updated yet; absent if the sessions are
      * @param peers the drain's state on the other nodes, if there are any
      * @param warnings why moving a primary for the drain may have lost writes; only in the response to that request
+     * @param closes the maintenance page that visitors get; absent unless a site is drained by its name
      */
     public record Drain(
             String target,
@@ -45,7 +46,8 @@ public final class DrainsJson {
             Optional<Long> sessions,
             Optional<List<String>> serving,
             List<DrainThere> peers,
-            Optional<List<String>> warnings) {
+            Optional<List<String>> warnings,
+            Optional<ClosedSite> closes) {
 
         Drain warning(List<String> all) {
             return new Drain(
@@ -59,9 +61,18 @@ public final class DrainsJson {
                     sessions,
                     serving,
                     peers,
-                    Optional.of(all).filter(some -> !some.isEmpty()));
+                    Optional.of(all).filter(some -> !some.isEmpty()),
+                    closes);
         }
     }
+
+    /**
+     * A site whose visitors get the maintenance page.
+     *
+     * @param site the name by which it was drained
+     * @param message the page's text; absent for the usual one
+     */
+    public record ClosedSite(String site, Optional<String> message) {}
 
     /**
      * The state of a drain on another node, as that node last reported it.
@@ -81,13 +92,15 @@ public final class DrainsJson {
      * @param time how long it lasts, {@code 1s} to {@code 365d}, such as {@code 30m}; absent for no limit
      * @param force drain even the last healthy backend of a service, or a primary
      * @param movePrimary have the Sentinels elect another primary first, if the target has one that they monitor
+     * @param message the text of a site's maintenance page: one line of at most 200 characters
      */
     @Schema(name = "DrainRequest")
     public record DrainRequest(
             Optional<String> reason,
             @Schema(name = "for") Optional<String> time,
             Optional<Boolean> force,
-            @Schema(name = "move_primary") Optional<Boolean> movePrimary) {}
+            @Schema(name = "move_primary") Optional<Boolean> movePrimary,
+            Optional<String> message) {}
 
     static List<Drain> drains(Stages stages) {
         return drains(stages, stages.drains().inForce().isEmpty() ? Map.of() : stages.busy());
@@ -130,7 +143,8 @@ public final class DrainsJson {
                 stages.peers().fleet().members().stream()
                         .map(peer -> there(drain.id(), peer))
                         .toList(),
-                Optional.empty());
+                Optional.empty(),
+                drain.closure().map(closure -> new ClosedSite(closure.site(), closure.message())));
     }
 
     private static DrainThere there(DrainId drain, Peer peer) {

@@ -97,11 +97,14 @@ public record OperatorActions(Stages stages, Consumer<Boolean> taking) {
      */
     public Drain drain(DrainTarget target, DrainRequest request, Consumer<String> unsafe) throws DrainRefusedException {
         new DrainReach(stages).check(target, request.forced(), unsafe);
+        Optional<SiteDrain> site = SiteDrain.of(stages, target, request, unsafe);
         if (request.movesPrimaries()) {
             stages.drains().refuseIfLast(target, request, world());
             movePrimaries(target, request.forced(), unsafe);
         }
-        Drain drain = stages.drains().add(target, request, world());
+        Drain drain = site.isPresent()
+                ? site.get().close(request, world(), unsafe)
+                : stages.drains().add(target, request, world());
         awaitNewPlan();
         return drain;
     }
@@ -154,6 +157,12 @@ public record OperatorActions(Stages stages, Consumer<Boolean> taking) {
     public boolean undrain(DrainTarget target) {
         boolean was = stages.drains().remove(target);
         if (was) {
+            stages.drains().inForce().closures().forEach((service, closure) -> {
+                if (target instanceof DrainTarget.OfService named
+                        && closure.site().equals(named.service().value())) {
+                    stages.drains().remove(new DrainTarget.OfService(service));
+                }
+            });
             awaitNewPlan();
         }
         return was;

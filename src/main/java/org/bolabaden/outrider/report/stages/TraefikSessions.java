@@ -23,6 +23,7 @@ import org.bolabaden.outrider.fleet.traefik.model.ServiceTree;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 import org.bolabaden.outrider.health.drain.Drain;
 import org.bolabaden.outrider.health.drain.DrainId;
+import org.bolabaden.outrider.health.drain.SiteClosure;
 import org.bolabaden.outrider.health.probe.socket.TcpActivities;
 import org.bolabaden.outrider.health.probe.socket.TcpActivity;
 import org.bolabaden.outrider.health.verdicts.BackendHealth;
@@ -117,6 +118,9 @@ public final class TraefikSessions {
         Optional<InetSocketAddress> address = server.address()
                 .or(() -> HostName.literal(backend.address().host()))
                 .map(host -> new InetSocketAddress(host, backend.address().port()));
+        boolean closed = loaded.filter(
+                        tree -> tree.services().containsKey(SiteClosure.router(service.name()) + "@file"))
+                .isPresent();
         boolean serving = loaded.isEmpty()
                 || loaded.get().firstServers(name).stream()
                         .anyMatch(url -> backend.url()
@@ -127,7 +131,8 @@ public final class TraefikSessions {
         // A connection does not show for which service it is used, so an address that others share is not counted.
         boolean shared = backend.url().isPresent() || stillInUse.contains(backend.address());
         boolean http1 = !backend.tls() && !backend.wire().http2();
-        return Optional.of(new Drained(serving, shared || address.isEmpty() ? Map.of() : Map.of(address.get(), http1)));
+        return Optional.of(
+                new Drained(serving && !closed, shared || address.isEmpty() ? Map.of() : Map.of(address.get(), http1)));
     }
 
     /** Describes this node's container behind a route. Discovery knows whether it gets new requests. */
@@ -153,7 +158,7 @@ public final class TraefikSessions {
 
     private static List<TcpActivity> connections(Collection<Drained> drained) {
         try {
-            return TcpActivities.to(drained.stream()
+            return TcpActivities.ofOthersTo(drained.stream()
                     .flatMap(backend -> backend.addresses().keySet().stream())
                     .collect(Collectors.toSet()));
         } catch (IOException untold) {

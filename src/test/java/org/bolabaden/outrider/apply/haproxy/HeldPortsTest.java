@@ -17,6 +17,7 @@ import org.bolabaden.outrider.apply.render.model.HaproxyModel;
 import org.bolabaden.outrider.apply.render.model.HopModel;
 import org.bolabaden.outrider.apply.render.model.Ipv6Model;
 import org.bolabaden.outrider.apply.render.model.KeptModel;
+import org.bolabaden.outrider.apply.render.model.MaintenanceModel;
 import org.bolabaden.outrider.apply.render.model.PoolModel;
 import org.bolabaden.outrider.apply.render.model.RoutersModel;
 import org.bolabaden.outrider.apply.render.model.RuleForm;
@@ -128,7 +129,8 @@ class HeldPortsTest {
                 List.of(),
                 List.of(service("redis", taken), service("mail", free)),
                 List.of(),
-                HopModel.NONE);
+                HopModel.NONE,
+                MaintenanceModel.NONE);
         PreviousOutput earlier =
                 new PreviousOutput(TEMPLATE, Path.of("/nowhere/a.cfg"), Optional.of(file), List::of, false);
         return new Renderer().render(TEMPLATE, ports.leftOut(model, earlier));

@@ -26,6 +26,7 @@ import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.ServiceName;
 import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
 import org.bolabaden.outrider.health.drain.Drains;
+import org.bolabaden.outrider.health.drain.SiteClosure;
 import org.bolabaden.outrider.health.sentinel.Primary;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict;
 import org.bolabaden.outrider.plan.Plan;
@@ -37,6 +38,7 @@ final class RenderedHaproxy implements AutoCloseable {
     private final Path directory;
     private final NodeSettings settings;
     private final Process process;
+    private final Map<ServiceName, SiteClosure> closed;
 
     /**
      * Renders for the node {@code node1} with all backends up and primaries by name, and starts it.
@@ -44,11 +46,25 @@ final class RenderedHaproxy implements AutoCloseable {
      * @param haproxySettings further keys of {@code haproxy:}, such as {@code http_bind: 127.0.0.1:8080}
      */
     RenderedHaproxy(HaproxyVersion version, Path directory, String haproxySettings, String services) throws Exception {
+        this(version, directory, haproxySettings, services, "", Map.of());
+    }
+
+    /** The same with further lines of watcher.yaml, and with closed sites. */
+    RenderedHaproxy(
+            HaproxyVersion version,
+            Path directory,
+            String haproxySettings,
+            String services,
+            String watcher,
+            Map<ServiceName, SiteClosure> closed)
+            throws Exception {
+        this.closed = closed;
         this.directory = directory;
         Files.writeString(
                 directory.resolve("watcher.yaml"),
                 "node: node1\nhaproxy: {socket: %s, tcp_bind: 127.0.0.1, %s}\n"
-                        .formatted(directory.resolve("s"), haproxySettings));
+                                .formatted(directory.resolve("s"), haproxySettings)
+                        + watcher);
         settings = files().settings();
         render(services);
         process = new ProcessBuilder(
@@ -67,7 +83,8 @@ final class RenderedHaproxy implements AutoCloseable {
     /** Writes both files anew; nothing is reloaded. */
     Plan render(String services) throws Exception {
         Files.writeString(directory.resolve("services.yaml"), "version: 1\n" + services);
-        Plan plan = plan(files().registry(settings));
+        Plan open = plan(files().registry(settings));
+        Plan plan = new Plan(1, open.services(), open.forwarding(), open.routing(), closed);
         Renderer renderer = new Renderer();
         Files.writeString(
                 directory.resolve("tcp.cfg"),

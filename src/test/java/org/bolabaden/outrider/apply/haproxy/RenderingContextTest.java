@@ -16,6 +16,7 @@ import org.bolabaden.outrider.apply.render.model.HaproxyModel;
 import org.bolabaden.outrider.apply.render.model.HopModel;
 import org.bolabaden.outrider.apply.render.model.Ipv6Model;
 import org.bolabaden.outrider.apply.render.model.KeptModel;
+import org.bolabaden.outrider.apply.render.model.MaintenanceModel;
 import org.bolabaden.outrider.apply.render.model.TemplateModel;
 import org.bolabaden.outrider.apply.render.model.TraefikModel;
 import org.bolabaden.outrider.apply.render.model.TraefikRouters;
@@ -121,7 +122,8 @@ class RenderingContextTest {
                 List.of(),
                 List.of(),
                 List.of(),
-                HopModel.NONE);
+                HopModel.NONE,
+                MaintenanceModel.NONE);
         return new RenderingContext(OptionalLong::empty, event -> {})
                 .complete(
                         model, new PreviousOutput(input, Path.of("/nowhere/a.cfg"), Optional.of(file), List::of, force))

@@ -21,6 +21,7 @@ import java.util.Map;
 import org.bolabaden.outrider.apply.haproxy.HaproxyProcess;
 import org.bolabaden.outrider.apply.haproxy.HaproxyVersion;
 import org.bolabaden.outrider.apply.render.model.HopModel;
+import org.bolabaden.outrider.apply.render.model.MaintenanceModel;
 import org.bolabaden.outrider.apply.render.model.TemplateModel;
 import org.bolabaden.outrider.apply.render.model.TemplateModelBuilder;
 import org.bolabaden.outrider.apply.render.model.TurnsModel;
@@ -296,7 +297,8 @@ class HopInHaproxyTest {
                 List.of(),
                 List.of(),
                 List.of(),
-                hop);
+                hop,
+                MaintenanceModel.NONE);
         node.apply();
         String text = Files.readString(home.resolve("output"));
         return "global\n  maxconn 300\n" + text.substring(0, text.indexOf("defaults outrider:tcp"));

@@ -9,6 +9,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import org.bolabaden.outrider.apply.render.model.HopModel;
 import org.bolabaden.outrider.apply.render.model.LoadedModel;
+import org.bolabaden.outrider.apply.render.model.MaintenanceModel;
 import org.bolabaden.outrider.apply.render.model.TemplateModel;
 import org.bolabaden.outrider.apply.render.model.TurnsModel;
 import org.bolabaden.outrider.config.registry.NodeSettings.Template;
@@ -110,7 +111,8 @@ class OutputSecretsTest {
                 plain.http(),
                 plain.tcp(),
                 List.of(),
-                hop);
+                hop,
+                MaintenanceModel.NONE);
 
         node.apply();
 

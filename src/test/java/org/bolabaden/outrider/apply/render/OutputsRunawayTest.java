@@ -11,6 +11,7 @@ import java.util.List;
 import org.bolabaden.outrider.apply.render.OutputStatus.State;
 import org.bolabaden.outrider.apply.render.engine.RenderLimits;
 import org.bolabaden.outrider.apply.render.model.HopModel;
+import org.bolabaden.outrider.apply.render.model.MaintenanceModel;
 import org.bolabaden.outrider.apply.render.model.TemplateModel;
 import org.bolabaden.outrider.apply.render.model.TestModels;
 import org.bolabaden.outrider.config.registry.NodeSettings.Template;
@@ -121,7 +122,8 @@ class OutputsRunawayTest {
                 old.http(),
                 old.tcp(),
                 List.of(),
-                HopModel.NONE);
+                HopModel.NONE,
+                MaintenanceModel.NONE);
 
         assertThat(node.apply().state()).isEqualTo(State.LIVE);
     }

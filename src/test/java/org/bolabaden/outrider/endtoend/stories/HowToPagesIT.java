@@ -42,6 +42,7 @@ class HowToPagesIT {
         DEPLOY(
                 ManualSection.COPIES,
                 ManualSection.UPDATE,
+                ManualSection.MAINTENANCE,
                 ManualSection.REBOOT,
                 ManualSection.LOCAL_SITE,
                 ManualSection.MAINTENANCE_WINDOW),

@@ -30,6 +30,7 @@ public final class ServiceTexts {
                 model.traefik(),
                 model.hop().tag(),
                 model.hop().authorities(),
+                model.maintenance().pages(),
                 model.sites().anyPlain(),
                 Set.copyOf(model.sites().sharedPorts().keySet())));
     }

@@ -25,6 +25,7 @@ import java.util.stream.Stream;
  * @param tcp the services of the {@code tcp} section, in the registry's order
  * @param edgeRouters the routers by which Traefik forwards requests for routes that were discovered on other nodes
  * @param hop what both proxies need to carry those requests to the other nodes
+ * @param maintenance the sites that are closed
  */
 @RegisterForReflection
 public record TemplateModel(
@@ -36,7 +37,8 @@ public record TemplateModel(
         List<ServiceModel> http,
         List<ServiceModel> tcp,
         List<EdgeRouter> edgeRouters,
-        HopModel hop)
+        HopModel hop,
+        MaintenanceModel maintenance)
         implements ModelPart {
 
     public TemplateModel {
@@ -100,7 +102,8 @@ public record TemplateModel(
                 model.http,
                 model.tcp,
                 model.edgeRouters,
-                model.hop);
+                model.hop,
+                model.maintenance);
     }
 
     /** Returns the model without the ports of some tcp services. {@code reasons} says for each name why its port is not bound. */
@@ -119,7 +122,8 @@ public record TemplateModel(
                 model.http,
                 some,
                 model.edgeRouters,
-                model.hop);
+                model.hop,
+                model.maintenance);
     }
 
     /** Returns the model without the listener of the PROXY hop. */
@@ -133,7 +137,8 @@ public record TemplateModel(
                 model.http,
                 model.tcp,
                 model.edgeRouters,
-                HopModel.NONE);
+                HopModel.NONE,
+                model.maintenance.unbound());
     }
 
     /**
@@ -150,6 +155,7 @@ public record TemplateModel(
                 http.stream().map(ofService).toList(),
                 tcp.stream().map(ofService).toList(),
                 List.of(),
-                hop.structure());
+                hop.structure(),
+                new MaintenanceModel(maintenance.bind(), maintenance.pages(), List.of()));
     }
 }

@@ -189,7 +189,8 @@ public final class TemplateModelBuilder {
                 http,
                 tcp,
                 edges,
-                HopModels.of(plan, settings.traefik(), routers));
+                HopModels.of(plan, settings.traefik(), routers),
+                new MaintenanceModels(plan, settings, routers, models.rules, http).model());
     }
 
     private static List<String> hosts(Service service) {

@@ -12,6 +12,7 @@ import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.fleet.traefik.TraefikApi;
 import org.bolabaden.outrider.health.drain.Drains;
+import org.bolabaden.outrider.health.drain.SiteClosure;
 
 /**
  * Asks this node's Traefik whether drained containers still get visitors. A busy Traefik takes seconds to load a new
@@ -35,9 +36,14 @@ public final class DrainedContainers {
         passedOver = own().filter(backend -> passedOver.contains(backend)
                         || running.get()
                                 .service(backend.service())
-                                .filter(service -> isRaised(service, api))
+                                .filter(service -> isClosed(service, api) || isRaised(service, api))
                                 .isPresent())
                 .collect(Collectors.toUnmodifiableSet());
+    }
+
+    private boolean isClosed(Service service, TraefikApi api) {
+        return drains.get().closures().containsKey(service.name())
+                && api.priority(SiteClosure.router(service.name())).isPresent();
     }
 
     private static boolean isRaised(Service service, TraefikApi api) {

@@ -5,11 +5,15 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Asks Linux about the TCP connections of this network namespace, as {@code ss --info} does. It needs no privilege. The
@@ -40,6 +44,7 @@ public final class TcpActivities {
     private static final int REMOTE_PORT = 6;
     private static final int REMOTE_ADDRESS = 24;
     private static final int UNREAD = 56;
+    private static final int INODE = 68;
 
     // Offsets in tcp_info. Linux has the last two since 4.6.
     private static final int LAST_DATA_SENT = 44;
@@ -50,28 +55,49 @@ public final class TcpActivities {
 
     private final SystemCalls calls;
     private final Set<InetSocketAddress> servers;
+    private final Set<Long> leftOut;
     private final List<TcpActivity> found = new ArrayList<>();
 
-    private TcpActivities(SystemCalls calls, Set<InetSocketAddress> servers) {
+    private TcpActivities(SystemCalls calls, Set<InetSocketAddress> servers, Set<Long> leftOut) {
+        this.leftOut = leftOut;
         this.calls = calls;
         this.servers = servers;
     }
 
     /**
-     * Returns the established connections to these servers, of whatever process. Takes some milliseconds.
+     * Returns the established connections to these servers, but for the sockets with those inodes. Takes some milliseconds.
      *
      * @throws IOException if the kernel does not tell, or this program makes no system calls on this processor
      */
-    public static List<TcpActivity> to(Set<InetSocketAddress> servers) throws IOException {
-        if (servers.isEmpty()) {
-            return List.of();
-        }
+    static List<TcpActivity> to(Set<InetSocketAddress> servers, Set<Long> leftOut) throws IOException {
         SystemCalls calls = SystemCalls.ofThisMachine()
                 .orElseThrow(() -> new IOException("connections can be read only on Linux for x86-64"));
         try {
-            return new TcpActivities(calls, servers).read();
+            return new TcpActivities(calls, servers, leftOut).read();
         } finally {
             calls.free();
+        }
+    }
+
+    /** Returns the connections of all other processes to these servers, and so none of Outrider's own checks. */
+    public static List<TcpActivity> ofOthersTo(Set<InetSocketAddress> servers) throws IOException {
+        if (servers.isEmpty()) {
+            return List.of();
+        }
+        try (Stream<Path> descriptors = Files.list(Path.of("/proc/self/fd"))) {
+            return to(
+                    servers,
+                    descriptors.flatMap(one -> socketInode(one).stream()).collect(Collectors.toSet()));
+        }
+    }
+
+    private static Optional<Long> socketInode(Path descriptor) {
+        try {
+            return Optional.of(Files.readSymbolicLink(descriptor).toString())
+                    .filter(link -> link.startsWith("socket:"))
+                    .map(link -> Long.valueOf(link.replaceAll("\\D", "")));
+        } catch (IOException closedMeanwhile) {
+            return Optional.empty();
         }
     }
 
@@ -133,7 +159,7 @@ public final class TcpActivities {
         int port = Short.toUnsignedInt(
                 socket.duplicate().order(ByteOrder.BIG_ENDIAN).getShort(REMOTE_PORT));
         InetSocketAddress server = new InetSocketAddress(InetAddress.getByAddress(address), port);
-        if (!servers.contains(server)) {
+        if (!servers.contains(server) || leftOut.contains(Integer.toUnsignedLong(socket.getInt(INODE)))) {
             return;
         }
         for (int at = SOCKET; at < socket.limit(); at += aligned(socket.getShort(at))) {

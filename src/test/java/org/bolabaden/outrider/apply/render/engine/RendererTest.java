@@ -15,6 +15,7 @@ import org.bolabaden.outrider.apply.render.model.HaproxyModel;
 import org.bolabaden.outrider.apply.render.model.HopModel;
 import org.bolabaden.outrider.apply.render.model.Ipv6Model;
 import org.bolabaden.outrider.apply.render.model.KeptModel;
+import org.bolabaden.outrider.apply.render.model.MaintenanceModel;
 import org.bolabaden.outrider.apply.render.model.TemplateModel;
 import org.bolabaden.outrider.apply.render.model.TestModels;
 import org.bolabaden.outrider.apply.render.model.TraefikModel;
@@ -52,7 +53,8 @@ class RendererTest {
             List.of(),
             List.of(),
             List.of(),
-            HopModel.NONE);
+            HopModel.NONE,
+            MaintenanceModel.NONE);
 
     @TempDir
     Path directory;

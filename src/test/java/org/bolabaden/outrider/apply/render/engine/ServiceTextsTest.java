@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import org.bolabaden.outrider.apply.render.model.HopModel;
+import org.bolabaden.outrider.apply.render.model.MaintenanceModel;
 import org.bolabaden.outrider.apply.render.model.ServiceModel;
 import org.bolabaden.outrider.apply.render.model.TemplateModel;
 import org.bolabaden.outrider.apply.render.model.TemplateModelBuilder;
@@ -54,7 +55,8 @@ class ServiceTextsTest {
                 model.http().stream().filter(stays).toList(),
                 model.tcp().stream().filter(stays).toList(),
                 model.edgeRouters(),
-                HopModel.NONE);
+                HopModel.NONE,
+                MaintenanceModel.NONE);
     }
 
     /** The registry with other verdicts, under other settings, and without each of its services. */

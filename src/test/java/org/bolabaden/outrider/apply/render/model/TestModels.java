@@ -43,7 +43,8 @@ public final class TestModels {
                 List.of(),
                 List.of(services).stream().map(name -> service(name, server)).toList(),
                 List.of(),
-                HopModel.NONE);
+                HopModel.NONE,
+                MaintenanceModel.NONE);
     }
 
     private static ServiceModel service(String name, ServerModel server) {

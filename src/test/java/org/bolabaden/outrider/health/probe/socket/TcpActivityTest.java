@@ -58,7 +58,10 @@ class TcpActivityTest {
                 Socket client = new Socket(listener.getInetAddress(), listener.getLocalPort());
                 Socket server = listener.accept()) {
             InetSocketAddress address = new InetSocketAddress(listener.getInetAddress(), listener.getLocalPort());
-            assertThat(TcpActivities.to(Set.of(address))).hasSize(1);
+            assertThat(TcpActivities.to(Set.of(address), Set.of())).hasSize(1);
+            assertThat(TcpActivities.ofOthersTo(Set.of(address)))
+                    .as("without this process's own")
+                    .isEmpty();
             assertThat(isRunning(address)).isFalse();
 
             send(client, server);
@@ -75,7 +78,8 @@ class TcpActivityTest {
             await().until(() -> !isRunning(address));
 
             server.getOutputStream().write(1);
-            await().until(() -> TcpActivities.to(Set.of(address)).getFirst().unread());
+            await().until(() ->
+                    TcpActivities.to(Set.of(address), Set.of()).getFirst().unread());
             assertThat(isRunning(address)).isTrue();
         }
     }
@@ -86,6 +90,6 @@ class TcpActivityTest {
     }
 
     private static boolean isRunning(InetSocketAddress server) throws IOException {
-        return TcpActivities.to(Set.of(server)).getFirst().hasRunningRequest(true);
+        return TcpActivities.to(Set.of(server), Set.of()).getFirst().hasRunningRequest(true);
     }
 }

@@ -1,0 +1,187 @@
+package org.bolabaden.outrider.apply.render.model;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.DiscoveredRoute;
+import org.bolabaden.outrider.config.registry.DiscoverySettings;
+import org.bolabaden.outrider.config.registry.EdgeScheme;
+import org.bolabaden.outrider.config.registry.Hops;
+import org.bolabaden.outrider.config.registry.HostPattern;
+import org.bolabaden.outrider.config.registry.NodeSettings;
+import org.bolabaden.outrider.config.registry.NodeSettings.Template;
+import org.bolabaden.outrider.config.registry.RouteVariant;
+import org.bolabaden.outrider.config.registry.Section;
+import org.bolabaden.outrider.config.registry.Service;
+import org.bolabaden.outrider.config.registry.ServiceName;
+import org.bolabaden.outrider.fleet.discovery.offers.OfferLimits;
+import org.bolabaden.outrider.fleet.traefik.model.TlsOptions;
+import org.bolabaden.outrider.fleet.traefik.model.UnnamedHosts;
+import org.bolabaden.outrider.health.drain.SiteClosure;
+import org.bolabaden.outrider.plan.Plan;
+import org.bolabaden.outrider.plan.ServicePlan;
+import org.bolabaden.outrider.support.names.HostName;
+
+/**
+ * Derives the pages and routers of the closed sites from a plan. Pure.
+ *
+ * <p>A closing router stands above all others, so that a container which starts meanwhile gets no visitor. The site's own routers stay,
+ * and with them its certificate.
+ */
+record MaintenanceModels(
+        Plan plan, NodeSettings settings, TraefikRouters beside, TraefikRules rules, List<ServiceModel> http) {
+    private static final String CHALLENGE =
+            "Method(`GET`) && PathRegexp(`^/[.]well-known/acme-challenge/[A-Za-z0-9_-]+$`)";
+
+    /** The requests of a site at one entry point. */
+    private record Entrance(String rule, String entryPoint, boolean tls, String options) {}
+
+    MaintenanceModel model() {
+        if (plan.closed().isEmpty()) {
+            return MaintenanceModel.NONE;
+        }
+        List<MaintenanceModel.Page> pages = new ArrayList<>();
+        List<MaintenanceModel.ClosingRouter> routers = new ArrayList<>();
+        plan.closed().forEach((service, closure) -> {
+            pages.add(MaintenanceModel.Page.of(service, closure.message()));
+            List<Entrance> entrances = entrances(service, closure).toList();
+            for (int index = 0; index < entrances.size(); index++) {
+                Entrance at = entrances.get(index);
+                String name = SiteClosure.router(service) + (index == 0 ? "" : ":" + index);
+                routers.add(new MaintenanceModel.ClosingRouter(
+                        name, service.value(), at.rule(), at.entryPoint(), at.tls(), at.options()));
+            }
+        });
+        return new MaintenanceModel(bind(), pages, routers);
+    }
+
+    private String bind() {
+        boolean both = settings.templates().stream()
+                .map(Template::kind)
+                .toList()
+                .containsAll(List.of("builtin:traefik-http", "builtin:haproxy-tcp"));
+        return both
+                ? settings.discovery()
+                        .map(DiscoverySettings::hopBind)
+                        .orElse(DiscoverySettings.USUAL_HOP_BIND)
+                        .toString()
+                : "";
+    }
+
+    private Stream<Entrance> entrances(ServiceName name, SiteClosure closure) {
+        ServicePlan planned = plan.services().get(name);
+        if (planned == null) {
+            return HostName.isValid(closure.host()) && OfferLimits.isRule(closure.rule(), closure.host())
+                    ? Stream.of(EdgeScheme.values()).flatMap(scheme -> ofRemoved(closure, scheme).stream())
+                    : Stream.empty();
+        }
+        return planned.service()
+                .route()
+                .map(route -> route.variants().stream().flatMap(variant -> ofLabels(route, variant).stream()))
+                .orElseGet(() -> http.stream()
+                        .filter(model -> model.name().equals(name.value()))
+                        .flatMap(model -> ofWritten(planned.service(), model.routers())));
+    }
+
+    private Optional<Entrance> ofLabels(DiscoveredRoute route, RouteVariant variant) {
+        String rule =
+                narrowed(route.rule(), openAbove(route.host(), route.rule(), variant.scheme(), variant.priority()));
+        return EdgeEntryPoint.of(variant.scheme(), route.here(), settings.traefik())
+                .map(at -> {
+                    RuleForms.OfRoute tls = beside.forms()
+                            .ofRoute(
+                                    route.host(),
+                                    variant,
+                                    at,
+                                    variant.edges().isEmpty(),
+                                    settings.traefik().certificateResolver());
+                    return new Entrance(
+                            tls.form().rule(rule),
+                            at.entryPoint(),
+                            tls.own() || !tls.form().resolver().isEmpty(),
+                            tls.options());
+                });
+    }
+
+    private Optional<Entrance> ofRemoved(SiteClosure closure, EdgeScheme scheme) {
+        String rule = narrowed(
+                closure.rule(),
+                openAbove(closure.host(), closure.rule(), scheme, closure.rule().length()));
+        boolean secure = scheme == EdgeScheme.HTTPS;
+        String unnamed = secure ? UnnamedHosts.write(rule, UnnamedHosts.placeholder(TlsOptions.DEFAULT)) : rule;
+        return EdgeEntryPoint.of(scheme, plan.forwarding().here(), settings.traefik())
+                .map(at -> new Entrance(unnamed, at.entryPoint(), secure, ""));
+    }
+
+    private Stream<Entrance> ofWritten(Service service, RoutersModel own) {
+        String taken = Stream.of(rules.ofNames(service), rules.ofPatterns(service))
+                .filter(part -> !part.isEmpty())
+                .collect(Collectors.joining(" || "));
+        if (taken.isEmpty()) {
+            return Stream.empty();
+        }
+        String rule = narrowed(taken, namesBelowPatternsOf(service));
+        String secured = own.form().rule(rule);
+        Optional<String> https = settings.traefik().httpsEntryPoint();
+        Optional<String> plain = settings.traefik().httpEntryPoint();
+        Stream.Builder<Entrance> all = Stream.builder();
+        if (https.isPresent()) {
+            all.add(new Entrance(secured, https.get(), true, own.tlsOptions()));
+            plain.ifPresent(at -> all.add(new Entrance(rule, at, false, "")));
+        } else {
+            all.add(new Entrance(secured, plain.orElse(""), false, ""));
+        }
+        if (!own.twinEntryPoint().isEmpty()) {
+            all.add(new Entrance(secured, own.twinEntryPoint(), true, ""));
+        }
+        return all.build();
+    }
+
+    /** Returns the rules of the host's other applications that rank above a closed one. */
+    private Stream<String> openAbove(String host, String rule, EdgeScheme scheme, int priority) {
+        Stream<String> labelled = open().flatMap(service -> service.route().stream())
+                .filter(other -> other.host().equals(host) && !other.rule().equals(rule))
+                .filter(other -> other.variants().stream()
+                        .anyMatch(variant -> variant.scheme() == scheme && variant.priority() > priority))
+                .map(DiscoveredRoute::rule);
+        Stream<String> written = open().filter(service -> service.route().isEmpty()
+                        && service.hosts().stream().anyMatch(own -> own.text().equals(host)))
+                .map(rules::ofGuardedPaths)
+                .filter(paths -> !paths.isEmpty());
+        return Stream.concat(labelled, written);
+    }
+
+    /** Returns the rules of the hosts that usually win over the service's patterns by their priority. */
+    private Stream<String> namesBelowPatternsOf(Service service) {
+        return open().flatMap(other -> other.route()
+                        .map(route -> Stream.of(new HostPattern(route.host())))
+                        .orElseGet(() -> other.hosts().stream()))
+                .filter(host ->
+                        !host.isWild() && service.hosts().stream().anyMatch(own -> own.isWild() && own.overlaps(host)))
+                .map(TraefikRules::like);
+    }
+
+    private Stream<Service> open() {
+        return plan.services().values().stream()
+                .map(ServicePlan::service)
+                .filter(service ->
+                        service.section() == Section.HTTP && !plan.closed().containsKey(service.name()));
+    }
+
+    private String narrowed(String rule, Stream<String> ofOthers) {
+        return "(" + rule + ")"
+                + Stream.concat(ofOthers.distinct(), Stream.concat(Stream.of(CHALLENGE), checks().stream()))
+                        .map(other -> " && !(" + other + ")")
+                        .collect(Collectors.joining());
+    }
+
+    /** The nodes' checks still reach the containers, so that the site opens with the copies that work. */
+    private Optional<String> checks() {
+        return plan.forwarding().marks().all().stream()
+                .map(mark -> HopRules.header(Hops.MARK, mark.header()))
+                .reduce((one, other) -> one + " || " + other)
+                .map(marked -> HopRules.TWICE + " && HeaderRegexp(`User-Agent`, `^outrider/`) && (" + marked + ")");
+    }
+}

@@ -1,0 +1,34 @@
+package org.bolabaden.outrider.health.drain;
+
+import io.quarkus.runtime.annotations.RegisterForReflection;
+import java.util.Optional;
+import org.bolabaden.outrider.config.registry.DiscoveredRoute;
+import org.bolabaden.outrider.config.registry.Service;
+import org.bolabaden.outrider.config.registry.ServiceName;
+
+/**
+ * The part of a drain that gives a site's visitors the maintenance page. The drain of a node or a backend has none, and neither has one
+ * that an earlier release made.
+ *
+ * @param site the service that the operator named; all drains with this site end together
+ * @param message the page's text; empty for the usual one
+ * @param host the host of the container's router; empty for a service that has no such router
+ * @param rule that router's rule, which keeps the site closed while its container is removed
+ */
+@RegisterForReflection
+public record SiteClosure(String site, Optional<String> message, String host, String rule) {
+
+    /** Closes the service as a part of that site. */
+    public static SiteClosure of(Service service, ServiceName site, Optional<String> message) {
+        return new SiteClosure(
+                site.value(),
+                message,
+                service.route().map(DiscoveredRoute::host).orElse(""),
+                service.route().map(DiscoveredRoute::rule).orElse(""));
+    }
+
+    /** Returns the name of Traefik's first router that closes the service. */
+    public static String router(ServiceName service) {
+        return ":maintenance:" + service;
+    }
+}

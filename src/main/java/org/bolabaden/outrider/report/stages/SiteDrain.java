@@ -1,0 +1,111 @@
+package org.bolabaden.outrider.report.stages;
+
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.DiscoveredRoute;
+import org.bolabaden.outrider.config.registry.NodeSettings;
+import org.bolabaden.outrider.config.registry.NodeSettings.Template;
+import org.bolabaden.outrider.config.registry.Section;
+import org.bolabaden.outrider.config.registry.Service;
+import org.bolabaden.outrider.config.registry.ServiceName;
+import org.bolabaden.outrider.fleet.discovery.offers.OfferedRoute;
+import org.bolabaden.outrider.fleet.routing.RoutingView;
+import org.bolabaden.outrider.health.drain.Drain;
+import org.bolabaden.outrider.health.drain.DrainImpact;
+import org.bolabaden.outrider.health.drain.DrainRefusedException;
+import org.bolabaden.outrider.health.drain.DrainRequest;
+import org.bolabaden.outrider.health.drain.DrainTarget;
+import org.bolabaden.outrider.health.drain.SiteClosure;
+
+/** Closes a site that an operator drains by its name, together with the other routers that its container has at that host. */
+record SiteDrain(Stages stages, Service site) {
+
+    /**
+     * Returns the site that the target names; empty if it is none for which Outrider writes a proxy's file.
+     *
+     * @throws DrainRefusedException if the request has a message that no visitor could be shown
+     */
+    static Optional<SiteDrain> of(Stages stages, DrainTarget target, DrainRequest request, Consumer<String> warnings)
+            throws DrainRefusedException {
+        Optional<Service> service = Optional.empty();
+        if (target instanceof DrainTarget.OfService named) {
+            service = stages.services().service(named.service());
+            if (service.isEmpty()) {
+                warnings.accept(
+                        target
+                                + " is served by TLS passthrough, so its last copy goes on serving; stop its container to close it");
+            }
+        }
+        Optional<SiteDrain> site = service.filter(
+                        one -> one.section() == Section.HTTP && hasEdgeFile(stages.settings()))
+                .map(one -> new SiteDrain(stages, one));
+        if (site.isEmpty() && request.message().isPresent()) {
+            throw new DrainRefusedException(
+                    target,
+                    "only a site that Outrider's built-in templates route has a maintenance page; name such a site, or leave out --message");
+        }
+        return site;
+    }
+
+    private static boolean hasEdgeFile(NodeSettings settings) {
+        return settings.templates().stream()
+                .map(Template::kind)
+                .anyMatch(Set.of("builtin:traefik-http", "builtin:haproxy-http")::contains);
+    }
+
+    /**
+     * Returns the drain of the site itself.
+     *
+     * @param warnings is told the other hosts by which visitors still reach the container
+     * @throws DrainRefusedException if the site serves, and the request has neither a message nor force
+     */
+    Drain close(DrainRequest request, DrainImpact.World world, Consumer<String> warnings) throws DrainRefusedException {
+        if (request.message().isEmpty()) {
+            stages.drains().refuseIfLast(new DrainTarget.OfService(site.name()), request, world);
+        }
+        Set<ServiceName> closed = stages.drains().inForce().closures().keySet();
+        for (Service other : ofSameContainer()) {
+            if (other.route().map(DiscoveredRoute::host).equals(site.route().map(DiscoveredRoute::host))) {
+                close(other, request);
+            } else if (!closed.contains(other.name())) {
+                warnings.accept(other.name()
+                        + " leads to the same container, and stays open; drain it too if no visitor may reach that");
+            }
+        }
+        return close(site, request);
+    }
+
+    private Drain close(Service service, DrainRequest request) {
+        return stages.drains()
+                .closeSite(service.name(), request, SiteClosure.of(service, site.name(), request.message()));
+    }
+
+    /** Returns the other services that lead to one of the site's services in an owner's Traefik. */
+    private List<Service> ofSameContainer() {
+        RoutingView view = stages.discovery().view();
+        Set<String> rules = new HashSet<>();
+        Stream.concat(view.own().stream(), view.told().values().stream()).forEach(node -> {
+            Set<String> behind = node.routes().stream()
+                    .filter(route -> site.route()
+                            .filter(own -> own.rule().equals(route.rule()))
+                            .isPresent())
+                    .map(OfferedRoute::service)
+                    .collect(Collectors.toSet());
+            node.routes().stream()
+                    .filter(route -> behind.contains(route.service()))
+                    .forEach(route -> rules.add(route.rule()));
+        });
+        return stages.services().services().values().stream()
+                .filter(other -> !other.name().equals(site.name()))
+                .filter(other -> other.route()
+                        .map(DiscoveredRoute::rule)
+                        .filter(rules::contains)
+                        .isPresent())
+                .toList();
+    }
+}
