@@ -1,5 +1,6 @@
 package org.bolabaden.outrider.endtoend.rig;
 
+import java.util.function.IntFunction;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
@@ -18,14 +19,13 @@ import java.util.function.UnaryOperator;
  * no real Docker gives.
  */
 public final class StandInDocker implements AutoCloseable {
-    private static final Map<String, Object> KILLED =
-            Map.of("Running", false, "Status", "exited", "ExitCode", 137, "OOMKilled", true);
+    
 
     private final UnaryOperator<String> addresses;
     private final DockerSocket socket;
     private final Map<String, Container> containers = new TreeMap<>();
     private final Set<String> stopped = new HashSet<>();
-    private final Set<String> outOfMemory = new HashSet<>();
+    private final Map<String, Integer> exitCodes = new HashMap<>(); private final Set<String> outOfMemory = new HashSet<>();
     private Optional<String> dictatedList = Optional.empty();
     private String version = "1.47";
 
@@ -104,7 +104,7 @@ public final class StandInDocker implements AutoCloseable {
 
     public synchronized void start(String name) {
         stopped.remove(name);
-        outOfMemory.remove(name);
+        outOfMemory.remove(name); exitCodes.remove(name);
         announce(containers.get(name).event("start"));
     }
 
@@ -119,16 +119,27 @@ public final class StandInDocker implements AutoCloseable {
         announce(containers.get(name).event("die"));
     }
 
-    /** Docker reports that the kernel has killed the container for lack of memory. */
+    /** Docker reports that the container's program has ended with that code. */
+public synchronized void exit(String name, int code) {
+ stopped.add(name); exitCodes.put(name, code);
+ announce(containers.get(name).event("die", Map.of("name", name, "exitCode", Integer.toString(code))));
+}
+
+/** Docker reports a new verdict of the container's health check. */
+public synchronized void health(String name, String verdict) {
+ containers.put(name, containers.get(name).withHealth(verdict));
+ announce(containers.get(name).event("health_status: " + verdict));
+}
+
+/** Docker reports that the kernel has killed the container for lack of memory. */
     public synchronized void runOutOfMemory(String name) {
-        outOfMemory.add(name);
+        outOfMemory.add(name); exitCodes.put(name, 137);
         stop(name);
     }
 
     /** Removes the container, as {@code docker rm --force} does. */
     public synchronized void remove(String name) {
-        stop(name);
-        announce(containers.remove(name).event("destroy"));
+        if (!stopped.contains(name)) { stop(name); } announce(containers.remove(name).event("destroy"));
     }
 
     /** Replaces all containers in one step, with one event. */
@@ -169,22 +180,21 @@ public final class StandInDocker implements AutoCloseable {
         Container container = containers.get(path.replaceAll("^/containers/|/json$", ""));
         return container == null
                 ? json(404, Map.of("message", "no such container"))
-                : json(200, ended(container, container.inspected(isRunning(container)), "State", KILLED));
+                : json(200, ended(container, container.inspected(isRunning(container)), "State", code -> Map.of("Running", false, "Status", "exited", "ExitCode", code, "OOMKilled", outOfMemory.contains(container.name()))));
     }
 
     private List<Map<String, Object>> list(boolean alsoStopped) {
         return containers.values().stream()
                 .filter(container -> alsoStopped || isRunning(container))
                 .map(container ->
-                        ended(container, container.listed(isRunning(container)), "Status", "Exited (137) 1 second ago"))
+                        ended(container, container.listed(isRunning(container)), "Status", "Exited (%d) 1 second ago"::formatted))
                 .toList();
     }
 
     private Map<String, Object> ended(
-            Container container, Map<String, Object> answer, String key, Object ifOutOfMemory) {
+            Container container, Map<String, Object> answer, String key, IntFunction<Object> ofExitCode) {
         Map<String, Object> all = new HashMap<>(answer);
-        if (outOfMemory.contains(container.name())) {
-            all.put(key, ifOutOfMemory);
+        if (exitCodes.containsKey(container.name())) { all.put(key, ofExitCode.apply(exitCodes.get(container.name())));
         }
         return all;
     }

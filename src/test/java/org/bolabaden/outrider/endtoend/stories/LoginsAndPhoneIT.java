@@ -1,5 +1,7 @@
 package org.bolabaden.outrider.endtoend.stories;
 
+import java.time.Instant;
+import org.bolabaden.outrider.endtoend.rig.FleetPhone;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.bolabaden.outrider.endtoend.rig.Reports.eventually;
@@ -30,7 +32,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Logins fail on two installed nodes, and then a container and a node do. The first node has the manual's phone. */
+/** Logins fail on two installed nodes, and then a container and a node do. Both nodes have the manual's phone, and the first has a webhook. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @GuardsOrWrites
 class LoginsAndPhoneIT {
@@ -45,7 +47,7 @@ class LoginsAndPhoneIT {
     private static FleetNode alder;
     private static FleetNode birch;
     private static Visitor stranger;
-    private static WebServer aldersLogin;
+    private static WebServer aldersLogin; private static FleetPhone phone;
 
     @BeforeAll
     static void start() throws IOException {
@@ -58,8 +60,9 @@ class LoginsAndPhoneIT {
             MESSAGES.add(request.body());
             return HttpMessage.answer(200, Map.of(), "");
         });
-        alder.outrider()
-                .set("notify", "[{webhook: {url: 'http://127.0.0.1:%d/'}, min_level: error}]".formatted(PHONE_PORT));
+        phone = new FleetPhone(alder);
+alder.outrider().set("notify", "[{webhook: {url: 'http://127.0.0.1:%d/'}, min_level: error}, %s]".formatted(PHONE_PORT, phone.receiver("error")));
+birch.outrider().set("notify", "[%s]".formatted(phone.receiver("error")));
         String own = "http://127.0.0.1:%d/strict".formatted(LOGIN_PORT);
         runBehind(alder, "photos", "login", own);
         runBehind(birch, "photos", "login", own);
@@ -168,8 +171,13 @@ class LoginsAndPhoneIT {
     @Test
     @Order(4)
     void thePhoneLearnsOfACrashedContainerAndOfADeadNode() {
-        birch.docker().runOutOfMemory("wiki");
+        Instant began = Instant.now(); birch.docker().runOutOfMemory("wiki");
         awaitMessage("wiki.example.org is down");
+eventually(() -> assertThat(phone.since(began, "error")).anyMatch(message -> message.reports("wiki.example.org")));
+birch.docker().start("wiki");
+eventually(() -> assertThat(phone.since(began, "error")).anyMatch(message -> message.clears("wiki.example.org")));
+assertThat(phone.since(began, "error")).filteredOn(message -> message.reports("wiki.example.org")).hasSize(1);
+
 
         fleet.network().unplug(birch.name());
         awaitMessage("node_down");

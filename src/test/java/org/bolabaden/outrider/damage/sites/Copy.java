@@ -1,0 +1,77 @@
+package org.bolabaden.outrider.damage.sites;
+
+import java.util.Map;
+import org.bolabaden.outrider.blackbox.Pki;
+import org.bolabaden.outrider.endtoend.rig.FleetNode;
+import org.bolabaden.outrider.endtoend.rig.Daemon;
+import java.nio.file.Path;
+import org.bolabaden.outrider.endtoend.rig.Visitor;
+import org.bolabaden.outrider.endtoend.rig.Visit;
+import org.bolabaden.outrider.endtoend.rig.Container;
+/** One container of a site: a real program, and what Docker says of it. */
+final class Copy {
+    static final int PORT = 8000;
+
+    final FleetNode node;
+    private final Container container;
+    private final Daemon program;
+    private final Visit page;
+
+    Copy(FleetNode node, Container container, String script, Visit page) {
+        this.node = node;
+        this.container = container;
+        this.page = new Visit(page.method(), false, page.host(), PORT, page.path(), Map.of());
+        Path home = node.write("sites/" + container.name() + "/start.sh", script).getParent();
+        program = node.application(container.name(), "env", "-C", home.toString(), "PATH=/usr/bin:/usr/sbin", "HOME=" + home, "AT=" + container.address(), "sh", "start.sh");
+    }
+
+    /** Starts the container. Its port stays closed for that long, as while a large application migrates its data. */
+    void start(int seconds) {
+        node.docker().run(container);
+        Time.pass(seconds);
+        program.start();
+        Time.until(() -> container.name() + " on " + node + " answers: " + program.log(), () -> status() != 0);
+        if (!container.health().isEmpty()) {
+            node.docker().health(container.name(), "healthy");
+        }
+    }
+
+    void stop() {
+        node.docker().signal(container.name());
+        program.stop();
+        node.docker().exit(container.name(), 143);
+    }
+
+    /** What {@code docker compose up} does with a new image. */
+    void update(int seconds) {
+        stop();
+        remove();
+        start(seconds);
+    }
+
+    void crash() {
+        killProgram();
+        node.docker().exit(container.name(), 1);
+    }
+
+    void remove() { node.docker().remove(container.name()); }
+
+    /** Ends the application below a supervisor, so that Docker notices nothing. */
+    void killProgram() { program.kill(); }
+
+    void startProgram() { program.start(); }
+
+    void signal(String signal) { Pki.Programs.run(node.directory(), "kill", "-" + signal, Long.toString(program.pid())); }
+
+    /** Creates or removes a file in the application's directory. */
+    void setFile(String name, boolean exists) {
+        Pki.Programs.run(node.directory(), exists ? "touch" : "rm", "sites/" + container.name() + "/" + name);
+    }
+
+    /** Asks the application itself, so that no proxy and no Outrider sees the request. */
+    int status() {
+        try (Visitor local = node.visitor(node.privateAddress())) {
+            return local.askAt(container.address(), page).status();
+        }
+    }
+}

@@ -1,0 +1,41 @@
+package org.bolabaden.outrider.damage.sites;
+
+import java.time.Instant;
+import java.time.Duration;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.List;
+/**
+ * A usual uptime monitor for one site: it asks every minute, rings after three failures in a row, and gives the all-clear at the next
+ * success. It knows a page that works, and asks the containers themselves. Through a proxy it would be a visitor from whom Outrider learns.
+ */
+final class PlainMonitor implements AutoCloseable {
+    private static final Duration INTERVAL = Duration.ofMinutes(1);
+    private static final int FAILURES = 3;
+
+    final List<Instant> alarms = new CopyOnWriteArrayList<>();
+    final List<Instant> allClears = new CopyOnWriteArrayList<>();
+    private final Thread thread;
+    private int failures;
+
+    PlainMonitor(Site site, int firstAfterSeconds) {
+        thread = Thread.startVirtualThread(() -> {
+            try {
+                for (Instant next = Instant.now().plusSeconds(firstAfterSeconds); !Thread.interrupted(); next = next.plus(INTERVAL)) {
+                    Thread.sleep(Duration.between(Instant.now(), next));
+                    record(site.answers());
+                }
+            } catch (InterruptedException closed) {
+                // The run is over.
+            }
+        });
+    }
+
+    private void record(boolean answered) {
+        if (answered && failures >= FAILURES) { allClears.add(Instant.now()); }
+        failures = answered ? 0 : failures + 1;
+        if (failures == FAILURES) { alarms.add(Instant.now()); }
+    }
+
+    @Override
+    public void close() { thread.interrupt(); }
+}
