@@ -66,6 +66,11 @@ public record Alarm(AlarmType type, String subject, Cause cause) {
                 && cause.about().node().equals(Optional.of(node));
     }
 
+    /** Returns what all alarms of one incident have in common: the node that is down, or else the cause. */
+    String root() {
+        return downNode(cause).orElseGet(cause::key);
+    }
+
     /** Returns true for a fault that has taken sites down. */
     boolean isRootFault() {
         return type == AlarmType.FAULT && !cause.down().isEmpty();

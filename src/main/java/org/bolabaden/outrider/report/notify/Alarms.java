@@ -3,6 +3,7 @@ package org.bolabaden.outrider.report.notify;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -53,7 +54,10 @@ public final class Alarms {
                 raiseSite(service, unexplained(service));
             }
         });
-        bad.forEach(this::raiseOwn);
+        // A dead proxy is why the backends behind it fail, so it gives its node's alarm the words.
+        bad.stream()
+                .sorted(Comparator.comparing(cause -> cause.kind() != CauseKind.PROXY))
+                .forEach(this::raiseOwn);
         raised.values().removeIf(alarm -> alarm.service().filter(muted).isPresent());
     }
 
@@ -90,6 +94,10 @@ public final class Alarms {
 
     boolean isDrained(String node) {
         return verdict.nodes().get(node) == Condition.PLANNED;
+    }
+
+    boolean isPlanned(String service) {
+        return verdict.services().get(service) == Condition.PLANNED;
     }
 
     UpdateGrace grace() {

@@ -128,7 +128,10 @@ public final class NoticeTracker {
         }
         waiting.lasting(alarms, alarm -> !rules.isOwnFailure(alarm) && !isKnownSymptom(alarm), now)
                 .forEach(this::raise);
-        ofUpdates.lasting(alarms.grace(), now).forEach(notice -> opens(notice.event(), notice.since()));
+        ofUpdates.lasting(alarms.grace(), now).stream()
+                .filter(notice ->
+                        notice.event().service().filter(alarms::isPlanned).isEmpty())
+                .forEach(notice -> opens(notice.event(), notice.since()));
         waiting.notFoundAgain(this::wasTold, now).stream()
                 .filter(alarm -> rules.isTold(alarm.asEvent()) && !rules.isOwnFailure(alarm))
                 .forEach(alarm -> notices.put(

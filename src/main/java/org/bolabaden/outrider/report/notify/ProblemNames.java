@@ -32,10 +32,7 @@ record ProblemNames(String node) {
 
     /** The problems that one message reports of one cause are one incident. */
     String ofIncident(NoticeKey key, Notice notice, Instant sent) {
-        return hash(
-                node,
-                sent.toString(),
-                notice.alarm().map(alarm -> alarm.cause().key()).orElseGet(() -> of(key, notice)));
+        return hash(node, sent.toString(), notice.alarm().map(Alarm::root).orElseGet(() -> of(key, notice)));
     }
 
     private String place(Alarm alarm) {

@@ -33,6 +33,7 @@ public record ReceiverRules(String receiver, Selection selection, Receiver.Pace 
             "traefik_metrics_failed",
             "docker_failed",
             "peer_down",
+            "hop_lost",
             "notification_failed");
 
     /** The rules of a receiver. */

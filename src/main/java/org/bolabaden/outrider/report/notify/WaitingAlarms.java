@@ -47,10 +47,10 @@ final class WaitingAlarms {
         // What falls a moment later by the same cause belongs into the same message.
         Set<String> causes = next.values().stream()
                 .filter(one -> !one.ready().isAfter(now))
-                .map(one -> one.alarm().cause().key())
+                .map(one -> one.alarm().root())
                 .collect(Collectors.toSet());
         return next.values().stream()
-                .filter(one -> causes.contains(one.alarm().cause().key()))
+                .filter(one -> causes.contains(one.alarm().root()))
                 .toList();
     }
 

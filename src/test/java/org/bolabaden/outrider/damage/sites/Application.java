@@ -1,6 +1,7 @@
 package org.bolabaden.outrider.damage.sites;
 
 import org.bolabaden.outrider.endtoend.rig.Visit;
+
 /** Real applications from Debian. Each is started by a script that finds its address in {@code $AT}, and listens at port 8000. */
 enum Application {
     PUSHGATEWAY("/", "/api/v1/gone", "", """
@@ -45,16 +46,22 @@ enum Application {
     final String brokenLink;
     /** Empty if it has none. */
     final String longPoll;
+
     final String script;
     private final String page;
 
     Application(String page, String brokenLink, String longPoll, String script) {
-        this.page = page; this.brokenLink = brokenLink; this.longPoll = longPoll; this.script = script;
+        this.page = page;
+        this.brokenLink = brokenLink;
+        this.longPoll = longPoll;
+        this.script = script;
     }
 
     Visit pageAt(String name) {
         return Visit.of("https://" + name + ".example.org" + page).by(this == XMLRPC ? "POST" : "GET");
     }
 
-    boolean hasFrontPage() { return this != ETCD && this != XMLRPC; }
+    boolean hasFrontPage() {
+        return this != ETCD && this != XMLRPC;
+    }
 }

@@ -1,13 +1,14 @@
 package org.bolabaden.outrider.damage.sites;
 
+import java.nio.file.Path;
 import java.util.Map;
 import org.bolabaden.outrider.blackbox.Pki;
-import org.bolabaden.outrider.endtoend.rig.FleetNode;
-import org.bolabaden.outrider.endtoend.rig.Daemon;
-import java.nio.file.Path;
-import org.bolabaden.outrider.endtoend.rig.Visitor;
-import org.bolabaden.outrider.endtoend.rig.Visit;
 import org.bolabaden.outrider.endtoend.rig.Container;
+import org.bolabaden.outrider.endtoend.rig.Daemon;
+import org.bolabaden.outrider.endtoend.rig.FleetNode;
+import org.bolabaden.outrider.endtoend.rig.Visit;
+import org.bolabaden.outrider.endtoend.rig.Visitor;
+
 /** One container of a site: a real program, and what Docker says of it. */
 final class Copy {
     static final int PORT = 8000;
@@ -21,8 +22,18 @@ final class Copy {
         this.node = node;
         this.container = container;
         this.page = new Visit(page.method(), false, page.host(), PORT, page.path(), Map.of());
-        Path home = node.write("sites/" + container.name() + "/start.sh", script).getParent();
-        program = node.application(container.name(), "env", "-C", home.toString(), "PATH=/usr/bin:/usr/sbin", "HOME=" + home, "AT=" + container.address(), "sh", "start.sh");
+        Path home =
+                node.write("sites/" + container.name() + "/start.sh", script).getParent();
+        program = node.application(
+                container.name(),
+                "env",
+                "-C",
+                home.toString(),
+                "PATH=/usr/bin:/usr/sbin",
+                "HOME=" + home,
+                "AT=" + container.address(),
+                "sh",
+                "start.sh");
     }
 
     /** Starts the container. Its port stays closed for that long, as while a large application migrates its data. */
@@ -54,14 +65,22 @@ final class Copy {
         node.docker().exit(container.name(), 1);
     }
 
-    void remove() { node.docker().remove(container.name()); }
+    void remove() {
+        node.docker().remove(container.name());
+    }
 
     /** Ends the application below a supervisor, so that Docker notices nothing. */
-    void killProgram() { program.kill(); }
+    void killProgram() {
+        program.kill();
+    }
 
-    void startProgram() { program.start(); }
+    void startProgram() {
+        program.start();
+    }
 
-    void signal(String signal) { Pki.Programs.run(node.directory(), "kill", "-" + signal, Long.toString(program.pid())); }
+    void signal(String signal) {
+        Pki.Programs.run(node.directory(), "kill", "-" + signal, Long.toString(program.pid()));
+    }
 
     /** Creates or removes a file in the application's directory. */
     void setFile(String name, boolean exists) {

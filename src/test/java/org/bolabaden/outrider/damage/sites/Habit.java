@@ -1,17 +1,33 @@
 package org.bolabaden.outrider.damage.sites;
 
-import java.util.Random;
-import org.bolabaden.outrider.endtoend.rig.FleetNode;
-import java.util.stream.Stream;
-import org.bolabaden.outrider.endtoend.rig.Visitor;
-import org.bolabaden.outrider.endtoend.rig.Visit;
-import java.util.List;
 import java.util.Collections;
+import java.util.List;
+import java.util.Random;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.endtoend.rig.FleetNode;
+import org.bolabaden.outrider.endtoend.rig.Visit;
+import org.bolabaden.outrider.endtoend.rig.Visitor;
+
 /** What happens to a healthy site on an ordinary day. */
 enum Habit {
-    LONG_POLLS, NO_FRONT_PAGE, UPDATE, PEAK, SCANNER, BROKEN_LINK, QUIET_NIGHT;
+    LONG_POLLS,
+    NO_FRONT_PAGE,
+    UPDATE,
+    PEAK,
+    SCANNER,
+    BROKEN_LINK,
+    QUIET_NIGHT;
 
-    private static final List<String> SCANNED = List.of("/.env", "/.git/config", "/wp-login.php", "/admin/", "/phpmyadmin/index.php", "/actuator/health", "/backup.zip", "/%ff", "/");
+    private static final List<String> SCANNED = List.of(
+            "/.env",
+            "/.git/config",
+            "/wp-login.php",
+            "/admin/",
+            "/phpmyadmin/index.php",
+            "/actuator/health",
+            "/backup.zip",
+            "/%ff",
+            "/");
 
     boolean fits(Application application) {
         return switch (this) {
@@ -28,19 +44,37 @@ enum Habit {
         Runnable aWhile = () -> Time.pass(random.nextInt(30, 60));
         fleet.visiting(entry, others, () -> {
             switch (this) {
-                case LONG_POLLS -> fleet.visiting(entry, Collections.nCopies(random.nextInt(1, 9), site.at(application.longPoll)), aWhile);
+                case LONG_POLLS ->
+                    fleet.visiting(
+                            entry, Collections.nCopies(random.nextInt(1, 9), site.at(application.longPoll)), aWhile);
                 case NO_FRONT_PAGE -> fleet.visiting(entry, List.of(site.at("/")), aWhile);
-                case BROKEN_LINK -> fleet.visiting(entry, Collections.nCopies(random.nextInt(1, 4), site.at(application.brokenLink)), aWhile);
-                case UPDATE -> site.copies().forEach(copy -> { copy.update(random.nextInt(60)); Time.pass(10); });
-                case PEAK -> Time.together(Collections.nCopies(random.nextInt(10, 30), site.page()), page -> ask(fleet, entry, Collections.nCopies(25, page)));
-                case SCANNER -> ask(fleet, entry, Stream.generate(() -> guess(site, random)).limit(random.nextInt(50, 200)).toList());
+                case BROKEN_LINK ->
+                    fleet.visiting(
+                            entry, Collections.nCopies(random.nextInt(1, 4), site.at(application.brokenLink)), aWhile);
+                case UPDATE ->
+                    site.copies().forEach(copy -> {
+                        copy.update(random.nextInt(60));
+                        Time.pass(10);
+                    });
+                case PEAK ->
+                    Time.together(
+                            Collections.nCopies(random.nextInt(10, 30), site.page()),
+                            page -> ask(fleet, entry, Collections.nCopies(25, page)));
+                case SCANNER ->
+                    ask(
+                            fleet,
+                            entry,
+                            Stream.generate(() -> guess(site, random))
+                                    .limit(random.nextInt(50, 200))
+                                    .toList());
                 case QUIET_NIGHT -> Time.pass(random.nextInt(130, 160));
             }
         });
     }
 
     private static Visit guess(Site site, Random random) {
-        return Visit.of("https://" + site.host() + SCANNED.get(random.nextInt(SCANNED.size()))).by(List.of("GET", "GET", "POST", "OPTIONS").get(random.nextInt(4)));
+        return Visit.of("https://" + site.host() + SCANNED.get(random.nextInt(SCANNED.size())))
+                .by(List.of("GET", "GET", "POST", "OPTIONS").get(random.nextInt(4)));
     }
 
     private static void ask(SiteFleet fleet, FleetNode node, List<Visit> visits) {

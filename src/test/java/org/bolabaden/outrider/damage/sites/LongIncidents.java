@@ -1,21 +1,22 @@
 package org.bolabaden.outrider.damage.sites;
 
 import java.io.IOException;
-import org.junit.jupiter.api.io.TempDir;
-import java.time.Instant;
-import org.bolabaden.outrider.endtoend.rig.Sites;
-import org.bolabaden.outrider.endtoend.rig.Reports;
-import org.bolabaden.outrider.endtoend.rig.FleetNode;
-import org.bolabaden.outrider.endtoend.rig.FleetPhone;
-import org.bolabaden.outrider.released.ReleasedProgram;
-import org.junit.jupiter.api.Test;
-import java.util.stream.Stream;
 import java.nio.file.Path;
-import org.bolabaden.outrider.endtoend.rig.Visit;
-import org.junit.jupiter.api.io.CleanupMode;
+import java.time.Instant;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.assertj.core.api.SoftAssertions;
+import org.bolabaden.outrider.endtoend.rig.FleetNode;
+import org.bolabaden.outrider.endtoend.rig.FleetPhone;
+import org.bolabaden.outrider.endtoend.rig.Reports;
+import org.bolabaden.outrider.endtoend.rig.Sites;
+import org.bolabaden.outrider.endtoend.rig.Visit;
+import org.bolabaden.outrider.released.ReleasedProgram;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.CleanupMode;
+import org.junit.jupiter.api.io.TempDir;
+
 /** Failures of a whole node, which cannot overlap, and a fleet in which one node runs an earlier release. No site has a visitor. */
 class LongIncidents {
     private static final String EARLIER_RELEASE = "633e50a";
@@ -23,10 +24,14 @@ class LongIncidents {
     private final SoftAssertions softly = new SoftAssertions();
 
     @Test
-    void eachIncidentIsOneMessageAndOneAllClear(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path directory) throws IOException {
+    void eachIncidentIsOneMessageAndOneAllClear(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path directory)
+            throws IOException {
         try (SiteFleet fleet = new SiteFleet(directory)) {
             for (int number = 1; number <= 9; number++) {
-                fleet.add(Visit.of(Sites.url("site" + number)), Breakdown.nginx("/"), number > 6 ? Set.of(SiteFleet.Trait.TWIN) : Set.of());
+                fleet.add(
+                        Visit.of(Sites.url("site" + number)),
+                        Breakdown.nginx("/"),
+                        number > 6 ? Set.of(SiteFleet.Trait.TWIN) : Set.of());
             }
             fleet.start(1);
             FleetNode alder = fleet.node(0);
@@ -55,8 +60,15 @@ class LongIncidents {
         Time.pass(25);
 
         System.out.printf("%s, from %s to %s%n", rootCause, began, mended);
-        Stream.of("error", "warn").forEach(level -> fleet.phone.since(began, level).forEach(System.out::println));
-        softly.assertThat(alarms).as(rootCause).hasSize(senders).allMatch(message -> message.title().contains(": " + rootCause));
-        softly.assertThat(fleet.phone.since(mended, "error")).as("the end of: " + rootCause).hasSize(senders).noneMatch(FleetPhone.Received::rings);
+        Stream.of("error", "warn")
+                .forEach(level -> fleet.phone.since(began, level).forEach(System.out::println));
+        softly.assertThat(alarms)
+                .as(rootCause)
+                .hasSize(senders)
+                .allMatch(message -> message.title().contains(": " + rootCause));
+        softly.assertThat(fleet.phone.since(mended, "error"))
+                .as("the end of: " + rootCause)
+                .hasSize(senders)
+                .noneMatch(FleetPhone.Received::rings);
     }
 }

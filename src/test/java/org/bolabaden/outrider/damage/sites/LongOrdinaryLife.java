@@ -1,37 +1,41 @@
 package org.bolabaden.outrider.damage.sites;
 
-import org.bolabaden.outrider.endtoend.rig.Daemon;
-import java.util.List;
-import java.util.Map;
-import java.util.ArrayList;
-import java.time.Instant;
-import org.bolabaden.outrider.blackbox.Sidecar;
 import static org.assertj.core.api.Assertions.assertThat;
-import java.util.Comparator;
-import java.io.IOException;
-import org.bolabaden.outrider.blackbox.Pki;
-import org.bolabaden.outrider.endtoend.rig.FleetPhone;
-import org.bolabaden.outrider.endtoend.rig.FleetNode;
-import org.junit.jupiter.api.Test;
-import java.util.Locale;
-import java.util.stream.Stream;
-import java.nio.file.Path;
+
 import com.fasterxml.jackson.databind.JsonNode;
-import org.junit.jupiter.api.io.CleanupMode;
-import java.util.LinkedHashMap;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collections;
-import java.util.Set;
-import org.junit.jupiter.api.io.TempDir;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.blackbox.Pki;
+import org.bolabaden.outrider.blackbox.Sidecar;
+import org.bolabaden.outrider.endtoend.rig.Daemon;
+import org.bolabaden.outrider.endtoend.rig.FleetNode;
+import org.bolabaden.outrider.endtoend.rig.FleetPhone;
+import org.bolabaden.outrider.endtoend.rig.Reports;
 import org.bolabaden.outrider.endtoend.rig.Visit;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.CleanupMode;
+import org.junit.jupiter.api.io.TempDir;
+
 /** Seeded rounds in which nothing is broken. Those of different sites overlap, and the reboots come last. */
 class LongOrdinaryLife {
     private static final long SEED = Long.getLong("outrider.life.seed", 1);
     private static final int ROUNDS = Integer.getInteger("outrider.life.rounds", 100);
     private static final int REBOOTS = Math.ceilDiv(ROUNDS, 50);
     private static final int SECONDS_FOR_A_MESSAGE = 25;
-    private static final Set<String> TAKING_OUT = Set.of("backend_down", "backend_held", "backend_ejected", "route_lost");
+    private static final Set<String> TAKING_OUT =
+            Set.of("backend_down", "backend_held", "backend_ejected", "route_lost");
 
     private final Random random = new Random(SEED);
     private final Map<Site, Application> applications = new LinkedHashMap<>();
@@ -42,12 +46,15 @@ class LongOrdinaryLife {
     /** A time in which the owner had stopped a container of the site. */
     private record Absence(Site site, Instant from, Instant until) {
         boolean explains(JsonNode event) {
-            return event.path("service").asText().equals(site.host()) && time(event).isAfter(from) && time(event).isBefore(until);
+            return event.path("service").asText().equals(site.host())
+                    && time(event).isAfter(from)
+                    && time(event).isBefore(until);
         }
     }
 
     @Test
-    void thePhoneStaysSilentAndNoSiteIsTakenOut(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path directory) throws IOException {
+    void thePhoneStaysSilentAndNoSiteIsTakenOut(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path directory)
+            throws IOException {
         try (SiteFleet fleet = new SiteFleet(directory)) {
             add(fleet, "plain", Set.of());
             add(fleet, "guarded", Set.of(SiteFleet.Trait.PASSWORD, SiteFleet.Trait.HEALTH_CHECK));
@@ -55,10 +62,13 @@ class LongOrdinaryLife {
             fleet.start(SEED);
             Instant began = Instant.now();
             try {
-                Time.together(draw().entrySet(), lane -> lane.getValue().forEach(round -> live(fleet, lane.getKey(), round)));
+                Time.together(
+                        draw().entrySet(), lane -> lane.getValue().forEach(round -> live(fleet, lane.getKey(), round)));
                 random.ints(REBOOTS, 0, 3).forEach(number -> reboot(fleet, fleet.node(number), fleet.node(number + 1)));
             } finally {
-                Stream.of("error", "warn").forEach(level -> fleet.phone.since(Instant.EPOCH, level).forEach(System.out::println));
+                Stream.of("error", "warn")
+                        .forEach(
+                                level -> fleet.phone.since(Instant.EPOCH, level).forEach(System.out::println));
             }
             judge(fleet, began);
         }
@@ -79,8 +89,12 @@ class LongOrdinaryLife {
         for (int number = 1; number <= ROUNDS - REBOOTS; number++) {
             Habit habit = Habit.values()[(number - 1) % Habit.values().length];
             Collections.shuffle(sites, random);
-            sites.stream().filter(site -> habit.fits(applications.get(site))).map(lanes::get).min(Comparator.comparing(List::size)).orElseThrow()
-                .add(new Round(number, habit, random.nextLong()));
+            sites.stream()
+                    .filter(site -> habit.fits(applications.get(site)))
+                    .map(lanes::get)
+                    .min(Comparator.comparing(List::size))
+                    .orElseThrow()
+                    .add(new Round(number, habit, random.nextLong()));
         }
         return lanes;
     }
@@ -89,7 +103,9 @@ class LongOrdinaryLife {
         Instant began = Instant.now();
         System.out.printf("%s round %d: %s of %s%n", began, round.number(), round.habit(), site.host());
         round.habit().live(fleet, site, applications.get(site), new Random(round.seed()));
-        if (round.habit() == Habit.UPDATE) { absences.add(new Absence(site, began, Instant.now())); }
+        if (round.habit() == Habit.UPDATE) {
+            absences.add(new Absence(site, began, Instant.now()));
+        }
         Time.pass(SECONDS_FOR_A_MESSAGE);
     }
 
@@ -108,7 +124,9 @@ class LongOrdinaryLife {
             type(other, "undrain", node.name());
             fleet.awaitServing(node);
         });
-        fleet.sites.stream().filter(site -> site.copies().stream().anyMatch(copy -> copy.node == node)).forEach(site -> absences.add(new Absence(site, began, Instant.now())));
+        fleet.sites.stream()
+                .filter(site -> site.copies().stream().anyMatch(copy -> copy.node == node))
+                .forEach(site -> absences.add(new Absence(site, began, Instant.now())));
         Time.pass(SECONDS_FOR_A_MESSAGE);
     }
 
@@ -117,26 +135,49 @@ class LongOrdinaryLife {
         assertThat(ended.exit()).as(ended.toString()).isZero();
     }
 
-    private static Instant time(JsonNode event) { return Instant.parse(event.path("ts").asText()); }
+    private static Instant time(JsonNode event) {
+        return Instant.parse(event.path("ts").asText());
+    }
 
     private void judge(SiteFleet fleet, Instant began) {
-        List<JsonNode> outs = fleet.fleet.nodes().stream().flatMap(node -> node.outrider().log().lines()).filter(line -> line.startsWith("{"))
-            .map(line -> new Sidecar.Answer(200, "", line).json())
-            .filter(event -> TAKING_OUT.contains(event.path("event").asText()) && time(event).isAfter(began)).toList();
-        List<JsonNode> needless = outs.stream().filter(event -> absences.stream().noneMatch(absence -> absence.explains(event))).toList();
+        List<JsonNode> outs = fleet.fleet.nodes().stream()
+                .flatMap(node -> node.outrider().log().lines())
+                .filter(line -> line.startsWith("{"))
+                .map(line -> new Sidecar.Answer(200, "", line).json())
+                .filter(event -> TAKING_OUT.contains(event.path("event").asText())
+                        && time(event).isAfter(began))
+                .toList();
+        List<JsonNode> needless = outs.stream()
+                .filter(event -> absences.stream().noneMatch(absence -> absence.explains(event)))
+                .toList();
         needless.forEach(System.out::println);
         List<FleetPhone.Received> messages = fleet.phone.since(began, "error");
-        System.out.printf("Seed %d, %d rounds: %d messages at error (%d alarms), %d at warn, %d sites taken out, %d alarms of the plain monitor%n", SEED, ROUNDS,
-            messages.size(), messages.stream().filter(FleetPhone.Received::rings).count(), fleet.phone.since(began, "warn").size(),
-            needless.stream().map(event -> event.path("service")).distinct().count(),
-            fleet.monitors.values().stream().mapToInt(monitor -> monitor.alarms.size()).sum());
+        System.out.printf(
+                "Seed %d, %d rounds: %d messages at error (%d alarms), %d at warn, %d sites taken out, %d alarms of the plain monitor%n",
+                SEED,
+                ROUNDS,
+                messages.size(),
+                messages.stream().filter(FleetPhone.Received::rings).count(),
+                fleet.phone.since(began, "warn").size(),
+                needless.stream().map(event -> event.path("service")).distinct().count(),
+                fleet.monitors.values().stream()
+                        .mapToInt(monitor -> monitor.alarms.size())
+                        .sum());
 
         assertThat(outs).as("the logs show the containers that were stopped").isNotEmpty();
         assertThat(messages).isEmpty();
+        for (FleetNode node : fleet.fleet.nodes()) {
+            assertThat(Reports.overview(node).path("condition").asText())
+                    .as("an alarm from before the rounds: " + Reports.headline(node))
+                    .isNotEqualTo("down");
+        }
         assertThat(needless).isEmpty();
         Instant crashed = Instant.now();
         Site control = fleet.sites.getFirst();
         control.copies().getFirst().crash();
-        Time.until(() -> "the phone can ring", () -> fleet.phone.since(crashed, "error").stream().anyMatch(message -> message.reports(control.host())));
+        Time.until(
+                () -> "the phone can ring",
+                () -> fleet.phone.since(crashed, "error").stream()
+                        .anyMatch(message -> message.reports(control.host())));
     }
 }

@@ -1,25 +1,27 @@
 package org.bolabaden.outrider.damage.sites;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import java.time.Instant;
-import static org.assertj.core.api.Assertions.assertThat;
-import java.io.IOException;
+import java.util.Random;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
-import org.bolabaden.outrider.endtoend.rig.Sites;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.bolabaden.outrider.endtoend.rig.FleetNode;
 import org.bolabaden.outrider.endtoend.rig.FleetPhone;
-import java.time.Duration;
-import org.junit.jupiter.api.Test;
-import java.util.stream.Stream;
-import java.util.concurrent.ConcurrentHashMap;
-import java.nio.file.Path;
-import org.junit.jupiter.api.io.CleanupMode;
-import java.util.Set;
-import org.junit.jupiter.api.io.TempDir;
-import java.util.Random;
+import org.bolabaden.outrider.endtoend.rig.Sites;
 import org.bolabaden.outrider.endtoend.rig.Visit;
-import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.CleanupMode;
+import org.junit.jupiter.api.io.TempDir;
+
 /** Seeded rounds of damage, each to a site of its own, so that they overlap. Every second site has no visitor. */
 class LongOutages {
     private static final long SEED = Long.getLong("outrider.outages.seed", 1);
@@ -32,32 +34,60 @@ class LongOutages {
     private final Map<Round, Instant> began = new ConcurrentHashMap<>();
     private final Map<Round, Instant> mended = new ConcurrentHashMap<>();
 
-    private record Round(Site site, Set<SiteFleet.Trait> traits, Breakdown breakdown, boolean visited, FleetNode entry, int afterSeconds) {
+    private record Round(
+            Site site,
+            Set<SiteFleet.Trait> traits,
+            Breakdown breakdown,
+            boolean visited,
+            FleetNode entry,
+            int afterSeconds) {
         @Override
         public String toString() {
-            return "%s of %s%s %s on %s, %s".formatted(breakdown, site.host(), site.page().path(), traits, site.copies().getFirst().node, visited ? "visited at " + entry : "unvisited");
+            return "%s of %s%s %s on %s, %s"
+                    .formatted(
+                            breakdown,
+                            site.host(),
+                            site.page().path(),
+                            traits,
+                            site.copies().getFirst().node,
+                            visited ? "visited at " + entry : "unvisited");
         }
     }
 
     @Test
-    void everyOutageReachesThePhoneOnceAndInTime(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path directory) throws IOException {
+    void everyOutageReachesThePhoneOnceAndInTime(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path directory)
+            throws IOException {
         try (SiteFleet fleet = new SiteFleet(directory)) {
             Random random = new Random(SEED);
-            List<Round> rounds = IntStream.range(0, ROUNDS).mapToObj(number -> draw(fleet, number, random)).toList();
+            List<Round> rounds = IntStream.range(0, ROUNDS)
+                    .mapToObj(number -> draw(fleet, number, random))
+                    .toList();
             // Each node keeps a healthy site, or the rounds would add up to the failure of a host.
-            fleet.fleet.nodes().forEach(node -> fleet.add(Visit.of(Sites.url("healthy-" + node)), Breakdown.nginx("/"), Set.of()));
+            fleet.fleet
+                    .nodes()
+                    .forEach(node -> fleet.add(Visit.of(Sites.url("healthy-" + node)), Breakdown.nginx("/"), Set.of()));
             fleet.start(SEED);
             Instant start = Instant.now();
             Time.together(rounds, round -> run(fleet, round));
 
             List<FleetPhone.Received> messages = fleet.phone.since(start, "error");
             messages.forEach(System.out::println);
-            List<Outage> told = rounds.stream().map(round -> byOutrider(round, messages)).toList();
-            List<String> stray = messages.stream().flatMap(message -> message.text().lines()).filter(line -> line.matches("[✖•].*")
-                && rounds.stream().noneMatch(round -> line.contains(round.site().host()))).toList();
+            List<Outage> told =
+                    rounds.stream().map(round -> byOutrider(round, messages)).toList();
+            List<String> stray = messages.stream()
+                    .flatMap(message -> message.text().lines())
+                    .filter(line -> line.matches("[✖•].*")
+                            && rounds.stream()
+                                    .noneMatch(
+                                            round -> line.contains(round.site().host())))
+                    .toList();
             System.out.printf("Seed %d, %d rounds, %d alarms about anything else%n", SEED, ROUNDS, stray.size());
             print("Outrider", told);
-            print("Plain monitor", rounds.stream().map(round -> byMonitor(round, fleet.monitors.get(round.site()))).toList());
+            print(
+                    "Plain monitor",
+                    rounds.stream()
+                            .map(round -> byMonitor(round, fleet.monitors.get(round.site())))
+                            .toList());
 
             assertThat(told).flatExtracting(Outage::flaws).isEmpty();
             assertThat(stray).isEmpty();
@@ -66,9 +96,18 @@ class LongOutages {
 
     private static Round draw(SiteFleet fleet, int number, Random random) {
         String page = random.nextBoolean() ? "/" : "/login";
-        Set<SiteFleet.Trait> traits = Stream.of(SiteFleet.Trait.PASSWORD, SiteFleet.Trait.HEALTH_CHECK).filter(_ -> random.nextInt(3) == 0).collect(Collectors.toSet());
-        Site site = fleet.add(Visit.of("https://site%d.example.org%s".formatted(number + 1, page)), Breakdown.nginx(page), traits);
-        return new Round(site, traits, Breakdown.values()[number / 2 % Breakdown.values().length], number % 2 == 0, fleet.node(random.nextInt(3)), random.nextInt(2 * ROUNDS));
+        Set<SiteFleet.Trait> traits = Stream.of(SiteFleet.Trait.PASSWORD, SiteFleet.Trait.HEALTH_CHECK)
+                .filter(_ -> random.nextInt(3) == 0)
+                .collect(Collectors.toSet());
+        Site site = fleet.add(
+                Visit.of("https://site%d.example.org%s".formatted(number + 1, page)), Breakdown.nginx(page), traits);
+        return new Round(
+                site,
+                traits,
+                Breakdown.values()[number / 2 % Breakdown.values().length],
+                number % 2 == 0,
+                fleet.node(random.nextInt(3)),
+                random.nextInt(2 * ROUNDS));
     }
 
     /** The visitor gives up long before the site is mended. */
@@ -89,10 +128,24 @@ class LongOutages {
 
     private Outage byOutrider(Round round, List<FleetPhone.Received> messages) {
         String host = round.site().host();
-        Outage outage = new Outage(round.visited(), began.get(round), mended.get(round),
-            messages.stream().filter(message -> message.reports(host)).map(FleetPhone.Received::at).toList(),
-            messages.stream().filter(message -> message.clears(host)).map(FleetPhone.Received::at).toList());
-        System.out.printf("%s %s: %s %s%n", outage.began(), round, outage.delay().map(delay -> delay.toSeconds() + " s").orElse("never"), outage.flaws());
+        Outage outage = new Outage(
+                round.visited(),
+                began.get(round),
+                mended.get(round),
+                messages.stream()
+                        .filter(message -> message.reports(host))
+                        .map(FleetPhone.Received::at)
+                        .toList(),
+                messages.stream()
+                        .filter(message -> message.clears(host))
+                        .map(FleetPhone.Received::at)
+                        .toList());
+        System.out.printf(
+                "%s %s: %s %s%n",
+                outage.began(),
+                round,
+                outage.delay().map(delay -> delay.toSeconds() + " s").orElse("never"),
+                outage.flaws());
         return outage;
     }
 
@@ -102,10 +155,25 @@ class LongOutages {
 
     private static void print(String watcher, List<Outage> all) {
         all.stream().collect(Collectors.partitioningBy(Outage::visited)).forEach((visited, outages) -> {
-            List<Long> delays = outages.stream().flatMap(outage -> outage.delay().stream()).map(Duration::toSeconds).sorted().toList();
-            System.out.printf("%s, %d outages %s visitors: %s%s%n", watcher, outages.size(), visited ? "with" : "without",
-                Stream.of(Outage.Flaw.values()).map(flaw -> flaw + " " + outages.stream().filter(outage -> outage.has(flaw)).count()).toList(),
-                delays.isEmpty() ? "" : ", median %d s, longest %d s".formatted(delays.get(delays.size() / 2), delays.getLast()));
+            List<Long> delays = outages.stream()
+                    .flatMap(outage -> outage.delay().stream())
+                    .map(Duration::toSeconds)
+                    .sorted()
+                    .toList();
+            System.out.printf(
+                    "%s, %d outages %s visitors: %s%s%n",
+                    watcher,
+                    outages.size(),
+                    visited ? "with" : "without",
+                    Stream.of(Outage.Flaw.values())
+                            .map(flaw -> flaw + " "
+                                    + outages.stream()
+                                            .filter(outage -> outage.has(flaw))
+                                            .count())
+                            .toList(),
+                    delays.isEmpty()
+                            ? ""
+                            : ", median %d s, longest %d s".formatted(delays.get(delays.size() / 2), delays.getLast()));
         });
     }
 }

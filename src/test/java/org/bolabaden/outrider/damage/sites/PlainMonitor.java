@@ -1,9 +1,10 @@
 package org.bolabaden.outrider.damage.sites;
 
-import java.time.Instant;
 import java.time.Duration;
-import java.util.concurrent.CopyOnWriteArrayList;
+import java.time.Instant;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+
 /**
  * A usual uptime monitor for one site: it asks every minute, rings after three failures in a row, and gives the all-clear at the next
  * success. It knows a page that works, and asks the containers themselves. Through a proxy it would be a visitor from whom Outrider learns.
@@ -20,7 +21,9 @@ final class PlainMonitor implements AutoCloseable {
     PlainMonitor(Site site, int firstAfterSeconds) {
         thread = Thread.startVirtualThread(() -> {
             try {
-                for (Instant next = Instant.now().plusSeconds(firstAfterSeconds); !Thread.interrupted(); next = next.plus(INTERVAL)) {
+                for (Instant next = Instant.now().plusSeconds(firstAfterSeconds);
+                        !Thread.interrupted();
+                        next = next.plus(INTERVAL)) {
                     Thread.sleep(Duration.between(Instant.now(), next));
                     record(site.answers());
                 }
@@ -31,11 +34,17 @@ final class PlainMonitor implements AutoCloseable {
     }
 
     private void record(boolean answered) {
-        if (answered && failures >= FAILURES) { allClears.add(Instant.now()); }
+        if (answered && failures >= FAILURES) {
+            allClears.add(Instant.now());
+        }
         failures = answered ? 0 : failures + 1;
-        if (failures == FAILURES) { alarms.add(Instant.now()); }
+        if (failures == FAILURES) {
+            alarms.add(Instant.now());
+        }
     }
 
     @Override
-    public void close() { thread.interrupt(); }
+    public void close() {
+        thread.interrupt();
+    }
 }

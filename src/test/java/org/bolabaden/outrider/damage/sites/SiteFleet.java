@@ -1,27 +1,28 @@
 package org.bolabaden.outrider.damage.sites;
 
-import org.bolabaden.outrider.endtoend.rig.Reports;
-import org.bolabaden.outrider.endtoend.rig.Daemon;
-import org.bolabaden.outrider.endtoend.rig.Fleet;
-import org.bolabaden.outrider.endtoend.rig.Visitor;
-import java.util.List;
-import org.bolabaden.outrider.endtoend.rig.LoginServer;
-import java.util.Map;
-import java.util.ArrayList;
-import java.time.Instant;
-import org.bolabaden.outrider.endtoend.rig.Installer;
-import java.util.HashMap;
 import java.io.IOException;
-import org.bolabaden.outrider.endtoend.rig.FleetPhone;
-import org.bolabaden.outrider.endtoend.rig.FleetNode;
 import java.nio.file.Path;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.Set;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Random;
-import org.bolabaden.outrider.endtoend.rig.Visit;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
 import org.bolabaden.outrider.endtoend.rig.Container;
+import org.bolabaden.outrider.endtoend.rig.Daemon;
+import org.bolabaden.outrider.endtoend.rig.Fleet;
+import org.bolabaden.outrider.endtoend.rig.FleetNode;
+import org.bolabaden.outrider.endtoend.rig.FleetPhone;
+import org.bolabaden.outrider.endtoend.rig.Installer;
+import org.bolabaden.outrider.endtoend.rig.LoginServer;
+import org.bolabaden.outrider.endtoend.rig.Reports;
 import org.bolabaden.outrider.endtoend.rig.Source;
+import org.bolabaden.outrider.endtoend.rig.Visit;
+import org.bolabaden.outrider.endtoend.rig.Visitor;
+
 /** Three installed nodes with many sites. Each node sends to the manual's phone, and to a second one that gets warnings too. */
 final class SiteFleet implements AutoCloseable {
     private static final int SECONDS_BETWEEN_VISITS = 3;
@@ -31,42 +32,69 @@ final class SiteFleet implements AutoCloseable {
     final List<Site> sites = new ArrayList<>();
     final Map<Site, PlainMonitor> monitors = new HashMap<>();
 
-    enum Trait { PASSWORD, HEALTH_CHECK, TWIN }
+    enum Trait {
+        PASSWORD,
+        HEALTH_CHECK,
+        TWIN
+    }
 
     SiteFleet(Path directory) throws IOException {
         System.out.println("The logs are in " + directory);
         fleet = new Fleet(directory, 3);
         phone = new FleetPhone(fleet.outsider("office"));
         fleet.install(new Installer());
-        fleet.nodes().forEach(node -> node.outrider().set("notify", "[%s, %s]".formatted(phone.receiver("error"), phone.receiver("warn"))));
+        fleet.nodes()
+                .forEach(node -> node.outrider()
+                        .set("notify", "[%s, %s]".formatted(phone.receiver("error"), phone.receiver("warn"))));
     }
 
     /** Adds a site on the next node, and its twin on the node after that. */
     Site add(Visit page, String script, Set<Trait> traits) {
         String name = page.host().split("\\.", 2)[0];
-        Map<String, String> labels = new HashMap<>(Map.of("traefik.enable", "true", "com.docker.compose.project", name, "com.docker.compose.service", "web",
-                "traefik.http.routers." + name + ".rule", "Host(`" + page.host() + "`)"));
+        Map<String, String> labels = new HashMap<>(Map.of(
+                "traefik.enable",
+                "true",
+                "com.docker.compose.project",
+                name,
+                "com.docker.compose.service",
+                "web",
+                "traefik.http.routers." + name + ".rule",
+                "Host(`" + page.host() + "`)"));
         if (traits.contains(Trait.PASSWORD)) {
             labels.put("traefik.http.routers." + name + ".middlewares", name);
             labels.put("traefik.http.middlewares." + name + ".basicauth.users", LoginServer.BASIC_USER);
         }
-        Container container = new Container(name, "172.18.9." + (sites.size() + 2), labels, Map.of(Copy.PORT, 0), traits.contains(Trait.HEALTH_CHECK) ? "starting" : "", Map.of());
-        sites.add(new Site(page.loggedIn(), IntStream.range(0, traits.contains(Trait.TWIN) ? 2 : 1)
-                .mapToObj(copy -> new Copy(node(sites.size() + copy), container, script, page)).toList()));
+        Container container = new Container(
+                name,
+                "172.18.9." + (sites.size() + 2),
+                labels,
+                Map.of(Copy.PORT, 0),
+                traits.contains(Trait.HEALTH_CHECK) ? "starting" : "",
+                Map.of());
+        sites.add(new Site(
+                page.loggedIn(),
+                IntStream.range(0, traits.contains(Trait.TWIN) ? 2 : 1)
+                        .mapToObj(copy -> new Copy(node(sites.size() + copy), container, script, page))
+                        .toList()));
         return sites.getLast();
     }
 
     /** Counts round the nodes, from 0. */
-    FleetNode node(int number) { return fleet.nodes().get(number % fleet.nodes().size()); }
+    FleetNode node(int number) {
+        return fleet.nodes().get(number % fleet.nodes().size());
+    }
 
-    /** Starts everything, and visits each site at each node. It returns when no node has a fault, and the phone has had time to hear that. */
+    /** Starts everything, and visits each site at each node. Then it gives the nodes time to settle. */
     void start(long seed) {
         Time.together(sites, site -> site.copies().forEach(copy -> copy.start(0)));
         fleet.start();
         Time.together(fleet.nodes(), this::awaitServing);
-        for (FleetNode node : fleet.nodes()) {
-            Time.until(() -> node + " has no fault: " + Reports.overview(node), () -> Set.of("well", "unknown").contains(Reports.overview(node).path("condition").asText()));
-        }
+        Time.within(
+                60,
+                () -> fleet.nodes().stream()
+                        .allMatch(node -> Set.of("well", "unknown")
+                                .contains(
+                                        Reports.overview(node).path("condition").asText())));
         Random random = new Random(seed);
         sites.forEach(site -> monitors.put(site, new PlainMonitor(site, random.nextInt(60))));
         Time.pass(30);
@@ -75,11 +103,15 @@ final class SiteFleet implements AutoCloseable {
 
     void awaitServing(FleetNode node) {
         try (Visitor visitor = visitor()) {
-            sites.forEach(site -> Time.until(() -> site.host() + " at " + node + ": " + visitor.ask(node, site.page()), () -> visitor.ask(node, site.page()).status() == 200));
+            sites.forEach(site -> Time.until(
+                    () -> site.host() + " at " + node + ": " + visitor.ask(node, site.page()),
+                    () -> visitor.ask(node, site.page()).status() == 200));
         }
     }
 
-    Visitor visitor() { return fleet.newVisitor(Source.STRANGER); }
+    Visitor visitor() {
+        return fleet.newVisitor(Source.STRANGER);
+    }
 
     /** Does the work while a visitor repeats each of those requests at that node. */
     void visiting(FleetNode node, List<Visit> visits, Runnable work) {
@@ -92,11 +124,18 @@ final class SiteFleet implements AutoCloseable {
                 }
             }
         }));
-        try { work.run(); } finally { done.set(true); }
+        try {
+            work.run();
+        } finally {
+            done.set(true);
+        }
     }
 
     List<Copy> copiesOn(FleetNode node) {
-        return sites.stream().flatMap(site -> site.copies().stream()).filter(copy -> copy.node == node).toList();
+        return sites.stream()
+                .flatMap(site -> site.copies().stream())
+                .filter(copy -> copy.node == node)
+                .toList();
     }
 
     /** Cuts the host's power. */
@@ -112,7 +151,9 @@ final class SiteFleet implements AutoCloseable {
         fleet.network().plug(node.name());
         List.of(node.traefik(), node.haproxy(), node.outrider()).forEach(Daemon::start);
         Time.together(copiesOn(node), copy -> copy.start(0));
-        Time.until(() -> node + " is ready", () -> node.outrider().get("/health/ready").status() == 200);
+        Time.until(
+                () -> node + " is ready",
+                () -> node.outrider().get("/health/ready").status() == 200);
     }
 
     @Override

@@ -1,14 +1,15 @@
 package org.bolabaden.outrider.damage.sites;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
-import java.time.Duration;
-import java.util.function.Supplier;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Consumer;
-import static org.assertj.core.api.Assertions.assertThat;
 import java.util.function.BooleanSupplier;
-import static org.awaitility.Awaitility.await;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
 /** The waits of a round. Here the passing of time is the subject. */
 final class Time {
     private Time() {}
@@ -25,7 +26,9 @@ final class Time {
     static boolean within(int seconds, BooleanSupplier condition) {
         Instant end = Instant.now().plusSeconds(seconds);
         while (!condition.getAsBoolean()) {
-            if (Instant.now().isAfter(end)) { return false; }
+            if (Instant.now().isAfter(end)) {
+                return false;
+            }
             pass(1);
         }
         return true;
@@ -37,6 +40,9 @@ final class Time {
 
     /** Does the work for all items at once, and waits for it. */
     static <T> void together(Collection<T> items, Consumer<T> work) {
-        CompletableFuture.allOf(items.stream().map(item -> CompletableFuture.runAsync(() -> work.accept(item), Thread::startVirtualThread)).toArray(CompletableFuture<?>[]::new)).join();
+        CompletableFuture.allOf(items.stream()
+                        .map(item -> CompletableFuture.runAsync(() -> work.accept(item), Thread::startVirtualThread))
+                        .toArray(CompletableFuture<?>[]::new))
+                .join();
     }
 }

@@ -72,7 +72,10 @@ public record Container(
                 "State",
                 running ? "running" : "exited",
                 "Status",
-                running ? "Up 1 second" + (health.isEmpty() ? "" : " (" + health.replace("starting", "health: starting") + ")") : "Exited (0) 1 second ago",
+                running
+                        ? "Up 1 second"
+                                + (health.isEmpty() ? "" : " (" + health.replace("starting", "health: starting") + ")")
+                        : "Exited (0) 1 second ago",
                 "Labels",
                 labels,
                 "Ports",
@@ -106,10 +109,12 @@ public record Container(
                 networkSettings(running));
     }
 
-    Map<String, Object> event(String action) { return event(action, Map.of("name", name)); }
+    Map<String, Object> event(String action) {
+        return event(action, Map.of("name", name));
+    }
 
-Map<String, Object> event(String action, Map<String, String> attributes) {
- return Map.of("Type", "container", "Action", action, "Actor", Map.of("ID", name, "Attributes", attributes));
+    Map<String, Object> event(String action, Map<String, String> attributes) {
+        return Map.of("Type", "container", "Action", action, "Actor", Map.of("ID", name, "Attributes", attributes));
     }
 
     private String network() {

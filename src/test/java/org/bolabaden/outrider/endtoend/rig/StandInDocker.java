@@ -1,6 +1,5 @@
 package org.bolabaden.outrider.endtoend.rig;
 
-import java.util.function.IntFunction;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
@@ -12,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.IntFunction;
 import java.util.function.UnaryOperator;
 
 /**
@@ -19,13 +19,13 @@ import java.util.function.UnaryOperator;
  * no real Docker gives.
  */
 public final class StandInDocker implements AutoCloseable {
-    
 
     private final UnaryOperator<String> addresses;
     private final DockerSocket socket;
     private final Map<String, Container> containers = new TreeMap<>();
     private final Set<String> stopped = new HashSet<>();
-    private final Map<String, Integer> exitCodes = new HashMap<>(); private final Set<String> outOfMemory = new HashSet<>();
+    private final Map<String, Integer> exitCodes = new HashMap<>();
+    private final Set<String> outOfMemory = new HashSet<>();
     private Optional<String> dictatedList = Optional.empty();
     private String version = "1.47";
 
@@ -104,7 +104,8 @@ public final class StandInDocker implements AutoCloseable {
 
     public synchronized void start(String name) {
         stopped.remove(name);
-        outOfMemory.remove(name); exitCodes.remove(name);
+        outOfMemory.remove(name);
+        exitCodes.remove(name);
         announce(containers.get(name).event("start"));
     }
 
@@ -120,26 +121,31 @@ public final class StandInDocker implements AutoCloseable {
     }
 
     /** Docker reports that the container's program has ended with that code. */
-public synchronized void exit(String name, int code) {
- stopped.add(name); exitCodes.put(name, code);
- announce(containers.get(name).event("die", Map.of("name", name, "exitCode", Integer.toString(code))));
-}
+    public synchronized void exit(String name, int code) {
+        stopped.add(name);
+        exitCodes.put(name, code);
+        announce(containers.get(name).event("die", Map.of("name", name, "exitCode", Integer.toString(code))));
+    }
 
-/** Docker reports a new verdict of the container's health check. */
-public synchronized void health(String name, String verdict) {
- containers.put(name, containers.get(name).withHealth(verdict));
- announce(containers.get(name).event("health_status: " + verdict));
-}
+    /** Docker reports a new verdict of the container's health check. */
+    public synchronized void health(String name, String verdict) {
+        containers.put(name, containers.get(name).withHealth(verdict));
+        announce(containers.get(name).event("health_status: " + verdict));
+    }
 
-/** Docker reports that the kernel has killed the container for lack of memory. */
+    /** Docker reports that the kernel has killed the container for lack of memory. */
     public synchronized void runOutOfMemory(String name) {
-        outOfMemory.add(name); exitCodes.put(name, 137);
+        outOfMemory.add(name);
+        exitCodes.put(name, 137);
         stop(name);
     }
 
     /** Removes the container, as {@code docker rm --force} does. */
     public synchronized void remove(String name) {
-        if (!stopped.contains(name)) { stop(name); } announce(containers.remove(name).event("destroy"));
+        if (!stopped.contains(name)) {
+            stop(name);
+        }
+        announce(containers.remove(name).event("destroy"));
     }
 
     /** Replaces all containers in one step, with one event. */
@@ -180,21 +186,39 @@ public synchronized void health(String name, String verdict) {
         Container container = containers.get(path.replaceAll("^/containers/|/json$", ""));
         return container == null
                 ? json(404, Map.of("message", "no such container"))
-                : json(200, ended(container, container.inspected(isRunning(container)), "State", code -> Map.of("Running", false, "Status", "exited", "ExitCode", code, "OOMKilled", outOfMemory.contains(container.name()))));
+                : json(
+                        200,
+                        ended(
+                                container,
+                                container.inspected(isRunning(container)),
+                                "State",
+                                code -> Map.of(
+                                        "Running",
+                                        false,
+                                        "Status",
+                                        "exited",
+                                        "ExitCode",
+                                        code,
+                                        "OOMKilled",
+                                        outOfMemory.contains(container.name()))));
     }
 
     private List<Map<String, Object>> list(boolean alsoStopped) {
         return containers.values().stream()
                 .filter(container -> alsoStopped || isRunning(container))
-                .map(container ->
-                        ended(container, container.listed(isRunning(container)), "Status", "Exited (%d) 1 second ago"::formatted))
+                .map(container -> ended(
+                        container,
+                        container.listed(isRunning(container)),
+                        "Status",
+                        "Exited (%d) 1 second ago"::formatted))
                 .toList();
     }
 
     private Map<String, Object> ended(
             Container container, Map<String, Object> answer, String key, IntFunction<Object> ofExitCode) {
         Map<String, Object> all = new HashMap<>(answer);
-        if (exitCodes.containsKey(container.name())) { all.put(key, ofExitCode.apply(exitCodes.get(container.name())));
+        if (exitCodes.containsKey(container.name())) {
+            all.put(key, ofExitCode.apply(exitCodes.get(container.name())));
         }
         return all;
     }

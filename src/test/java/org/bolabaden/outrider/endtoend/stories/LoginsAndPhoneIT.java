@@ -1,7 +1,5 @@
 package org.bolabaden.outrider.endtoend.stories;
 
-import java.time.Instant;
-import org.bolabaden.outrider.endtoend.rig.FleetPhone;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.bolabaden.outrider.endtoend.rig.Reports.eventually;
@@ -9,12 +7,14 @@ import static org.bolabaden.outrider.endtoend.rig.Reports.eventually;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.regex.Pattern;
 import org.bolabaden.outrider.endtoend.rig.Fleet;
 import org.bolabaden.outrider.endtoend.rig.FleetNode;
+import org.bolabaden.outrider.endtoend.rig.FleetPhone;
 import org.bolabaden.outrider.endtoend.rig.HttpMessage;
 import org.bolabaden.outrider.endtoend.rig.LoginServer;
 import org.bolabaden.outrider.endtoend.rig.Reports;
@@ -47,7 +47,8 @@ class LoginsAndPhoneIT {
     private static FleetNode alder;
     private static FleetNode birch;
     private static Visitor stranger;
-    private static WebServer aldersLogin; private static FleetPhone phone;
+    private static WebServer aldersLogin;
+    private static FleetPhone phone;
 
     @BeforeAll
     static void start() throws IOException {
@@ -61,8 +62,12 @@ class LoginsAndPhoneIT {
             return HttpMessage.answer(200, Map.of(), "");
         });
         phone = new FleetPhone(alder);
-alder.outrider().set("notify", "[{webhook: {url: 'http://127.0.0.1:%d/'}, min_level: error}, %s]".formatted(PHONE_PORT, phone.receiver("error")));
-birch.outrider().set("notify", "[%s]".formatted(phone.receiver("error")));
+        alder.outrider()
+                .set(
+                        "notify",
+                        "[{webhook: {url: 'http://127.0.0.1:%d/'}, min_level: error}, %s]"
+                                .formatted(PHONE_PORT, phone.receiver("error")));
+        birch.outrider().set("notify", "[%s]".formatted(phone.receiver("error")));
         String own = "http://127.0.0.1:%d/strict".formatted(LOGIN_PORT);
         runBehind(alder, "photos", "login", own);
         runBehind(birch, "photos", "login", own);
@@ -171,13 +176,17 @@ birch.outrider().set("notify", "[%s]".formatted(phone.receiver("error")));
     @Test
     @Order(4)
     void thePhoneLearnsOfACrashedContainerAndOfADeadNode() {
-        Instant began = Instant.now(); birch.docker().runOutOfMemory("wiki");
+        Instant began = Instant.now();
+        birch.docker().runOutOfMemory("wiki");
         awaitMessage("wiki.example.org is down");
-eventually(() -> assertThat(phone.since(began, "error")).anyMatch(message -> message.reports("wiki.example.org")));
-birch.docker().start("wiki");
-eventually(() -> assertThat(phone.since(began, "error")).anyMatch(message -> message.clears("wiki.example.org")));
-assertThat(phone.since(began, "error")).filteredOn(message -> message.reports("wiki.example.org")).hasSize(1);
-
+        eventually(
+                () -> assertThat(phone.since(began, "error")).anyMatch(message -> message.reports("wiki.example.org")));
+        birch.docker().start("wiki");
+        eventually(
+                () -> assertThat(phone.since(began, "error")).anyMatch(message -> message.clears("wiki.example.org")));
+        assertThat(phone.since(began, "error"))
+                .filteredOn(message -> message.reports("wiki.example.org"))
+                .hasSize(1);
 
         fleet.network().unplug(birch.name());
         awaitMessage("node_down");

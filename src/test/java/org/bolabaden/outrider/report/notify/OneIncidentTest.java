@@ -192,7 +192,7 @@ class OneIncidentTest {
         fleet.cedar.logs(Event.error("traefik_down"));
         fleet.cedar.sees(deadTraefik("wiki", "shop"));
         fleet.pass(secondsUntilThePeersKnow);
-        fleet.alder.sees(deadTraefik(), WIKI);
+        fleet.alder.sees(ofCedar(CauseKind.NODE, "all backends on cedar are down", "wiki"), deadTraefik());
         fleet.pass(120);
         assertThat(fleet.titles()).singleElement().asString().contains(": Traefik on cedar is down; ");
 
