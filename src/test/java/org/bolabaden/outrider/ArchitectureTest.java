@@ -160,7 +160,7 @@ class ArchitectureTest {
 
     @Test
     void theVerdictReadsOnlyItsState() {
-        JavaMethod verdict = CLASSES.get(Verdict.class).getMethod("of", NodeState.class);
+        JavaMethod verdict = CLASSES.get(Verdict.class).getMethod("of", NodeState.class, Set.class);
         Predicate<JavaAccess<?>> live = access -> access.getTargetOwner().isAssignableTo(Stage.class)
                 || access.getTargetOwner().isAssignableTo(CauseSource.class)
                 || access.getTarget()

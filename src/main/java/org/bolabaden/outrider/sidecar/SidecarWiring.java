@@ -292,6 +292,10 @@ class SidecarWiring {
                         proxies.haproxy().map(stage -> new HaproxyFrontends(stage, context.settings())),
                         proxies.traefikMetrics(),
                         checks.counts(),
+                        () -> stages().outliers().errors(),
+                        () -> stages().history().openCauses().stream()
+                                .flatMap(cause -> cause.down().stream())
+                                .collect(Collectors.toSet()),
                         verdict::judgeSoon,
                         configuration.peers()::publishSoon),
                 context.events());

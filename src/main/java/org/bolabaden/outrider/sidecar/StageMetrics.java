@@ -51,6 +51,7 @@ final class StageMetrics {
         VerdictMetrics.register(verdict, meters);
         stages.edgeCertificates().register(meters);
         stages.outliers().register(meters);
+        stages.frontDoor().register(meters);
         DiscoveryMetrics.register(stages.discovery().view()::status, meters);
         DistributionMetrics.register(stages.registry(), stages.distribution(), meters);
         ProcessMetrics.register(meters);

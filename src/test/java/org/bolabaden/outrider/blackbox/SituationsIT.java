@@ -324,11 +324,11 @@ class SituationsIT {
         reader.awaits("All checks pass; 3 sites are not verified");
 
         nodes.getFirst().services("version: 1\nhttp: [\n");
-        reader.findsOnTop("trouble", "All sites are up; an earlier services.yaml runs")
+        reader.findsOnTop("trouble", "3 sites are not verified; an earlier services.yaml runs")
                 .reads("#troubles", "services.yaml:");
 
         nodes.getFirst().services(registry(site("www", 1)));
-        reader.findsOnTop("trouble", "All sites are up; a change that removes most services needs confirmation")
+        reader.findsOnTop("trouble", "3 sites are not verified; a change that removes most services needs confirmation")
                 .reads("#troubles", "--allow-shrink");
     }
 

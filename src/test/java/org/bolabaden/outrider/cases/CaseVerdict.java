@@ -6,6 +6,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Configuration;
@@ -35,7 +36,7 @@ record CaseVerdict(CaseNode node, Collection<CaseNode> fleet, CaseFacts facts, I
     /** Returns the headline, the causes, and the condition of each service with the plan for its backends. */
     String text(TraefikConfig written) {
         NodeState state = state(written);
-        Verdict verdict = Verdict.of(state);
+        Verdict verdict = Verdict.of(state, Set.of());
         List<String> lines = new ArrayList<>(List.of(verdict.condition().symbol() + " " + verdict.headline()));
         for (Cause cause : verdict.causes()) {
             lines.addAll(List.of("", cause.condition().symbol() + " " + cause.sentence()));

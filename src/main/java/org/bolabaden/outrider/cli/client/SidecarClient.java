@@ -90,6 +90,11 @@ public final class SidecarClient {
         return Json.read(get(path), as);
     }
 
+    /** Gets an answer for which the sidecar first asks another program. */
+    public <T> T await(String path, Class<T> as) throws IOException {
+        return Json.read(ask(new Request(HttpMethod.GET, path, "application/json", "", 4 * TIMEOUT_MS)), as);
+    }
+
     public <T> List<T> list(String path, Class<T> of) throws IOException {
         return Json.list(get(path), of);
     }

@@ -86,7 +86,8 @@ public final class ExplainCommand extends JsonCommand {
     /** Returns a visitor's steps; empty for a service without a host name, and from the sidecar of an earlier release. */
     private Optional<NameJson> steps(SidecarClient sidecar) throws IOException {
         try {
-            return Optional.of(sidecar.get("/api/v1/names/" + SidecarClient.encode(host), NameJson.class));
+            return Optional.of(
+                    sidecar.await("/api/v1/names/" + SidecarClient.encode(host) + "?ask=true", NameJson.class));
         } catch (SidecarClient.RefusedException none) {
             return Optional.empty();
         }

@@ -24,7 +24,7 @@ public final class VerdictText {
     /** Prints at most {@code most} causes. Drains and notes are printed separately. */
     public static void printCauses(Terminal terminal, OverviewJson verdict, int most) {
         List<Cause> causes = verdict.causes().stream()
-                .filter(cause -> cause.condition().isBad())
+                .filter(cause -> cause.condition().isBad() || cause.kind() == CauseKind.UPDATING)
                 .toList();
         causes.stream().limit(most).forEach(cause -> {
             String age = lasting(Duration.between(cause.since(), Instant.now()));

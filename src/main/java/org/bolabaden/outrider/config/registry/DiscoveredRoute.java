@@ -49,6 +49,7 @@ public record DiscoveredRoute(
 
     /** Returns a URL at which a client reaches the route. */
     public String link() {
-        return variants.getFirst().scheme().word() + "://" + host + path;
+        // The path of a whole host is only that of its check.
+        return variants.getFirst().scheme().word() + "://" + host + (rule.contains("Path") ? path : "/");
     }
 }

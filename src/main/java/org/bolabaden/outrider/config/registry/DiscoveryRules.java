@@ -20,7 +20,8 @@ public record DiscoveryRules(
         List<String> harmless,
         Check.Schedule schedule,
         Map<String, ServedHost> hosts,
-        Map<String, Copies> labelled) {
+        Map<String, Copies> labelled,
+        CheckLabels checks) {
     /** The default rules: all names are shared, and checked on the default schedule. */
     public static final DiscoveryRules ALL =
             new DiscoveryRules(List.of(), NodeSettings.HealthChecks.DEFAULT.schedule());
@@ -30,6 +31,16 @@ public record DiscoveryRules(
         harmless = List.copyOf(harmless);
         hosts = Map.copyOf(hosts);
         labelled = Map.copyOf(labelled);
+    }
+
+    /** Creates the rules of a node on which no label names a page. */
+    public DiscoveryRules(
+            List<String> names,
+            List<String> harmless,
+            Check.Schedule schedule,
+            Map<String, ServedHost> hosts,
+            Map<String, Copies> labelled) {
+        this(names, harmless, schedule, hosts, labelled, CheckLabels.NONE);
     }
 
     /** Creates the rules as services.yaml gives them, without what labels say. */

@@ -25,7 +25,15 @@ import org.bolabaden.outrider.fleet.holder.Place;
  * @param changes the containers that are coming or going
  */
 public record ContainerStates(
-        Map<String, ContainerState> byRequest, Set<String> ofOneOffs, List<ContainerChange> changes) {
+        Map<String, ContainerState> byRequest,
+        Set<String> ofOneOffs,
+        List<ContainerChange> changes,
+        ContainerNews news) {
+    /** Creates the states of one list alone. */
+    public ContainerStates(
+            Map<String, ContainerState> byRequest, Set<String> ofOneOffs, List<ContainerChange> changes) {
+        this(byRequest, ofOneOffs, changes, ContainerNews.NONE);
+    }
 
     public ContainerStates {
         byRequest = Map.copyOf(byRequest);
@@ -59,7 +67,18 @@ public record ContainerStates(
     }
 
     ContainerStates with(List<ContainerChange> present) {
-        return new ContainerStates(byRequest, ofOneOffs, present);
+        return new ContainerStates(byRequest, ofOneOffs, present, news);
+    }
+
+    ContainerStates with(ContainerNews present) {
+        return new ContainerStates(byRequest, ofOneOffs, changes, present);
+    }
+
+    /** Returns these states as if Docker still listed the crashed containers that it has removed. */
+    public ContainerStates withRemovedCrashes() {
+        Map<String, ContainerState> all = new HashMap<>(news.removedCrashes());
+        all.putAll(byRequest);
+        return new ContainerStates(all, ofOneOffs, changes, news);
     }
 
     /** Returns true if only one-off containers give this router that host. */

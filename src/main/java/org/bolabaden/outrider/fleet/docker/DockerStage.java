@@ -46,6 +46,9 @@ public final class DockerStage implements Stage {
     // The fields below are used only by the worker's thread.
     private final ContainerChanges changes = new ContainerChanges();
     private final ExitDetails exits = new ExitDetails();
+    private final OrderlyUpdates updates = new OrderlyUpdates();
+    private final RemovedCrashes crashes = new RemovedCrashes();
+    private Map<String, ContainerState> removed = Map.of();
     private List<Container> running = List.of();
     private ContainerStates states = new ContainerStates(Map.of(), Set.of(), List.of());
     private Instant listedAt = Instant.EPOCH;
@@ -130,6 +133,8 @@ public final class DockerStage implements Stage {
         changes.listed(all, now);
         exits.follow(all, id -> api.state(version, id));
         states = ContainerStates.read(all, exits::of, changes::wasStopped);
+        updates.listed(all, running, now);
+        removed = crashes.listed(all, running, states.byRequest().keySet(), now);
         listedAt = now;
         heard = true;
         if (failures >= REPORTED_AT) {
@@ -148,13 +153,15 @@ public final class DockerStage implements Stage {
             String id = event.at("/Actor/ID").asText(container);
             if (StopSignals.stops(about.path("signal").asText("15"), () -> api.stopSignal(version, id))) {
                 changes.signalled(container, clock.instant());
+                updates.signalled(container, running, clock.instant());
+                crashes.signalled(container);
                 take();
             }
             return;
         }
         boolean outdated =
                 switch (action) {
-                    case "die" -> changes.died(container, about.path("exitCode").asInt(), clock.instant());
+                    case "die" -> died(container, about.path("exitCode").asInt(), clock.instant());
                     case "start" -> changes.started(container);
                     default -> false;
                 };
@@ -164,6 +171,13 @@ public final class DockerStage implements Stage {
             list(api, version);
         }
         eventListener.run();
+    }
+
+    /** Returns true if the last list is outdated. */
+    private boolean died(String container, int code, Instant now) {
+        boolean updated = updates.died(container, now);
+        boolean crashed = crashes.died(container, code, now);
+        return changes.died(container, code, now) || updated || crashed;
     }
 
     private static Instant time(JsonNode event) {
@@ -177,7 +191,8 @@ public final class DockerStage implements Stage {
         NodeContainers next = OutriderLabels.read(running.stream()
                         .filter(container -> !changes.isStopping(container.place(), now))
                         .toList())
-                .with(states.with(changes.all()));
+                .with(states.with(changes.all())
+                        .with(new ContainerNews(updates.entries(), removed, OutriderLabels.checks(running.stream()))));
         seen = Optional.of(next);
         changed.run();
     }

@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.CheckLabels;
 import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.Copies;
 import org.bolabaden.outrider.config.registry.DiscoveryRules;
@@ -47,9 +48,9 @@ public record LabelledRouters(Map<String, Copies> settings, Map<String, Instant>
         return new LabelledRouters(all, lately);
     }
 
-    /** Returns the configuration with these settings among its rules for discovery. */
-    public Configuration addTo(Configuration files) {
-        if (settings.isEmpty()) {
+    /** Returns the configuration with these settings and those labels among its rules for discovery. */
+    public Configuration addTo(Configuration files, CheckLabels checks) {
+        if (settings.isEmpty() && checks.equals(CheckLabels.NONE)) {
             return files;
         }
         Registry registry = files.registry();
@@ -65,7 +66,8 @@ public record LabelledRouters(Map<String, Copies> settings, Map<String, Instant>
                 rules.harmless(),
                 rules.schedule(),
                 rules.hosts(),
-                settings);
+                settings,
+                checks);
         return new Configuration(
                 files.settings(),
                 new Registry(

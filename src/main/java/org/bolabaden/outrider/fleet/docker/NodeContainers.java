@@ -92,4 +92,8 @@ public record NodeContainers(
     public NodeContainers with(ContainerStates all) {
         return new NodeContainers(offers, home, routers, running, Optional.of(all));
     }
+
+    public ContainerNews news() {
+        return states.map(ContainerStates::news).orElse(ContainerNews.NONE);
+    }
 }

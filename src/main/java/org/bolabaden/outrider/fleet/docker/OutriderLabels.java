@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.CheckLabels;
 import org.bolabaden.outrider.config.registry.Copies;
 import org.bolabaden.outrider.config.registry.Section;
 import org.bolabaden.outrider.config.registry.yaml.NearestName;
@@ -31,6 +32,7 @@ import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
  *       another one
  *   <li>{@code outrider.http=shop.example.org}, or with its port behind a colon
  *   <li>{@code outrider.copies=one-at-a-time}: a word of {@link Copies}, for all that the container serves
+ *   <li>{@code outrider.check=/health}, or {@code off}: see {@link CheckLabels}
  *   <li>{@code outrider.enable=false}: no other node serves anything of it
  * </ul>
  *
@@ -70,6 +72,17 @@ final class OutriderLabels {
         return new NodeContainers(labels.offers, labels.home, labels.routers, containers);
     }
 
+    /** Reads the labels {@code outrider.check}. Of several containers with one router, the first that has the label counts. */
+    static CheckLabels checks(Stream<Container> containers) {
+        Map<String, String> byRouter = new HashMap<>();
+        containers.forEach(container -> container
+                .label(CheckLabels.LABEL)
+                .filter(CheckLabels::isValid)
+                .ifPresent(value -> routerRequests(container)
+                        .forEach(request -> byRouter.putIfAbsent(request.split(" ", 2)[0], value))));
+        return new CheckLabels(byRouter);
+    }
+
     private static Copies copies(Container container) {
         return container.label(COPIES).flatMap(Copies::of).orElse(Copies.UNSAID);
     }
@@ -88,7 +101,7 @@ final class OutriderLabels {
                                 container.name(),
                                 label,
                                 "Outrider does not understand this label, so no other node serves the container; expected outrider.tcp,"
-                                        + " outrider.http, outrider.enable with true or false, or outrider.copies with pool, one-at-a-time, single or this-node-only")));
+                                        + " outrider.http, outrider.check with a path or off, outrider.enable with true or false, or outrider.copies with pool, one-at-a-time, single or this-node-only")));
         return unknown.isEmpty();
     }
 
@@ -105,6 +118,7 @@ final class OutriderLabels {
         return !label.startsWith("outrider.")
                 || label.equals(TCP)
                 || label.equals(HTTP)
+                || (label.equals(CheckLabels.LABEL) && CheckLabels.isValid(value))
                 || (label.equals(COPIES) && Copies.of(value).isPresent())
                 || (label.equals(ENABLE) && value.equalsIgnoreCase("true"));
     }

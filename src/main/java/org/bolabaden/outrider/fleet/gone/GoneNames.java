@@ -130,7 +130,7 @@ public record GoneNames(List<GoneName> all, Set<NodeName> dead, Set<NodeName> un
         }
         if (container.isEmpty()) {
             return "Start its container on " + gone.node() + " again. If it is gone on purpose: " + forget
-                    + (gone.missing().isNotRestored() ? "." : ", which happens by itself after ten minutes.");
+                    + (gone.missing().absence().keepsClaim() ? "." : ", which happens by itself after ten minutes.");
         }
         String next = gone.missing().absence() == Absence.WITHOUT_ROUTER
                 ? "'docker inspect " + container + "' and Traefik's log"

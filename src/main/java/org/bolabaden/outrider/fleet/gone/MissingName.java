@@ -26,4 +26,9 @@ public record MissingName(OfferedName name, Absence absence, Instant since, Stri
     public boolean isStarting() {
         return why.endsWith(UnreadyContainer.STARTING);
     }
+
+    /** Returns true if the container has crashed, and Docker has removed it at once. */
+    boolean isRemovedCrash() {
+        return absence == Absence.CRASHED && container.isEmpty();
+    }
 }

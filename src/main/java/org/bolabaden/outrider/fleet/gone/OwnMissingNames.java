@@ -66,10 +66,11 @@ public record OwnMissingNames(
         if (docker.isEmpty()) {
             return known;
         }
+        ContainerStates states = docker.get().withRemovedCrashes();
         Optional<ContainerState> state = name.kind() == OfferedName.Kind.OWN_LABEL
-                ? docker.get().ofRequest(name.asker())
-                : docker.get().ofRouter(name.asker(), name.host());
-        if (state.isEmpty() && known.isNotRestored()) {
+                ? states.ofRequest(name.asker())
+                : states.ofRouter(name.asker(), name.host());
+        if (state.isEmpty() && (known.isNotRestored() || known.isRemovedCrash())) {
             return known;
         }
         // The removal of a container that has long been stopped is told for ten minutes too, so that every node hears

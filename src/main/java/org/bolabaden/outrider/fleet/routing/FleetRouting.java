@@ -3,6 +3,7 @@ package org.bolabaden.outrider.fleet.routing;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import org.bolabaden.outrider.config.registry.CheckLabels;
 import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.DiscoverySettings;
 import org.bolabaden.outrider.config.registry.NodeSettings;
@@ -58,8 +59,12 @@ public final class FleetRouting {
         this.now = facts.now();
         this.steps = new StepResults(memory.results);
         this.labels = labels(facts, memory.labels);
+        CheckLabels checks =
+                facts.own().docker().map(docker -> docker.news().checks()).orElse(CheckLabels.NONE);
         this.files = steps.of(
-                Configuration.class, List.of(facts.files(), labels.settings()), () -> labels.addTo(facts.files()));
+                Configuration.class,
+                List.of(facts.files(), labels.settings(), checks),
+                () -> labels.addTo(facts.files(), checks));
         boolean removed = facts.peers().removed();
         this.members = steps.of(
                 Members.class,

@@ -96,4 +96,16 @@ public record PassedService(Service service, PassedCopies copies) {
                         "Fix that, or stop one of the copies.",
                         now));
     }
+
+    /** Returns the cause if no node has all paths of the host. */
+    Optional<Cause> split(Instant now) {
+        return copies.split()
+                .map(why -> Cause.ofService(
+                        CauseKind.SPLIT_HOST,
+                        service.name().value(),
+                        "the paths of " + copies.name().host() + " lie on different nodes",
+                        why + "; with client certificates, a visitor's connection goes to one node as a whole",
+                        "Run all containers of this host on the same nodes, or give each part a host name of its own.",
+                        now));
+    }
 }

@@ -249,7 +249,9 @@ public final class RoutingStage implements Stage, CauseSource {
 
     private void handOn(Routing before, Routing now) {
         // This comes first, so that the peers hear of a new copy and of its condition together.
-        if (!now.state().equals(before.state()) || !now.containerChanges().equals(before.containerChanges())) {
+        if (!now.state().equals(before.state())
+                || !now.containerChanges().equals(before.containerChanges())
+                || !now.updates().equals(before.updates())) {
             followers.watch().run();
         }
         if (!Objects.equals(now.report(), before.report())) {
@@ -310,7 +312,8 @@ public final class RoutingStage implements Stage, CauseSource {
         Routing last = routing.get();
         return Stream.concat(
                         last.discovered().stream().flatMap(details -> details.causes(now).stream()),
-                        last.planned().passed().stream().flatMap(name -> name.outOfTurn(now).stream()))
+                        last.planned().passed().stream()
+                                .flatMap(name -> Stream.concat(name.outOfTurn(now).stream(), name.split(now).stream())))
                 .toList();
     }
 

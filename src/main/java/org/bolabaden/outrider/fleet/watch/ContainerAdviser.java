@@ -8,6 +8,7 @@ import org.bolabaden.outrider.config.registry.ServiceName;
 import org.bolabaden.outrider.fleet.discovery.links.CheckStreak;
 import org.bolabaden.outrider.fleet.discovery.links.EdgeWatcher;
 import org.bolabaden.outrider.fleet.discovery.services.WatchedBackend;
+import org.bolabaden.outrider.health.probe.FailureReason;
 import org.bolabaden.outrider.health.verdicts.HealthTracker;
 
 /**
@@ -56,6 +57,9 @@ final class ContainerAdviser {
     }
 
     Advice advice(WatchedBackend name) {
+        if (name.gone() && !name.isAsked()) {
+            return new Advice.Dead(new FailureReason(FailureReason.Kind.ABSENT));
+        }
         return BackendsByEdge.advice(
                 greetings(name),
                 name.backend().local() ? own.advice(name) : ownersAdvice(name),
@@ -83,6 +87,11 @@ final class ContainerAdviser {
     private Advice ownersAdvice(WatchedBackend name) {
         if (reportsHealthy(healthyByNode, name)) {
             return Advice.WELL;
+        }
+        if (healthyByNode
+                .getOrDefault(name.backend().node(), Set.of())
+                .contains(ReportedRoutes.closedEntry(name.route()))) {
+            return new Advice.Dead(new FailureReason(FailureReason.Kind.REFUSED));
         }
         return name.gone() && healthyByNode.containsKey(name.backend().node()) ? Advice.GONE : Advice.ASK;
     }

@@ -145,6 +145,7 @@ public final class ContainerWatch implements ProbeListener, Stage {
                 .map(Service::name)
                 .collect(Collectors.toSet());
         recheck(gate.follow(copies, inTurns, discovery.routing().containerChanges(), Instant.now()));
+        reported.updates(discovery.routing().updates());
         reported.conditions(gate.entries());
     }
 
@@ -270,6 +271,7 @@ public final class ContainerWatch implements ProbeListener, Stage {
             health.of(id)
                     .flatMap(known -> ContainerSymptom.of(name, known, own::streak))
                     .ifPresentOrElse(symptom -> symptoms.put(id, symptom), () -> symptoms.remove(id));
+            reported.closed(name.route(), !name.isAsked() && own.advice(name) instanceof Advice.Dead);
             reported.health(name.route(), adviser.isWell(name));
         }
         return delay;

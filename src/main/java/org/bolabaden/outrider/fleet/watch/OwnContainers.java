@@ -17,6 +17,7 @@ import org.bolabaden.outrider.fleet.discovery.links.CheckStreak;
 import org.bolabaden.outrider.fleet.discovery.links.UnlistedBackend;
 import org.bolabaden.outrider.fleet.discovery.own.OwnContainer;
 import org.bolabaden.outrider.fleet.discovery.services.WatchedBackend;
+import org.bolabaden.outrider.fleet.traefik.model.LabelAdapter;
 import org.bolabaden.outrider.health.probe.ProbeResult;
 import org.bolabaden.outrider.support.names.Endpoint;
 
@@ -107,7 +108,10 @@ final class OwnContainers {
     }
 
     private OwnerRules rules(WatchedBackend name, OwnContainer own) {
-        return new OwnerRules(own, own.ports().stream().map(this::streak).toList(), sleep(name));
+        return new OwnerRules(
+                name.isAsked() ? own : own.shielded(),
+                own.ports().stream().map(this::streak).toList(),
+                sleep(name));
     }
 
     /** Records that a request for the name is being sent. */
@@ -122,13 +126,27 @@ final class OwnContainers {
      * container.
      */
     boolean answered(WatchedBackend name, ProbeResult result) {
-        change(name, sleep -> sleep.afterRequest(result));
+        change(
+                name,
+                sleep ->
+                        result.status() / 100 == 2 && maySleepUnseen(name) ? Sleep.SLEEPS : sleep.afterRequest(result));
         if (ports(name).isEmpty()) {
             // Count the container as dead, not asleep: Traefik lists no server for it, so no port check could show that
             // the request woke it.
             change(name, sleep -> sleep.step() == Sleep.Step.ANSWERED ? Sleep.DEAD : sleep);
         }
         return sleep(name).step() == Sleep.Step.ANSWERED;
+    }
+
+    /**
+     * A middleware that lets Outrider in is no login, so it may well be one that starts the application. Its port may then close without
+     * a request to find out why, unless a twin waits to take over, or Docker has the container running.
+     */
+    private static boolean maySleepUnseen(WatchedBackend name) {
+        return !name.twin()
+                && name.container()
+                        .filter(own -> own.service().endsWith("@" + LabelAdapter.PROVIDER))
+                        .isEmpty();
     }
 
     boolean sleeps(WatchedBackend name) {

@@ -4,6 +4,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.fleet.discovery.services.WatchedBackend;
@@ -13,7 +14,9 @@ final class ReportedRoutes {
 
     private final Consumer<Set<String>> publisher;
     private final Set<String> healthy = new HashSet<>();
+    private final Set<String> closed = new HashSet<>();
     private Set<String> conditions = Set.of();
+    private Set<String> updates = Set.of();
 
     ReportedRoutes(Consumer<Set<String>> publisher) {
         this.publisher = publisher;
@@ -25,12 +28,31 @@ final class ReportedRoutes {
         }
     }
 
+    /** Returns the entry for a route that no check may ask, and whose container takes no connections. Only its own node can see that. */
+    static String closedEntry(String route) {
+        return route + " closed";
+    }
+
+    void closed(String route, boolean dead) {
+        if (dead ? closed.add(route) : closed.remove(route)) {
+            publish();
+        }
+    }
+
+    void updates(Set<String> entries) {
+        if (!updates.equals(entries)) {
+            updates = entries;
+            publish();
+        }
+    }
+
     void keepOnly(List<WatchedBackend> copies) {
         Set<String> own = copies.stream()
                 .filter(copy -> copy.backend().local())
                 .map(WatchedBackend::route)
                 .collect(Collectors.toSet());
-        if (healthy.retainAll(own)) {
+        boolean dropped = closed.retainAll(own);
+        if (healthy.retainAll(own) || dropped) {
             publish();
         }
     }
@@ -43,6 +65,12 @@ final class ReportedRoutes {
     }
 
     private void publish() {
-        publisher.accept(Stream.concat(healthy.stream(), conditions.stream()).collect(Collectors.toSet()));
+        publisher.accept(Stream.of(
+                        healthy.stream(),
+                        closed.stream().map(ReportedRoutes::closedEntry),
+                        conditions.stream(),
+                        updates.stream())
+                .flatMap(Function.identity())
+                .collect(Collectors.toSet()));
     }
 }

@@ -23,7 +23,7 @@ record Sleep(Step step, int wakings, Optional<Instant> answered) {
     static final Sleep DEAD = new Sleep(Step.DEAD, 0, Optional.empty());
 
     private static final int CERTAIN = 2;
-    private static final Sleep SLEEPS = new Sleep(Step.NOT_ASKED, CERTAIN, Optional.empty());
+    static final Sleep SLEEPS = new Sleep(Step.NOT_ASKED, CERTAIN, Optional.empty());
 
     enum Step {
         NOT_ASKED,

@@ -41,7 +41,7 @@ record FrontPages(Instant asked, Map<BackendId, String> failing, Set<BackendId> 
     private static final long PROMPT_NANOS = TIMEOUT.dividedBy(2).toNanos();
     // How often Outrider requests the front page from each twin to compare them. A page that fails at random everywhere
     // seldom fails three times at one twin and never at another.
-    private static final int REQUESTS_EACH = 3;
+    static final int REQUESTS_EACH = 3;
 
     /**
      * Returns how Outrider's requests for the front page failed at this backend. It is empty unless all of them failed
@@ -56,6 +56,15 @@ record FrontPages(Instant asked, Map<BackendId, String> failing, Set<BackendId> 
         return failing.getOrDefault(backend, "").endsWith(LATE);
     }
 
+    /** Returns false for a single backend, and for a route that must get no request. */
+    static boolean canCompare(Twins twins) {
+        return twins.up().size() > 1
+                && (twins.service().route().isEmpty()
+                        || twins.up().stream()
+                                .noneMatch(backend ->
+                                        backend.check() instanceof Check.Tls || backend.check() instanceof Check.Tcp));
+    }
+
     /** Requests the front page from all twins at once. */
     static CompletableFuture<FrontPages> ask(Twins twins, OutlierStage.Prober prober, Instant now) {
         Map<BackendId, List<CompletableFuture<ProbeResult>>> asked = new HashMap<>();
@@ -63,7 +72,7 @@ record FrontPages(Instant asked, Map<BackendId, String> failing, Set<BackendId> 
             Check check = request(twins.service(), backend);
             asked.put(
                     backend.id(),
-                    IntStream.range(0, twins.up().size() > 1 ? REQUESTS_EACH : 1)
+                    IntStream.range(0, REQUESTS_EACH)
                             .mapToObj(number -> backend.of(unscheduled(twins.service(), number), check))
                             .map(one -> prober.probe(backend, one).toCompletableFuture())
                             .toList());

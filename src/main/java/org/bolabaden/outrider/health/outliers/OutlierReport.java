@@ -6,7 +6,6 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -23,7 +22,7 @@ import org.bolabaden.outrider.support.observe.FaultTracker.Changes;
 
 /** The findings of outlier detection at one moment, and their form for plans, events and {@code status}. Pure. */
 record OutlierReport(
-        Map<BackendId, Suspicion> suspicions, Map<ServiceName, FailingSite> failing, Set<ServiceName> countedApart) {
+        Map<BackendId, Suspicion> suspicions, Map<ServiceName, VisitorErrors> failing, Set<ServiceName> countedApart) {
     static final OutlierReport NOTHING = new OutlierReport(Map.of(), Map.of(), Set.of());
 
     // The status shows a suspected backend's reduced share only after this time. A suspicion that ends sooner was
@@ -62,14 +61,13 @@ record OutlierReport(
     }
 
     /**
-     * Returns the events for what changed since the earlier report: backends ejected or readmitted, and sites that
-     * began or stopped failing.
+     * Returns the events for what changed since the earlier report: backends ejected or readmitted.
      */
     List<Event> eventsSince(OutlierReport before) {
         List<Event> events = new ArrayList<>();
         Map<BackendId, String> is = ejected();
         Changes<BackendId> ejections = Changes.between(before.ejected().keySet(), is.keySet());
-        Changes<ServiceName> sites = Changes.between(before.failing.keySet(), failing.keySet());
+
         ejections
                 .begun()
                 .forEach(backend -> events.add(about(backend, Event.warn("backend_ejected"))
@@ -78,15 +76,6 @@ record OutlierReport(
                 .ended()
                 .forEach(backend -> events.add(about(backend, Event.info("backend_readmitted"))
                         .reason("it no longer does worse than the other copies; its check decides again")));
-        sites.begun()
-                .forEach(service -> events.add(Event.warn("site_failing")
-                        .service(service)
-                        .reason("its checks pass, but "
-                                + Objects.requireNonNull(failing.get(service)).evidence())));
-        sites.ended()
-                .forEach(service -> events.add(Event.info("site_recovered")
-                        .service(service)
-                        .reason("visitors' requests no longer fail at backends whose checks pass")));
         return events;
     }
 
@@ -95,13 +84,13 @@ record OutlierReport(
     }
 
     /**
-     * Returns the failing sites and the suspected or ejected backends as faults for {@code outrider status}.
+     * Returns the suspected or ejected backends as faults for {@code outrider status}.
      *
      * @param watchTime the present time by the monotonic clock of outlier detection
      */
     List<Cause> causes(Instant now, Instant watchTime) {
         List<Cause> causes = new ArrayList<>();
-        failing.forEach((service, site) -> causes.add(cause(service.value(), site, now)));
+
         suspicions.forEach((backend, suspicion) -> {
             if (!(suspicion instanceof Trial trial)
                     || watchTime.isAfter(trial.suspected().plus(WORTH_TELLING))) {
@@ -109,15 +98,6 @@ record OutlierReport(
             }
         });
         return causes;
-    }
-
-    private static Cause cause(String service, FailingSite site, Instant now) {
-        String title = service + " is failing";
-        String why = "its checks pass, but " + site.evidence();
-        String next = "Look at the application's log, and at what it depends on, such as its database.";
-        return site.whole()
-                ? Cause.ofOutage(CauseKind.FAILING, service, title, why, next, now, List.of(service))
-                : Cause.ofService(CauseKind.FAILING, service, title, why, next, now);
     }
 
     private static Cause cause(BackendId backend, Suspicion suspicion, Instant now) {

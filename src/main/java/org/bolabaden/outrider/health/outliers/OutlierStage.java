@@ -262,7 +262,12 @@ public final class OutlierStage implements Stage, CauseSource {
                 .toList();
     }
 
-    /** Adds the gauges, which have series only for ejected backends and failing services. */
+    /** Returns the sites of which many requests fail while no backend is to blame. */
+    public Map<ServiceName, VisitorErrors> errors() {
+        return report.failing();
+    }
+
+    /** Adds the gauge, which has series only for ejected backends. */
     public void register(SampledMeters meters) {
         meters.gauges(
                 "outrider.backend.ejected",
@@ -275,10 +280,5 @@ public final class OutlierStage implements Stage, CauseSource {
                                         "backend",
                                         backend.endpoint().toString()),
                                 _ -> 1)));
-        meters.gauges(
-                "outrider.service.failing",
-                "1 while visitors' requests fail although the checks pass, and no other copy does better.",
-                () -> report.failing().keySet().stream()
-                        .collect(Collectors.toMap(service -> Tags.of("service", service.value()), _ -> 1)));
     }
 }

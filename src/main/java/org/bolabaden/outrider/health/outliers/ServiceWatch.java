@@ -49,6 +49,9 @@ final class ServiceWatch {
     private static final Duration AFTER_MIDDLEWARE_FAILURE = Duration.ofSeconds(6);
     // A login server that all twins share fails for many sites at once, and comparing them helps none.
     private static final Duration BETWEEN_VAIN_COMPARISONS = Duration.ofSeconds(30);
+    // Errors are handed on only after this time, so that the comparison of twins can blame one backend first.
+    private static final Duration LASTING = Duration.ofSeconds(3);
+    private static final Duration ERRORS_REMEMBERED = Duration.ofSeconds(30);
     private static final Duration HURRY = Duration.ofSeconds(20);
     // Traefik counts each server separately for at least this long, since every switch costs it a reload.
     private static final Duration COUNTED_APART = Duration.ofMinutes(10);
@@ -62,7 +65,7 @@ final class ServiceWatch {
     private Instant middlewareSuspectUntil = Instant.MIN;
     private Instant apartUntil = Instant.MIN;
     private boolean wantsFrontPages;
-    private Optional<FailingSite> failing = Optional.empty();
+    private Optional<VisitorErrors> failing = Optional.empty();
 
     /** Records by how much the backends' counters have grown. */
     void count(Instant now, Set<BackendId> backends, Outcomes outcomes) {
@@ -81,7 +84,7 @@ final class ServiceWatch {
     }
 
     /**
-     * Decides which backends are suspected or ejected, and whether the whole site fails. The evidence is the outcomes
+     * Decides which backends are suspected or ejected. The evidence is the outcomes
      * of visitors' requests, and of Outrider's own requests for the front page.
      */
     void judge(Twins twins, Instant now) {
@@ -107,7 +110,10 @@ final class ServiceWatch {
         if (twins.goByWeight() && needsCountsApart(suspicious && twins.doubted().isEmpty(), now)) {
             apartUntil = now.plus(COUNTED_APART);
         }
-        wantsFrontPages = suspicious && now.isAfter(pages.asked().plus(BETWEEN_FRONT_PAGES));
+        wantsFrontPages = suspicious
+                && FrontPages.canCompare(twins)
+                && (blocked || hasNewFailures(twins))
+                && now.isAfter(pages.asked().plus(BETWEEN_FRONT_PAGES));
         twins.up().stream()
                 .filter(backend -> !twins.doubted().contains(backend.id()))
                 .forEach(backend -> suspicions.compute(
@@ -116,8 +122,19 @@ final class ServiceWatch {
         recent.forget(now, having(Ejection.class));
         boolean undecided = !having(Trial.class).isEmpty() || !twins.doubted().isEmpty();
         failing = suspiciousSince
-                .filter(since -> !pages.asked().isBefore(since) && (failing.isPresent() || !undecided))
-                .flatMap(since -> FailingSite.of(recent, serving(twins), pages, since, now));
+                .filter(since -> !now.isBefore(since.plus(LASTING)) && (failing.isPresent() || !undecided))
+                .filter(_ -> recent.since(now.minus(ERRORS_REMEMBERED), serving(twins))
+                                .bad()
+                        > 0)
+                .flatMap(_ -> VisitorErrors.of(recent.latest(2 * LATEST, serving(twins))));
+    }
+
+    /** The proxies count the comparisons of all nodes too. Where no twin serves its front page, one must not bring on the next. */
+    private boolean hasNewFailures(Twins twins) {
+        int copies = twins.up().size();
+        return !pages.failing().keySet().containsAll(twins.ids())
+                || recent.since(pages.asked(), twins.ids()).bad()
+                        > (long) FrontPages.REQUESTS_EACH * copies * (copies + 1);
     }
 
     private boolean needsCountsApart(boolean suspicious, Instant now) {
@@ -245,7 +262,7 @@ final class ServiceWatch {
         return Map.copyOf(suspicions);
     }
 
-    Optional<FailingSite> failing() {
+    Optional<VisitorErrors> failing() {
         return failing;
     }
 

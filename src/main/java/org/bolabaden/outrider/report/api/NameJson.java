@@ -28,6 +28,28 @@ import org.bolabaden.outrider.support.cause.VisitorStep;
 public record NameJson(String name, Optional<String> service, List<StepResult> steps, Optional<String> curl) {
 
     private static final Duration LOOKUP = Duration.ofMillis(700);
+    private static final Duration ANSWER = Duration.ofSeconds(3);
+
+    /** Has Outrider's own request sent now, and waits a moment for its answer. */
+    static void ask(String asked, Stages stages) throws InterruptedException {
+        stages.frontDoor().askNow(nameOf(asked, stages), ANSWER);
+    }
+
+    private static String nameOf(String asked, Stages stages) {
+        try {
+            return AskedService.passed(asked, stages)
+                    .map(PassedService::service)
+                    .orElseGet(() -> AskedService.find(asked, stages).service())
+                    .name()
+                    .value();
+        } catch (NotFoundException noService) {
+            return hostOf(asked);
+        }
+    }
+
+    private static String hostOf(String asked) {
+        return asked.replaceFirst("^https?://", "").replaceFirst("[:/?#].*", "").toLowerCase(Locale.ROOT);
+    }
 
     /**
      * Follows a visitor of a host, a host with a path, or a service's first host.
@@ -35,9 +57,7 @@ public record NameJson(String name, Optional<String> service, List<StepResult> s
      * @throws NotFoundException if nothing asks for the name, or its service has no host name
      */
     static NameJson of(String asked, Stages stages) throws InterruptedException {
-        String typed = asked.replaceFirst("^https?://", "")
-                .replaceFirst("[:/?#].*", "")
-                .toLowerCase(Locale.ROOT);
+        String typed = hostOf(asked);
         JudgedState judged = stages.verdict().judge();
         Optional<PassedService> passed = AskedService.passed(asked, stages);
         if (passed.isPresent()) {

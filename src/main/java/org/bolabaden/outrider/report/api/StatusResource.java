@@ -57,12 +57,15 @@ public class StatusResource {
         return ServiceJson.service(name, stages);
     }
 
-    /** Returns the steps that a visitor of this name takes at this node, each with its result. */
+    /** Returns the steps that a visitor of this name takes at this node, each with its result. With {@code ask}, the site gets a request first. */
     @GET
     @Path("/names/{name}")
     @APIResponse(responseCode = "200", description = "The steps of a visitor")
     @APIResponse(responseCode = "404", description = "No such host or service")
-    public NameJson name(String name) throws InterruptedException {
+    public NameJson name(String name, @QueryParam("ask") boolean ask) throws InterruptedException {
+        if (ask) {
+            NameJson.ask(name, stages);
+        }
         return NameJson.of(name, stages);
     }
 

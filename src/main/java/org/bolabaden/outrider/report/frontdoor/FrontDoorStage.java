@@ -38,6 +38,7 @@ import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
 import org.bolabaden.outrider.support.observe.FaultTracker;
 import org.bolabaden.outrider.support.observe.LastResult;
+import org.bolabaden.outrider.support.observe.SampledMeters;
 import org.bolabaden.outrider.support.observe.Worker;
 import org.jspecify.annotations.Nullable;
 
@@ -53,6 +54,7 @@ public final class FrontDoorStage implements Stage, CauseSource {
     private final Worker worker;
     private final RoutingWatch routing;
     private final WayWatch ways;
+    private final FailingServices failing;
     private final EdgeCertificates edge;
     private final Handshakes handshakes;
     private final CertificateWatch certificates;
@@ -90,6 +92,7 @@ public final class FrontDoorStage implements Stage, CauseSource {
             EventSink events) {
         this.inputs = inputs;
         this.events = events;
+        this.failing = new FailingServices(events);
         this.routing =
                 new RoutingWatch(inputs.traefik().allRouters(), inputs.traefik().budget());
         this.edge = edge;
@@ -130,6 +133,7 @@ public final class FrontDoorStage implements Stage, CauseSource {
                 inputs.traefik().fault().isEmpty() ? inputs.traefik().running() : Optional.empty(),
                 routing.fates(),
                 routing.passed()));
+        update.ifPresent(now -> failing.follow(ways.evidence(true), now.plan()));
         if (faults.isEmpty()
                 && routing.isAtRest()
                 && certificates.isAtRest()
@@ -273,6 +277,20 @@ public final class FrontDoorStage implements Stage, CauseSource {
     /** Returns what was seen of each way through this node's proxies. */
     public List<WayEvidence> ways() {
         return ways.evidence(inputs.traefik().answersNow());
+    }
+
+    /** Has a service, or a host that has become none, asked at once. Waits that long for the evidence. */
+    public void askNow(String name, Duration patience) throws InterruptedException {
+        ways.askNow(name, patience);
+    }
+
+    /** Asks this node's containers of a service directly, also while they are drained. Blocks for up to ten seconds for each page. */
+    public CopyAnswer askOwnCopy(String service) {
+        return ways.askOwnCopy(service);
+    }
+
+    public void register(SampledMeters meters) {
+        failing.register(meters);
     }
 
     /** Returns the requests for this node's shared containers that fail. */

@@ -1,17 +1,36 @@
 package org.bolabaden.outrider.report.frontdoor;
 
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.observe.Worded;
 
 /**
- * A request that this node sends through its own proxy, as a visitor would.
+ * A request that this node sends through its own proxy as a visitor would, or straight to a container.
  *
  * @param host empty for TCP, like the path
- * @param awake the ports of which one must be open first, because the request could wake the application; empty if it cannot
+ * @param headers what it sends beside the usual ones
  */
-record OwnVisit(Endpoint address, Scheme scheme, String host, String path, List<Endpoint> awake) {
+record OwnVisit(Endpoint address, Scheme scheme, String host, String path, Map<String, String> headers, Terms terms) {
+    /**
+     * When a request is sent, and how far it goes.
+     *
+     * @param direct whether it goes round the proxy
+     * @param awake the ports of which one must be open first, because the request could wake the application; empty if it cannot
+     * @param logins the login servers of which one must refuse connections first; empty if the request does not wait for that
+     * @param scope the rule for the paths to which it follows a redirect; empty if it follows none
+     */
+    record Terms(boolean direct, List<Endpoint> awake, List<Endpoint> logins, Optional<String> scope) {
+        static final Terms PLAIN = new Terms(false, List.of(), List.of(), Optional.empty());
+    }
+
+    /** The scope of a request whose application has the whole host. */
+    static final String ANY_PATH = "PathPrefix(`/`)";
+
+    private static final String PROTOCOL = "X-Forwarded-Proto";
 
     enum Scheme implements Worded {
         HTTP,
@@ -20,21 +39,63 @@ record OwnVisit(Endpoint address, Scheme scheme, String host, String path, List<
     }
 
     static OwnVisit request(Endpoint address, boolean tls, String host, String path) {
-        return new OwnVisit(address, tls ? Scheme.HTTPS : Scheme.HTTP, host, path, List.of());
+        return new OwnVisit(address, tls ? Scheme.HTTPS : Scheme.HTTP, host, path, Map.of(), Terms.PLAIN);
     }
 
     static OwnVisit connection(Endpoint address) {
-        return new OwnVisit(address, Scheme.TCP, "", "", List.of());
+        return new OwnVisit(address, Scheme.TCP, "", "", Map.of(), Terms.PLAIN);
     }
 
     OwnVisit ifOpen(List<Endpoint> ports) {
-        return new OwnVisit(address, scheme, host, path, ports);
+        return with(new Terms(terms.direct, ports, terms.logins, terms.scope));
+    }
+
+    OwnVisit ifRefusedBy(List<Endpoint> logins) {
+        return with(new Terms(terms.direct, terms.awake, logins, terms.scope));
+    }
+
+    OwnVisit following(Optional<String> scope) {
+        return with(new Terms(terms.direct, terms.awake, terms.logins, scope));
+    }
+
+    /** Returns this request as the proxy would hand it to the application. */
+    OwnVisit direct(boolean visitorsUseTls) {
+        return new OwnVisit(
+                address,
+                scheme,
+                host,
+                path,
+                Map.of("X-Forwarded-Host", host, PROTOCOL, visitorsUseTls ? "https" : "http"),
+                new Terms(true, List.of(), List.of(), terms.scope));
+    }
+
+    private OwnVisit with(Terms others) {
+        return new OwnVisit(address, scheme, host, path, headers, others);
+    }
+
+    OwnVisit at(String otherPath) {
+        return new OwnVisit(address, scheme, host, otherPath, headers, terms);
+    }
+
+    OwnVisit withHeader(String name, String value) {
+        Map<String, String> all = new HashMap<>(headers);
+        all.put(name, value);
+        return new OwnVisit(address, scheme, host, path, all, terms);
+    }
+
+    boolean isDirect() {
+        return terms.direct;
+    }
+
+    /** Returns the scheme that the application takes its visitor to use. */
+    String visitorsScheme() {
+        return headers.getOrDefault(PROTOCOL, scheme.word());
     }
 
     /** Returns true if a redirect to that location asks for this request again. */
     boolean isAt(String location) {
-        String origin = scheme.word() + "://" + host;
-        return Stream.of("", "//" + host, origin, origin + (scheme == Scheme.HTTPS ? ":443" : ":80"))
+        String origin = visitorsScheme() + "://" + host;
+        return Stream.of("", "//" + host, origin, origin + (visitorsScheme().equals("https") ? ":443" : ":80"))
                 .anyMatch(start -> location.equals(start + path)
                         || (path.equals("/") && !start.isEmpty() && location.equals(start)));
     }

@@ -3,6 +3,7 @@ package org.bolabaden.outrider.report.frontdoor;
 import java.net.URI;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -10,6 +11,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.CheckLabels;
 import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.NodeName;
 import org.bolabaden.outrider.config.registry.RouteGuard;
@@ -17,13 +19,10 @@ import org.bolabaden.outrider.fleet.routing.PassedService;
 import org.bolabaden.outrider.fleet.routing.PlannedRouting;
 import org.bolabaden.outrider.fleet.routing.WantedName;
 import org.bolabaden.outrider.fleet.traefik.model.ChainResolver;
-import org.bolabaden.outrider.fleet.traefik.model.KeyTree;
 import org.bolabaden.outrider.fleet.traefik.model.Middleware;
-import org.bolabaden.outrider.fleet.traefik.model.Passage;
 import org.bolabaden.outrider.fleet.traefik.model.Protocol;
 import org.bolabaden.outrider.fleet.traefik.model.Router;
 import org.bolabaden.outrider.fleet.traefik.model.Rule;
-import org.bolabaden.outrider.fleet.traefik.model.ServiceTree;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikService;
 import org.bolabaden.outrider.report.frontdoor.RouterTable.Fate;
@@ -86,7 +85,7 @@ final class TraefikWays {
         Fate fate = fates.get(List.of(visited.name(), host));
         if (fate == null || visited.serving().isEmpty()) {
             return ownRouter(visited, host)
-                    .map(router -> through(waiting, router))
+                    .map(router -> through(waiting, router, visited))
                     .orElse(waiting);
         }
         if (!(fate instanceof Fate.Routed routed)) {
@@ -106,8 +105,12 @@ final class TraefikWays {
                 .route()
                 .map(route -> takes(Rule.readOrGuess(route.rule()), host, visited.path()))
                 .orElse(true);
-        if (!matches) {
-            return Way.spared(Facts.TRAEFIK, visited.name(), host);
+        if (!matches || visited.isNeverAsked()) {
+            Way spared = Way.spared(Facts.TRAEFIK, visited.name(), host);
+            return ownRouter(visited, host)
+                    .filter(_ -> visited.serving().getFirst().local())
+                    .map(router -> through(spared, router, visited).with(Trait.OWN_CONTAINER, true))
+                    .orElse(spared);
         }
         return request(routed.entrance(), host, visited.path())
                 .map(visit -> routed(visited.asking(waiting, visit), visited, routed))
@@ -138,7 +141,7 @@ final class TraefikWays {
         Way way = asking.dependingOn(routed, traefik.entryPoints());
         Optional<Router> own = ownRouter(visited, way.known().host());
         if (own.isPresent() && visited.serving().getFirst().local()) {
-            return through(way, own.get()).with(Trait.OWN_CONTAINER, true);
+            return through(way, own.get(), visited).with(Trait.OWN_CONTAINER, true);
         }
         List<Middleware> middlewares =
                 ChainResolver.flatten(Protocol.HTTP, traefik.http().middlewares(), routed.middlewares());
@@ -147,7 +150,7 @@ final class TraefikWays {
                 .route()
                 .filter(route -> route.guard() != RouteGuard.NONE)
                 .isPresent();
-        return way.dependingOn(settingsOf(middlewares), templates)
+        return way.dependingOn(RouterChain.settingsOf(middlewares), templates)
                 .with(Trait.ONLY_IN_DOUBT, guarded)
                 .countedAs(VisitorCounts.ofService(visited.name()))
                 .passing(WayWords.of(middlewares, visited.addresses()));
@@ -164,41 +167,21 @@ final class TraefikWays {
                 .findFirst();
     }
 
-    /** A definition also lists the routers that use the middleware, which are not on this way. */
-    private static List<KeyTree> settingsOf(List<Middleware> middlewares) {
-        return middlewares.stream().map(Middleware::settings).toList();
+    private Way through(Way way, Router router, VisitedService visited) {
+        Optional<String> page = visited.hasWrittenPage()
+                ? Optional.of(visited.path())
+                : page(router, way.known().host());
+        return RouterChain.of(router, traefik, chains).addTo(way, page, visited.scope(), visited.hasWrittenPage());
     }
 
-    /** Adds what lies behind a router of the user's. A plugin or a forwardAuth may start the container for a request. */
-    private Way through(Way way, Router router) {
-        List<Passage> passages = chains.passages(
-                router, router.entryPoints().stream().findFirst().orElse(""));
-        List<Middleware> middlewares = passages.stream()
-                .flatMap(passage -> passage.middlewares().stream())
-                .toList();
-        List<TraefikService> services = passages.stream()
-                .flatMap(passage -> passage.services().stream())
-                .toList();
-        Set<String> types = middlewares.stream().map(Middleware::type).collect(Collectors.toSet());
-        List<Endpoint> ports = new ServiceTree(traefik.http().services())
-                .servers(router.service()).stream().map(Endpoint::of).toList();
-        boolean callsOut = types.contains("forwardauth");
-        return way.visit()
-                .map(visit -> way.asking(visit.ifOpen(callsOut ? ports : List.of())))
-                .orElse(way)
-                .with(Trait.ONLY_IN_DOUBT, types.contains("plugin") || (callsOut && ports.isEmpty()))
-                .dependingOn(
-                        router.definition(),
-                        settingsOf(middlewares),
-                        services.stream()
-                                .map(service -> service.definition().at(service.type()))
-                                .toList())
-                .countedAs(router.name(), VisitorCounts.ofService(router.service()))
-                .passing(WayWords.of(
-                        middlewares,
-                        services.stream()
-                                .flatMap(service -> service.servers().stream())
-                                .toList()));
+    /** Returns the page that the container's label names, or else one that the router takes among others. */
+    private Optional<String> page(Router router, String host) {
+        CheckLabels labels = running.registry().discovery().checks();
+        return labels.path(router.shortName())
+                .or(() -> router.rule()
+                        .filter(_ -> !labels.isOff(router.shortName()))
+                        .flatMap(rule -> rule.examplePath(host)
+                                .filter(path -> takes(rule, host, path) && !rule.isExactPath(host, path))));
     }
 
     /** Returns the ways of the passed names, and of the hosts that this node's routers ask for without their becoming a service. */
@@ -212,11 +195,11 @@ final class TraefikWays {
                 .collect(Collectors.groupingBy(WantedName::host, TreeMap::new, Collectors.toList()));
         return Stream.concat(
                 routing.passed().stream()
-                        .map(name -> passed(
+                        .flatMap(name -> passed(
                                 name, own.getOrDefault(name.copies().name().host(), List.of()))),
                 own.entrySet().stream()
                         .filter(host -> !served.contains(host.getKey()))
-                        .map(host -> atHome(host.getKey(), host.getValue())));
+                        .flatMap(host -> atHome(host.getKey(), host.getValue())));
     }
 
     private Stream<Router> routers(WantedName row) {
@@ -225,28 +208,43 @@ final class TraefikWays {
                 .filter(router -> router.protocol() == protocol);
     }
 
-    private Way passed(PassedService passed, List<WantedName> rows) {
+    private Stream<Way> passed(PassedService passed, List<WantedName> rows) {
         String name = passed.service().name().value();
         String host = passed.copies().name().host();
         if (passed.isPassedOn()) {
-            return Optional.ofNullable(passedOn.get(passed.copies().name().toString()))
-                    .map(loaded -> loaded
-                            ? Way.spared(Facts.TRAEFIK, name, host)
-                            : withoutRouter(name, host, "Traefik has no router that passes " + host + " on"))
-                    .orElseGet(() -> Way.pending(Facts.TRAEFIK, name, host));
+            return Stream.of(
+                    Optional.ofNullable(passedOn.get(passed.copies().name().toString()))
+                            .map(loaded -> loaded
+                                    ? Way.spared(Facts.TRAEFIK, name, host)
+                                    : withoutRouter(name, host, "Traefik has no router that passes " + host + " on"))
+                            .orElseGet(() -> Way.pending(Facts.TRAEFIK, name, host)));
         }
         boolean here = passed.byBackend().entrySet().stream()
                 .anyMatch(copy -> copy.getKey().local() && copy.getValue().serves());
-        if (!here) {
-            return Way.spared(Facts.TRAEFIK, name, host);
-        }
-        return rows.stream()
-                .filter(row -> row.port() == passed.copies().name().port())
+        List<WantedName> served = rows.stream()
+                .filter(row -> here && row.port() == passed.copies().name().port())
+                .toList();
+        return ofRouters(name, host, served)
+                .map(way -> way.with(Trait.OWN_CONTAINER, here)
+                        .with(Trait.SHIELDED, !way.application().containers().isEmpty()));
+    }
+
+    /** Returns one way for each rule of the host's routers on this node. The rows are sorted by port, so HTTPS comes before HTTP. */
+    private Stream<Way> ofRouters(String name, String host, List<WantedName> rows) {
+        List<String> rules = rows.stream()
                 .flatMap(this::routers)
-                .flatMap(router -> direct(name, host, router).stream())
-                .findFirst()
-                .map(way -> way.with(Trait.OWN_CONTAINER, true))
-                .orElseGet(() -> Way.spared(Facts.TRAEFIK, name, host));
+                .flatMap(router -> router.rule().stream())
+                .map(Rule::text)
+                .toList();
+        Map<String, Way> byRule = new LinkedHashMap<>();
+        for (WantedName row : rows.reversed()) {
+            routers(row)
+                    .filter(Router::enabled)
+                    .forEach(router -> direct(name, host, router)
+                            .or(() -> ofRouter(name, row, router, rules))
+                            .ifPresent(way -> byRule.putIfAbsent(router.ruleText(), way.byRouter(router.shortName()))));
+        }
+        return byRule.isEmpty() ? Stream.of(Way.spared(Facts.TRAEFIK, name, host)) : byRule.values().stream();
     }
 
     /** A server that is given by its name is left out, since the name may lead elsewhere in Traefik's network. */
@@ -276,40 +274,39 @@ final class TraefikWays {
         }
     }
 
-    private Way atHome(String host, List<WantedName> rows) {
+    private Stream<Way> atHome(String host, List<WantedName> rows) {
         List<Router> all = rows.stream().flatMap(this::routers).toList();
         if (!all.isEmpty() && all.stream().noneMatch(Router::enabled)) {
-            return withoutRouter(
+            return Stream.of(withoutRouter(
                     host,
                     host,
                     "Traefik refuses the router " + all.getFirst().shortName() + ": "
-                            + all.getFirst().errors());
+                            + all.getFirst().errors()));
         }
-        // The rows are sorted by port, so HTTPS comes before HTTP.
-        return rows.reversed().stream()
-                .flatMap(row -> routers(row)
-                        .filter(Router::enabled)
-                        .flatMap(router -> direct(host, host, router).or(() -> atHome(row, router)).stream()))
-                .findFirst()
-                .orElseGet(() -> Way.spared(Facts.TRAEFIK, host, host));
+        return ofRouters(host, host, rows);
     }
 
-    /** Only the entry points for visitors have a known address. */
-    private Optional<Way> atHome(WantedName row, Router router) {
+    /** Only the entry points for visitors have a known address. At others, and behind client certificates, the container is asked. */
+    private Optional<Way> ofRouter(String name, WantedName row, Router router, List<String> rules) {
         String host = row.host();
-        boolean tls = router.tlsOptions().isPresent();
         if (router.protocol() != Protocol.HTTP
-                || row.port() != (tls ? HTTPS : HTTP)
                 || !HostName.isValid(host)
-                || router.hasOwnTlsOptions()
                 || router.service().endsWith("@internal")
-                || (!tls && router.entryPoints().size() > 1)) {
+                || router.rule().isEmpty()) {
             return Optional.empty();
         }
-        return router.rule()
-                .flatMap(rule -> rule.examplePath(host).filter(path -> takes(rule, host, path)))
+        Rule rule = router.rule().get();
+        boolean tls = router.tlsOptions().isPresent();
+        boolean reachable = row.port() == (tls ? HTTPS : HTTP)
+                && !router.hasOwnTlsOptions()
+                && (tls || router.entryPoints().size() == 1);
+        Optional<String> page = page(router, host);
+        Optional<String> scope = page.map(path -> RouterChain.scope(rule.text(), rules.stream(), host, path));
+        Way way = page.filter(path -> reachable && takes(rule, host, path))
                 .flatMap(path ->
                         request(new RouterTable.Entrance(router.entryPoints().getFirst(), tls), host, path))
-                .map(visit -> through(Way.pending(Facts.TRAEFIK, host, host).asking(visit), router));
+                .map(visit -> Way.pending(Facts.TRAEFIK, name, host).asking(visit.following(scope)))
+                .orElseGet(() -> Way.spared(Facts.TRAEFIK, name, host));
+        return Optional.of(RouterChain.of(router, traefik, chains).addTo(way, page, scope, false));
     }
 }

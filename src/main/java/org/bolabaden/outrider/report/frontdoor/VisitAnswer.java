@@ -1,5 +1,6 @@
 package org.bolabaden.outrider.report.frontdoor;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Pattern;
@@ -11,8 +12,11 @@ import org.bolabaden.outrider.config.registry.Hops;
  * @param status 0 without an HTTP answer
  * @param words continues a sentence whose subject is the request. It has none of the answer's text, since an error page may show
  *     the application's secrets, and these words go into messages.
+ * @param followed the requests with which redirects were followed; the last one has got this answer
  */
-record VisitAnswer(Kind kind, int status, String words) {
+record VisitAnswer(Kind kind, int status, String words, List<OwnVisit> followed) {
+    /** The status of a server that knows no GET. It is no sign of a fault. */
+    static final int NOT_IMPLEMENTED = 501;
 
     private static final Pattern MARKUP = Pattern.compile("(?is)<(style|script)\\b.*?(?:</\\1>|$)|<[^>]*(?:>|$)");
     private static final Pattern WANTS_TLS = Pattern.compile("(?i)\\b(?:https(?!:)|ssl|tls)\\b");
@@ -30,6 +34,10 @@ record VisitAnswer(Kind kind, int status, String words) {
         SILENT,
         REFUSED,
         UNREACHABLE
+    }
+
+    VisitAnswer(Kind kind, int status, String words) {
+        this(kind, status, words, List.of());
     }
 
     static VisitAnswer without(Kind kind, String words) {
@@ -56,16 +64,23 @@ record VisitAnswer(Kind kind, int status, String words) {
                         bare && (text.isEmpty() || text.equals("Internal Server Error")) ? Kind.FAILED : Kind.UNCLEAR;
                     case 400 -> WANTS_TLS.matcher(text).find() ? Kind.FAILED : Kind.UNCLEAR;
                     case 421 -> Kind.UNCLEAR;
-                    default -> status > 505 ? Kind.UNCLEAR : Kind.ANSWERED;
+                    default -> status > 500 ? Kind.UNCLEAR : Kind.ANSWERED;
                 };
         boolean wantsTls = status == 400 && kind == Kind.FAILED;
         return new VisitAnswer(
                 kind, status, "is answered with " + status + (wantsTls ? ", which speaks of HTTPS" : ""));
     }
 
-    /** Returns true for a good answer that a login, a redirecting middleware or the kernel can give for a dead application. */
-    boolean mayComeFromBeforeTheApplication() {
-        return kind == Kind.ANSWERED && (status == 0 || status / 100 == 3 || status == 401 || status == 403);
+    /** The words leave out where the redirects led, since a location may hold a key. */
+    VisitAnswer after(List<OwnVisit> redirects) {
+        return redirects.isEmpty()
+                ? this
+                : new VisitAnswer(kind, status, "is redirected, and then " + words, List.copyOf(redirects));
+    }
+
+    /** Returns true if a working application would hardly answer so, whatever the request. */
+    boolean isServerError() {
+        return kind == Kind.SILENT || (status >= 500 && status != NOT_IMPLEMENTED);
     }
 
     boolean isGood() {
@@ -77,6 +92,6 @@ record VisitAnswer(Kind kind, int status, String words) {
     }
 
     VisitAnswer doubted() {
-        return new VisitAnswer(Kind.UNCLEAR, status, words);
+        return new VisitAnswer(Kind.UNCLEAR, status, words, followed);
     }
 }

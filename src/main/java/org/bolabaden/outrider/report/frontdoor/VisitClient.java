@@ -9,8 +9,12 @@ import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
@@ -32,21 +36,57 @@ final class VisitClient {
     // A proxy that has no server for a connection closes it at once.
     private static final int HELD_MILLIS = 200;
     private static final int BODY_BYTES = 1_000;
+    private static final int MOST_REDIRECTS = 8;
 
     private VisitClient() {}
 
-    /** Blocks for some seconds at most. */
+    /** The answer to one request, and the request that follows it. */
+    private record Reply(VisitAnswer answer, Optional<OwnVisit> next) {
+        static Reply without(Kind kind, String words) {
+            return new Reply(VisitAnswer.without(kind, words), Optional.empty());
+        }
+    }
+
+    /** Blocks for some seconds for each redirect. */
     static VisitAnswer send(OwnVisit visit) {
-        if (!visit.awake().isEmpty() && visit.awake().stream().noneMatch(VisitClient::isOpen)) {
+        OwnVisit.Terms terms = visit.terms();
+        if (!terms.logins().isEmpty() && terms.logins().stream().noneMatch(login -> knock(login) == Kind.REFUSED)) {
+            return VisitAnswer.without(Kind.NOT_SENT, "is not sent, since a login would answer");
+        }
+        if (!terms.awake().isEmpty() && terms.awake().stream().noneMatch(port -> knock(port) == Kind.ANSWERED)) {
             return VisitAnswer.without(Kind.NOT_SENT, "is not sent, since the application may sleep");
         }
+        try {
+            return follow(visit);
+        } catch (RuntimeException unreadable) {
+            return VisitAnswer.without(Kind.UNCLEAR, "gets an answer that Outrider cannot read");
+        }
+    }
+
+    private static VisitAnswer follow(OwnVisit first) {
+        List<OwnVisit> followed = new ArrayList<>();
+        Reply reply = once(first);
+        while (reply.answer().isGood() && reply.next().isPresent() && followed.size() < MOST_REDIRECTS) {
+            OwnVisit next = reply.next().get();
+            // A page may be passed twice while a session is made.
+            if (Collections.frequency(followed, next) > 1) {
+                return new VisitAnswer(
+                        Kind.FAILED, reply.answer().status(), "is redirected in a circle", List.copyOf(followed));
+            }
+            followed.add(next);
+            reply = once(next);
+        }
+        return reply.answer().after(followed);
+    }
+
+    private static Reply once(OwnVisit visit) {
         try (Socket socket = new Socket(java.net.Proxy.NO_PROXY)) {
             connect(socket, visit.address());
             return exchange(socket, visit);
         } catch (ConnectException refused) {
-            return VisitAnswer.without(Kind.REFUSED, "is refused");
+            return Reply.without(Kind.REFUSED, "is refused");
         } catch (IOException silent) {
-            return VisitAnswer.without(Kind.UNREACHABLE, "does not reach that address");
+            return Reply.without(Kind.UNREACHABLE, "does not reach that address");
         }
     }
 
@@ -54,16 +94,18 @@ final class VisitClient {
         socket.connect(new InetSocketAddress(to.host(), to.port()), CONNECT_MILLIS);
     }
 
-    private static boolean isOpen(Endpoint port) {
+    private static Kind knock(Endpoint port) {
         try (Socket socket = new Socket(java.net.Proxy.NO_PROXY)) {
             connect(socket, port);
-            return true;
-        } catch (IOException closed) {
-            return false;
+            return Kind.ANSWERED;
+        } catch (ConnectException refused) {
+            return Kind.REFUSED;
+        } catch (IOException silent) {
+            return Kind.UNREACHABLE;
         }
     }
 
-    private static VisitAnswer exchange(Socket socket, OwnVisit visit) {
+    private static Reply exchange(Socket socket, OwnVisit visit) {
         try {
             return switch (visit.scheme()) {
                 case TCP -> hold(socket);
@@ -71,12 +113,12 @@ final class VisitClient {
                 case HTTPS -> ask(secured(socket, visit.host()), visit);
             };
         } catch (SocketTimeoutException late) {
-            return VisitAnswer.without(Kind.SILENT, "gets no answer in " + SLOWEST_PAGE.toSeconds() + " s");
+            return Reply.without(Kind.SILENT, "gets no answer in " + SLOWEST_PAGE.toSeconds() + " s");
         } catch (IOException | IllegalArgumentException broken) {
             String why = String.valueOf(broken.getMessage());
             return why.contains("certificate_required") || why.contains("bad_certificate")
-                    ? VisitAnswer.without(Kind.ANSWERED, "is asked for a client certificate")
-                    : VisitAnswer.without(
+                    ? Reply.without(Kind.ANSWERED, "is asked for a client certificate")
+                    : Reply.without(
                             Kind.SILENT,
                             broken instanceof SSLException
                                     ? "fails in the TLS handshake"
@@ -84,7 +126,7 @@ final class VisitClient {
         }
     }
 
-    private static VisitAnswer hold(Socket socket) throws IOException {
+    private static Reply hold(Socket socket) throws IOException {
         socket.setSoTimeout(HELD_MILLIS);
         try {
             if (socket.getInputStream().read(new byte[BODY_BYTES]) < 0) {
@@ -93,7 +135,7 @@ final class VisitClient {
         } catch (SocketTimeoutException open) {
             // Most servers wait for the client's first word.
         }
-        return VisitAnswer.without(Kind.ANSWERED, "is taken");
+        return Reply.without(Kind.ANSWERED, "is taken");
     }
 
     private static Socket secured(Socket plain, String host) throws IOException {
@@ -107,14 +149,16 @@ final class VisitClient {
         return tls;
     }
 
-    private static VisitAnswer ask(Socket socket, OwnVisit visit) throws IOException {
+    private static Reply ask(Socket socket, OwnVisit visit) throws IOException {
         try (HttpExchange exchange = new HttpExchange(new Timed(socket, Deadline.after(SLOWEST_PAGE)))) {
-            int status = exchange.ask(
-                    HttpMethod.GET,
-                    visit.path(),
-                    Map.of("Host", visit.host(), "User-Agent", "outrider/" + Version.number(), "Accept", "*/*"),
-                    new byte[0]);
-            return VisitAnswer.of(visit, status, exchange::header, status >= 400 ? start(exchange) : "");
+            Map<String, String> headers = new HashMap<>(visit.headers());
+            headers.putAll(Map.of("Host", visit.host(), "User-Agent", "outrider/" + Version.number(), "Accept", "*/*"));
+            int status = exchange.ask(HttpMethod.GET, visit.path(), headers, new byte[0]);
+            return new Reply(
+                    VisitAnswer.of(visit, status, exchange::header, status >= 400 ? start(exchange) : ""),
+                    exchange.header("Location")
+                            .filter(_ -> status / 100 == 3)
+                            .flatMap(location -> Redirects.follow(visit, location, exchange.values("Set-Cookie"))));
         }
     }
 

@@ -1,5 +1,9 @@
 package org.bolabaden.outrider.report.frontdoor;
 
+import org.bolabaden.outrider.health.outliers.VisitorErrors;
+import org.bolabaden.outrider.report.verdict.WayEvidence;
+import org.bolabaden.outrider.support.cause.VisitorStep;
+
 /** Says what to do about a request that was not answered well. It guesses no cause. */
 final class VisitRemedies {
 
@@ -14,6 +18,28 @@ final class VisitRemedies {
                 + way.proxy() + "'s network.";
     }
 
+    static WayEvidence ofLostVisitors(Way way) {
+        return way.known()
+                .with(
+                        way.isPort() ? WayEvidence.Result.PARTLY_FAILED : WayEvidence.Result.FAILED,
+                        VisitorStep.CONTAINER,
+                        way.isPort()
+                                ? "the server takes connections, but one client after the other sends data and gets none back"
+                                : "one visitor's request after the other has failed, and none was served since",
+                        "Check that the application still answers, and read its log. The next client that is served ends this.")
+                .met();
+    }
+
+    static WayEvidence ofErrors(Way way, VisitorErrors errors) {
+        return way.known()
+                .with(
+                        WayEvidence.Result.ERRORS,
+                        VisitorStep.CONTAINER,
+                        "its checks pass, but " + errors.words(),
+                        "Look at the application's log, and at what it depends on, such as its database.")
+                .met();
+    }
+
     static String toVerify(Way way, VisitAnswer answer) {
         if (answer.hadNoConnection()) {
             return "If " + way.proxy()
@@ -25,7 +51,7 @@ final class VisitRemedies {
         if (way.is(Way.Trait.HAND_WRITTEN)) {
             return "The next visitor verifies it. So does 'hosts: [NAME]' in services.yaml, with the name that visitors ask for.";
         }
-        return "If visitors get this too, read the application's log. Otherwise name a page that works, by 'check: {path: /PAGE}' for this"
-                + " host in services.yaml.";
+        return "If visitors get this too, read the application's log. Otherwise name a page that works, by the label 'outrider.check=/PAGE' or"
+                + " by 'check: {path: /PAGE}' in services.yaml. 'outrider.check=off' ends the requests.";
     }
 }

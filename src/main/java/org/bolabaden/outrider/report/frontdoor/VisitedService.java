@@ -3,23 +3,29 @@ package org.bolabaden.outrider.report.frontdoor;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.Check;
 import org.bolabaden.outrider.config.registry.DiscoveredRoute;
 import org.bolabaden.outrider.config.registry.HostClaim;
+import org.bolabaden.outrider.config.registry.HostPattern;
+import org.bolabaden.outrider.config.registry.RouteGuard;
+import org.bolabaden.outrider.config.registry.Section;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.plan.ServerPlan;
 import org.bolabaden.outrider.plan.ServicePlan;
 import org.bolabaden.outrider.report.verdict.ServiceHosts;
+import org.bolabaden.outrider.support.names.Endpoint;
 
 /**
  * A service as a request through a proxy meets it. Pure.
  *
  * @param serving the backends that pass their checks and get requests
  * @param path the page to ask for
+ * @param scope the rule for the paths that no other service of its host takes; empty if they are not known
  */
-record VisitedService(Service service, List<Backend> serving, String path) {
+record VisitedService(Service service, List<Backend> serving, String path, Optional<String> scope) {
 
     /** Chooses the page of the check, which the application is known to serve and to bear, unless another service could get it. */
     static VisitedService of(ServicePlan plan, Map<String, List<Service>> byHost) {
@@ -41,7 +47,70 @@ record VisitedService(Service service, List<Backend> serving, String path) {
                 .filter(page -> page.startsWith("/"))
                 .orElse("/");
         return new VisitedService(
-                service, serving.stream().map(ServerPlan::backend).toList(), path);
+                service,
+                serving.stream().map(ServerPlan::backend).toList(),
+                path,
+                alone
+                        ? Optional.of(service.route().map(DiscoveredRoute::rule).orElse(OwnVisit.ANY_PATH))
+                        : service.route().map(route -> scope(route, byHost)));
+    }
+
+    private static String scope(DiscoveredRoute own, Map<String, List<Service>> byHost) {
+        return RouterChain.scope(
+                own.rule(),
+                byHost.getOrDefault(own.host(), List.of()).stream()
+                        .flatMap(other -> other.route().stream())
+                        .map(DiscoveredRoute::rule),
+                own.host(),
+                own.path());
+    }
+
+    /** Returns true if a check of the user's asks for a page every few seconds, so that the evidence does not age. */
+    boolean hasWrittenPage() {
+        return serving.stream()
+                .map(Backend::check)
+                .anyMatch(check ->
+                        pageOf(check).isPresent() && check.schedule().patience().isEmpty());
+    }
+
+    /** Returns true for a route that its checks spare too: it has an exact path, or its label forbids requests. */
+    boolean isNeverAsked() {
+        return service.route().isPresent()
+                && serving.stream().anyMatch(backend -> pageOf(backend.check()).isEmpty());
+    }
+
+    /**
+     * Returns the application of a service in services.yaml.
+     *
+     * @param repeats whether this node is the one that asks its backend at rest
+     */
+    Application written(Predicate<Backend> repeats) {
+        if (service.section() != Section.HTTP || serving.isEmpty()) {
+            return Application.UNKNOWN;
+        }
+        Backend first = serving.getFirst();
+        boolean open = !service.site().isGuarded() && service.middlewares().isEmpty();
+        return new Application(
+                open && !hasWrittenPage() && repeats.test(first) ? name() : "", List.of(), List.of(), frontPage(first));
+    }
+
+    private Optional<OwnVisit> frontPage(Backend backend) {
+        String page = service.site().changes().stripPath()
+                ? "/"
+                : service.site().reach().paths().stream()
+                        .findFirst()
+                        .map(HostClaim::stem)
+                        .filter(stem -> stem.matches("/[!-~]*"))
+                        .orElse("/");
+        boolean tls =
+                backend.url().filter(url -> "https".equals(url.getScheme())).isPresent();
+        return backend.wire()
+                .host()
+                .or(() -> backend.url().map(url -> Endpoint.of(url).host()))
+                .or(() -> service.hosts().stream().findFirst().map(host -> HostPattern.sample(host.text())))
+                .filter(_ -> !backend.wire().http2())
+                .map(host ->
+                        OwnVisit.request(backend.address(), tls, host, page).direct(true));
     }
 
     private static Optional<String> pageOf(Check check) {
@@ -73,7 +142,12 @@ record VisitedService(Service service, List<Backend> serving, String path) {
         Backend first = serving.getFirst();
         boolean http2 = service.wire().http2()
                 || service.route().filter(DiscoveredRoute::http2).isPresent();
-        return way.asking(visit)
+        OwnVisit request = visit.following(hasWrittenPage() ? Optional.empty() : scope);
+        Optional<OwnVisit> frontPage = service.route()
+                .filter(route -> !route.path().equals(path) && route.guard() == RouteGuard.NONE)
+                .map(route -> visit.following(scope).at(route.path()));
+        return way.asking(request)
+                .endingAt(new Application("", List.of(), List.of(), frontPage))
                 .servedBy(first)
                 .with(Way.Trait.UNSURE, http2 || pageOf(first.check()).isEmpty())
 

@@ -3,6 +3,7 @@ package org.bolabaden.outrider.report.frontdoor;
 import java.util.HashMap;
 import java.util.Map;
 import org.bolabaden.outrider.fleet.traefik.RouterResults;
+import org.bolabaden.outrider.report.verdict.Facts;
 import org.bolabaden.outrider.support.observe.RequestCounts;
 
 /** How many requests of one way a proxy has served and failed since it began to count. Redirects and refusals by a login are neither. */
@@ -15,13 +16,27 @@ record VisitorCounts(long served, long failed) {
         Map<String, VisitorCounts> all = new HashMap<>();
         results.byStatus()
                 .forEach((series, statuses) -> statuses.forEach((status, count) -> {
-                    VisitorCounts counts = new VisitorCounts(
-                            status / 100 == 2 ? count : 0,
-                            status == 400 || status >= RouterResults.ABANDONED ? count : 0);
+                    VisitorCounts counts = ofTraefik(status, count);
                     all.merge(series.router(), counts, VisitorCounts::plus);
                     all.merge(ofService(series.service()), counts, VisitorCounts::plus);
                 }));
         return all;
+    }
+
+    private static VisitorCounts ofTraefik(int status, long count) {
+        boolean failed = status == 400 || (status >= RouterResults.ABANDONED && status != VisitAnswer.NOT_IMPLEMENTED);
+        return new VisitorCounts(status / 100 == 2 ? count : 0, failed ? count : 0);
+    }
+
+    /** Returns what that proxy has counted for a request of Outrider's, with its redirects. */
+    static VisitorCounts ofOwn(String proxy, VisitAnswer answer) {
+        if (answer.hadNoConnection() || answer.kind() == VisitAnswer.Kind.NOT_SENT) {
+            return NONE;
+        }
+        int failed = answer.status() >= 500 ? 1 : 0;
+        return proxy.equals(Facts.HAPROXY)
+                ? new VisitorCounts(answer.followed().size() + 1L - failed, failed)
+                : ofTraefik(answer.kind() == VisitAnswer.Kind.SILENT ? RouterResults.ABANDONED : answer.status(), 1);
     }
 
     /** Returns one key for a service of Traefik and for the pools that Outrider names after it. */
@@ -34,7 +49,11 @@ record VisitorCounts(long served, long failed) {
         return new VisitorCounts(haproxy.requests() - failed, failed);
     }
 
-    private VisitorCounts plus(VisitorCounts other) {
+    VisitorCounts minus(VisitorCounts other) {
+        return new VisitorCounts(Math.max(0, served - other.served), Math.max(0, failed - other.failed));
+    }
+
+    VisitorCounts plus(VisitorCounts other) {
         return new VisitorCounts(served + other.served, failed + other.failed);
     }
 

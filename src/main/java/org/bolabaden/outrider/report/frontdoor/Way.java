@@ -18,6 +18,7 @@ import org.bolabaden.outrider.support.cause.VisitorStep;
  * @param version all that lies on the way; when it changes, the last answer no longer counts
  * @param counters the names under which the proxy may count the visitors, the most exact first
  * @param serving the backend that gets the requests, or one of them
+ * @param router tells the ways of one host apart, where its paths are no services of their own
  */
 record Way(
         String proxy,
@@ -26,7 +27,9 @@ record Way(
         Set<Trait> traits,
         List<?> version,
         List<String> counters,
-        Optional<Backend> serving) {
+        Optional<Backend> serving,
+        Application application,
+        String router) {
 
     enum Trait {
         /** The request may be unlike a visitor's, so its failure counts only if it has been answered before. */
@@ -37,6 +40,10 @@ record Way(
         ONLY_IN_DOUBT,
         /** The connection goes to the server of a TCP router, because only its clients know what to say to the router. */
         DIRECT,
+        /** A login, an allowlist or the demand for a certificate answers in the application's place, so the container itself is asked. */
+        SHIELDED,
+        /** No request may be sent to this node's container, so its visitors are all the evidence. */
+        NEVER_ASKED,
         /** The way ends at a container of this node that the peers use too, so they are told of a failure. */
         OWN_CONTAINER
     }
@@ -50,7 +57,9 @@ record Way(
                 Set.of(),
                 List.of(),
                 List.of(),
-                Optional.empty());
+                Optional.empty(),
+                Application.UNKNOWN,
+                "");
     }
 
     /** Returns a way that waits for its request. */
@@ -63,7 +72,7 @@ record Way(
     }
 
     Way asking(OwnVisit request) {
-        return new Way(proxy, known, Optional.of(request), traits, version, counters, serving);
+        return new Way(proxy, known, Optional.of(request), traits, version, counters, serving, application, router);
     }
 
     Way with(Trait trait, boolean applies) {
@@ -75,20 +84,23 @@ record Way(
                         Stream.concat(traits.stream(), Stream.of(trait)).collect(Collectors.toSet()),
                         version,
                         counters,
-                        serving)
+                        serving,
+                        application,
+                        router)
                 : this;
     }
 
     Way dependingOn(Object... parts) {
-        return new Way(proxy, known, visit, traits, List.of(version, List.of(parts)), counters, serving);
+        return new Way(
+                proxy, known, visit, traits, List.of(version, List.of(parts)), counters, serving, application, router);
     }
 
     Way countedAs(String... names) {
-        return new Way(proxy, known, visit, traits, version, List.of(names), serving);
+        return new Way(proxy, known, visit, traits, version, List.of(names), serving, application, router);
     }
 
     Way servedBy(Backend backend) {
-        return new Way(proxy, known, visit, traits, version, counters, Optional.of(backend));
+        return new Way(proxy, known, visit, traits, version, counters, Optional.of(backend), application, router);
     }
 
     Way passing(String words) {
@@ -100,7 +112,22 @@ record Way(
                 traits,
                 version,
                 counters,
-                serving);
+                serving,
+                application,
+                router);
+    }
+
+    Way endingAt(Application end) {
+        return new Way(proxy, known, visit, traits, version, counters, serving, end, router);
+    }
+
+    Way byRouter(String name) {
+        return new Way(proxy, known, visit, traits, version, counters, serving, application, name);
+    }
+
+    /** Returns the request that goes round what shields the container. */
+    Optional<OwnVisit> atContainer() {
+        return application.containers().stream().findFirst().filter(_ -> is(Trait.SHIELDED) && !isIdle());
     }
 
     boolean is(Trait trait) {
@@ -117,6 +144,6 @@ record Way(
     }
 
     String key() {
-        return proxy + " " + known.name() + " " + known.host();
+        return proxy + " " + known.name() + " " + known.host() + " " + router;
     }
 }

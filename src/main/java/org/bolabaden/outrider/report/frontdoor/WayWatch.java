@@ -1,6 +1,8 @@
 package org.bolabaden.outrider.report.frontdoor;
 
 import java.io.File;
+import java.net.HttpURLConnection;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -12,13 +14,18 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.apply.haproxy.HaproxyFrontends;
+import org.bolabaden.outrider.config.registry.ServiceName;
 import org.bolabaden.outrider.fleet.traefik.RouterResults;
 import org.bolabaden.outrider.fleet.traefik.TraefikMetrics;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 import org.bolabaden.outrider.health.budget.EdgeBudget;
+import org.bolabaden.outrider.health.outliers.VisitorErrors;
 import org.bolabaden.outrider.plan.PlanUpdate;
 import org.bolabaden.outrider.report.traffic.OwnChecks;
 import org.bolabaden.outrider.report.verdict.Facts;
@@ -34,14 +41,23 @@ import org.jspecify.annotations.Nullable;
 /** Keeps the evidence for every way through this node's proxies. Only the front door's thread may call {@link #look}. */
 public final class WayWatch {
 
+    // What has worked is remembered for the names whose containers are away.
+    private static final int MOST_DORMANT = 2_000;
+
     private final Inputs inputs;
     private final VisitQueue queue;
     private final RetryPace pace = new RetryPace();
     private final Queue<VisitQueue.Sent> answers = new ConcurrentLinkedQueue<>();
     private final LastResult<List<Way>> made = new LastResult<>();
     private final LastResult<Map<String, VisitorCounts>> traefikCounts = new LastResult<>();
-    // The ways through a proxy that is silent now. They remember where it has answered.
-    private final Map<String, WayRecord> dormant = new HashMap<>();
+    private final Queue<Question> questions = new ConcurrentLinkedQueue<>();
+    private final List<Question> open = new ArrayList<>();
+    private final Runnable wake;
+    // The ways whose proxy is silent or whose container is away, the oldest first.
+    private final LinkedHashMap<String, WayRecord> dormant = new LinkedHashMap<>();
+    private RestTurns turns = new RestTurns(List.of());
+    private @Nullable Set<String> inherited;
+    private volatile Map<String, List<CopyAnswer.Question>> copies = Map.of();
     private Map<String, WayRecord> records = Map.of();
     private List<Way> followed = List.of();
     private Map<String, VisitorCounts> countedByTraefik = Map.of();
@@ -55,6 +71,7 @@ public final class WayWatch {
      * What the watch needs of the other stages.
      *
      * @param counts learns of each request, which is no visitor's
+     * @param down supplies the names that the history has as down, which at first are those of the previous process
      * @param changed is run when the evidence has changed, and must not block
      * @param peers is run when {@link #failedContainers} has changed, and must not block
      */
@@ -62,10 +79,15 @@ public final class WayWatch {
             Optional<HaproxyFrontends> haproxy,
             TraefikMetrics traefik,
             OwnChecks counts,
+            Supplier<Map<ServiceName, VisitorErrors>> errors,
+            Supplier<Set<String>> down,
             Runnable changed,
             Runnable peers) {}
 
+    private record Question(String name, CountDownLatch answered) {}
+
     WayWatch(Inputs inputs, EdgeBudget budget, Runnable wake) {
+        this.wake = wake;
         this.inputs = inputs;
         this.queue = new VisitQueue(budget, this::answered, wake);
     }
@@ -89,19 +111,89 @@ public final class WayWatch {
                         traefik.map(config -> new TraefikWays(update.running(), config, fates, passed, templates)),
                         haproxy));
         boolean changed = follow(ways, now);
+        boolean answered = takeAnswers(now);
         boolean counted = count(changed, now);
-        if (changed || counted || !atRest) {
-            for (VisitQueue.Sent sent = answers.poll(); sent != null; sent = answers.poll()) {
-                WayRecord record = recordOf(sent.way());
-                if (record != null) {
-                    record.take(sent.visit(), sent.answer(), now);
-                }
-            }
+        measure(now);
+        takeQuestions(now);
+        turns.repeat(now);
+        if (changed || answered || counted || !atRest || !areAllAtRest(now)) {
             pace.admit(records.values(), now)
                     .forEach(record -> record.next(now).ifPresent(visit -> queue.add(record.way(), visit)));
+            queue.relieve();
             publish(now);
-            atRest = records.values().stream().allMatch(WayRecord::isAtRest);
+            atRest = areAllAtRest(now);
         }
+        closeQuestions(now);
+    }
+
+    private boolean areAllAtRest(Instant now) {
+        return records.values().stream().allMatch(record -> record.isAtRest(now));
+    }
+
+    private boolean takeAnswers(Instant now) {
+        Map<List<String>, VisitorCounts> own = new HashMap<>();
+        boolean any = false;
+        for (VisitQueue.Sent sent = answers.poll(); sent != null; sent = answers.poll()) {
+            any = true;
+            Way way = sent.way();
+            WayRecord record = recordOf(way);
+            if (record != null) {
+                record.take(sent.answer(), now);
+            }
+            VisitorCounts counted =
+                    sent.visit().isDirect() ? VisitorCounts.NONE : VisitorCounts.ofOwn(way.proxy(), sent.answer());
+            way.counters().forEach(counter -> own.merge(List.of(way.proxy(), counter), counted, VisitorCounts::plus));
+        }
+        if (any) {
+            // Several ways may share one counter.
+            records.values()
+                    .forEach(record -> counterOf(record.way())
+                            .map(counter -> own.get(List.of(record.way().proxy(), counter)))
+                            .ifPresent(counted -> record.visitors().discount(counted, now)));
+        }
+        return any;
+    }
+
+    private void measure(Instant now) {
+        Map<String, VisitorErrors> errors = new HashMap<>();
+        inputs.errors().get().forEach((service, measured) -> errors.put(service.value(), measured));
+        records.values()
+                .forEach(record -> record.measure(
+                        Optional.ofNullable(errors.get(record.way().known().name())), now));
+    }
+
+    /** Has the ways of a service or host asked at once, and waits that long for the evidence. Any thread may call this. */
+    void askNow(String name, Duration patience) throws InterruptedException {
+        Question question = new Question(name, new CountDownLatch(1));
+        questions.add(question);
+        wake.run();
+        var _ = question.answered().await(patience.toNanos(), TimeUnit.NANOSECONDS);
+        questions.remove(question);
+        question.answered().countDown();
+    }
+
+    private void takeQuestions(Instant now) {
+        for (Question question = questions.poll(); question != null; question = questions.poll()) {
+            waysOf(question).forEach(record -> record.askNow(now));
+            open.add(question);
+        }
+    }
+
+    private void closeQuestions(Instant now) {
+        open.stream()
+                .filter(question -> waysOf(question).noneMatch(record -> record.awaitsAnswer(now)))
+                .forEach(question -> question.answered().countDown());
+        open.removeIf(question -> question.answered().getCount() == 0);
+    }
+
+    private Stream<WayRecord> waysOf(Question question) {
+        return records.values().stream()
+                .filter(record -> record.way().known().name().equals(question.name()));
+    }
+
+    /** Asks this node's containers of a service on the caller's thread. The answer is no evidence for the verdict. */
+    CopyAnswer askOwnCopy(String service) {
+        return CopyAnswer.ask(copies.getOrDefault(service, List.of()));
     }
 
     /** Returns true if no request is due or under way. */
@@ -117,12 +209,12 @@ public final class WayWatch {
         }
         Map<String, WayRecord> next = new LinkedHashMap<>();
         for (Way way : ways) {
-            WayRecord record = Objects.requireNonNullElseGet(recordOf(way), () -> new WayRecord(way, now));
+            WayRecord record = Objects.requireNonNullElseGet(recordOf(way), () -> newRecord(way, now));
             if (next.putIfAbsent(way.key(), record) == null) {
                 record.follow(way, now);
             }
         }
-        Set<String> names = ways.stream().map(way -> way.known().name()).collect(Collectors.toSet());
+
         records.forEach((key, record) -> {
             if (!next.containsKey(key)) {
                 WayEvidence known = record.way().known();
@@ -130,12 +222,22 @@ public final class WayWatch {
                 dormant.put(key, record);
             }
         });
-        dormant.entrySet()
-                .removeIf(one -> next.containsKey(one.getKey())
-                        || !names.contains(one.getValue().way().known().name()));
+        dormant.keySet().removeAll(next.keySet());
+        while (dormant.size() > MOST_DORMANT) {
+            dormant.pollFirstEntry();
+        }
         records = next;
-
+        turns = new RestTurns(next.values());
         return true;
+    }
+
+    private WayRecord newRecord(Way way, Instant now) {
+        if (inherited == null) {
+            inherited = inputs.down().get();
+        }
+        WayRecord record = new WayRecord(way, now);
+        record.worked().down(inherited.contains(way.known().name()));
+        return record;
     }
 
     private @Nullable WayRecord recordOf(Way way) {
@@ -157,8 +259,8 @@ public final class WayWatch {
             changed |= !record.way().counters().isEmpty() && record.count(countsOf(record.way()), now);
             if (record.way().isPort() && !record.way().counters().isEmpty()) {
                 inputs.haproxy()
-                        .ifPresent(proxy ->
-                                record.carry(proxy.bytes(record.way().counters().getFirst()), now));
+                        .ifPresent(proxy -> record.visitors()
+                                .carry(proxy.bytes(record.way().counters().getFirst()), now));
             }
         }
         return changed;
@@ -167,10 +269,14 @@ public final class WayWatch {
     private VisitorCounts countsOf(Way way) {
         return way.proxy().equals(Facts.HAPROXY)
                 ? VisitorCounts.of(countedByHaproxy.getOrDefault(way.counters().getFirst(), RequestCounts.NONE))
-                : way.counters().stream()
-                        .flatMap(name -> Stream.ofNullable(countedByTraefik.get(name)))
-                        .findFirst()
-                        .orElse(VisitorCounts.NONE);
+                : counterOf(way).map(countedByTraefik::get).orElse(VisitorCounts.NONE);
+    }
+
+    private Optional<String> counterOf(Way way) {
+        return way.counters().stream()
+                .filter(countedByTraefik::containsKey)
+                .findFirst()
+                .or(() -> way.counters().stream().findFirst());
     }
 
     private void answered(VisitQueue.Sent sent) {
@@ -179,11 +285,16 @@ public final class WayWatch {
         VisitAnswer answer = sent.answer();
         boolean arrived =
                 answer.status() > 0 || (sent.visit().scheme() == OwnVisit.Scheme.TCP && !answer.hadNoConnection());
-        if (arrived && !way.is(Way.Trait.DIRECT)) {
-            way.serving()
-                    .ifPresent(backend -> inputs.counts()
-                            .visited(backend, way.proxy().equals(Facts.HAPROXY), answer.status(), sent.took()));
+        if (way.is(Way.Trait.DIRECT) || sent.visit().isDirect()) {
+            return;
         }
+        Duration each = sent.took().dividedBy(answer.followed().size() + 1L);
+        Stream.concat(
+                        answer.followed().stream().map(_ -> HttpURLConnection.HTTP_MOVED_TEMP),
+                        arrived ? Stream.of(answer.status()) : Stream.empty())
+                .forEach(status -> way.serving()
+                        .ifPresent(backend ->
+                                inputs.counts().visited(backend, way.proxy().equals(Facts.HAPROXY), status, each)));
     }
 
     private void publish(Instant now) {
@@ -212,6 +323,11 @@ public final class WayWatch {
                                 false)));
             }
         }
+        copies = records.values().stream()
+                .filter(record -> !record.way().application().containers().isEmpty())
+                .collect(Collectors.groupingBy(
+                        record -> record.way().known().name(),
+                        Collectors.mapping(record -> record.worked().question(record.way()), Collectors.toList())));
         if (!all.equals(evidence)) {
             evidence = List.copyOf(all);
             withoutTraefik = List.copyOf(doubted);

@@ -4,7 +4,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.bolabaden.outrider.apply.haproxy.HaproxyFrontends;
+import org.bolabaden.outrider.config.registry.Backend;
+import org.bolabaden.outrider.config.registry.Configuration;
+import org.bolabaden.outrider.config.registry.NodeName;
 import org.bolabaden.outrider.config.registry.NodeSettings;
 import org.bolabaden.outrider.config.registry.Proxy;
 import org.bolabaden.outrider.config.registry.Section;
@@ -46,14 +50,28 @@ final class Ways {
                 haproxy.ifPresent(
                         read -> new HaproxyWays(settings, read).of(visited).forEach(ways::add));
             }
-            all.addAll(
-                    ways.isEmpty() ? List.of(unseen(visited.name(), byTraefik, settings, haproxy.isPresent())) : ways);
+            if (ways.isEmpty()) {
+                ways.add(unseen(visited.name(), byTraefik, settings, haproxy.isPresent()));
+            }
+            if (service.route().isEmpty()) {
+                Application application = visited.written(backend -> isAskedHere(backend, update.running()));
+                ways.replaceAll(way -> way.endingAt(application));
+            }
+            all.addAll(ways);
         }
         traefik.ifPresent(
                 proxy -> proxy.ofOtherNames(plan.routing(), byHost.keySet()).forEach(all::add));
         return settings.healthChecks().frontDoor().isPresent()
                 ? all
                 : all.stream().map(Ways::switchedOff).toList();
+    }
+
+    /** A backend on a host that is no node is left to the first node. */
+    private static boolean isAskedHere(Backend backend, Configuration running) {
+        Set<NodeName> nodes = running.registry().nodes().keySet();
+        NodeName self = running.registry().nameOf(running.settings().node());
+        return backend.local()
+                || (!nodes.contains(backend.node()) && nodes.stream().allMatch(node -> node.compareTo(self) >= 0));
     }
 
     private static Way unseen(String name, boolean byTraefik, NodeSettings settings, boolean haproxyAnswers) {

@@ -131,6 +131,9 @@ public final class Alarms {
         if (condition == null) {
             return Optional.of(new Notice.End(now, Optional.of(""), true));
         }
+        if (verdict.pending().contains(alarm.subject())) {
+            return Optional.empty();
+        }
         return switch (condition) {
             case UNKNOWN -> blind ? Optional.empty() : recovered;
             case PLANNED -> Optional.of(new Notice.End(now, Optional.of("it is out as planned"), true));

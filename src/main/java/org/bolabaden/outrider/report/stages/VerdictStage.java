@@ -1,14 +1,19 @@
 package org.bolabaden.outrider.report.stages;
 
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import org.bolabaden.outrider.config.registry.Stage;
+import org.bolabaden.outrider.report.verdict.AnnouncedUpdates;
 import org.bolabaden.outrider.report.verdict.CrashLoops;
 import org.bolabaden.outrider.report.verdict.LatestVerdict;
 import org.bolabaden.outrider.report.verdict.NodeState;
+import org.bolabaden.outrider.report.verdict.Updates;
 import org.bolabaden.outrider.report.verdict.Verdict;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventLog;
@@ -35,10 +40,11 @@ public final class VerdictStage implements Stage {
     private final Worker worker;
     private final AtomicBoolean news = new AtomicBoolean();
     private final AtomicLong begun = new AtomicLong();
-    // These three are guarded by this object's lock.
+    // These four are guarded by this object's lock.
     private @Nullable JudgedState last;
     private long lastNumber;
     private CrashLoops loops = CrashLoops.NONE;
+    private Updates updates = Updates.NONE;
     private volatile Deadline stale = Deadline.after(OLDEST);
 
     /** Creates the stage, which asks for the other stages only once it has started. */
@@ -96,7 +102,12 @@ public final class VerdictStage implements Stage {
         stale = Deadline.after(OLDEST);
         Stages all = stages.get();
         NodeState state = new StateReader(all).read();
-        Verdict present = Verdict.of(state);
+        List<Set<String>> reports =
+                new ArrayList<>(all.peers().fleet().healthyRoutes().values());
+        reports.add(all.discovery().routing().updates());
+        updates = updates.hearing(AnnouncedUpdates.of(state.plan(), reports), state.now());
+        Verdict present = Verdict.of(state, updates.excused(state.now()));
+        updates = updates.after(present, state.now());
         loops = loops.after(present, state.now());
         return new JudgedState(state, published.publish(all.history().dated(loops.addedTo(present))));
     }

@@ -125,6 +125,7 @@ public final class CrashLoops {
                 services,
                 verdict.nodes(),
                 verdict.unverified(),
+                verdict.pending(),
                 verdict.grace());
     }
 

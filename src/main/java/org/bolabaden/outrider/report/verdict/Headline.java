@@ -4,6 +4,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.cause.CauseKind;
 import org.bolabaden.outrider.support.cause.Condition;
@@ -11,7 +12,12 @@ import org.bolabaden.outrider.support.observe.NameList;
 
 /** The one sentence at the top of the overview. It says first of all what visitors experience. */
 record Headline(Condition condition, String text) {
-    static Headline of(Facts facts, VerdictWords words, List<Cause> causes, Map<String, Condition> services) {
+    static Headline of(
+            Facts facts,
+            VerdictWords words,
+            List<Cause> causes,
+            Map<String, Condition> services,
+            UnverifiedNames unverified) {
         String self = words.node(facts.self().name());
         if (facts.isolation().isPresent()) {
             return new Headline(Condition.DOWN, self + " is cut off");
@@ -30,7 +36,7 @@ record Headline(Condition condition, String text) {
         }
         // Entries with the condition WELL are only notes, so they are skipped when the headline is chosen.
         Optional<Cause> worst = causes.stream()
-                .filter(cause -> cause.condition() != Condition.WELL)
+                .filter(cause -> cause.condition() != Condition.WELL && cause.kind() != CauseKind.UPDATING)
                 .findFirst();
         if (worst.filter(cause -> cause.condition() == Condition.DOWN).isPresent()) {
             return new Headline(Condition.DOWN, worst.get().title());
@@ -47,6 +53,8 @@ record Headline(Condition condition, String text) {
         Headline served = served(
                 words,
                 services,
+                UpdateGrace.updating(causes),
+                unverified,
                 troubles > 0 || causes.stream().anyMatch(cause -> cause.kind().degrades()));
         if (worst.isEmpty()) {
             return served;
@@ -71,17 +79,32 @@ record Headline(Condition condition, String text) {
                 .orElse("");
     }
 
-    private static Headline served(VerdictWords words, Map<String, Condition> services, boolean trouble) {
-        List<String> unknown = named(services, Condition.UNKNOWN);
+    private static Headline served(
+            VerdictWords words,
+            Map<String, Condition> services,
+            List<String> updating,
+            UnverifiedNames unverified,
+            boolean trouble) {
+        Set<String> lacking = Set.copyOf(unverified.names());
+        List<String> unknown = named(services, Condition.UNKNOWN).stream()
+                .filter(name -> !lacking.contains(name))
+                .toList();
         List<String> planned = named(services, Condition.PLANNED);
         if (services.isEmpty()) {
             return new Headline(Condition.UNKNOWN, "No services yet");
+        }
+        if (!updating.isEmpty()) {
+            return new Headline(
+                    Condition.PLANNED, NameList.of(updating) + (updating.size() == 1 ? " is" : " are") + " updating");
         }
         if (!unknown.isEmpty()) {
             return new Headline(Condition.UNKNOWN, are(words, unknown) + " being checked");
         }
         if (!planned.isEmpty()) {
             return new Headline(Condition.PLANNED, are(words, planned) + " out as planned");
+        }
+        if (!lacking.isEmpty()) {
+            return new Headline(Condition.UNKNOWN, (trouble ? "" : "All checks pass; ") + unverified.sentence());
         }
         return new Headline(Condition.WELL, trouble ? "All " + words.noun() + "s are up" : "All is well");
     }

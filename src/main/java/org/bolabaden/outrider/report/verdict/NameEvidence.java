@@ -11,7 +11,10 @@ import java.util.function.BinaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.NodeName;
+import org.bolabaden.outrider.config.registry.ServiceName;
 import org.bolabaden.outrider.fleet.routing.WantedName;
+import org.bolabaden.outrider.health.verdicts.BackendVerdict;
+import org.bolabaden.outrider.plan.ServicePlan;
 import org.bolabaden.outrider.report.verdict.WayEvidence.Result;
 import org.bolabaden.outrider.support.cause.VisitorStep;
 
@@ -29,7 +32,8 @@ final class NameEvidence {
                 state.edge().ways().stream().collect(Collectors.groupingBy(WayEvidence::name));
         for (Facts.OfService service : services) {
             WayEvidence own = weigh(service.name(), ways.getOrDefault(service.name(), List.of()));
-            byName.put(service.name(), ofOwners(service, own).orElse(own));
+            byName.put(
+                    service.name(), besideTwins(service, ofOwners(service, own).orElse(own)));
         }
         state.plan().services().values().stream()
                 .filter(service -> ServiceFacts.servesBesidePrimary(service, state.proxies()))
@@ -54,7 +58,7 @@ final class NameEvidence {
         }
         WayEvidence worst = Collections.min(ways, WORST_FIRST);
         if (worst.result().fails()) {
-            return ways.stream().anyMatch(way -> way.result() == Result.ANSWERED)
+            return worst.result() == Result.FAILED && ways.stream().anyMatch(way -> way.result() == Result.ANSWERED)
                     ? worst.with(Result.PARTLY_FAILED, worst.step(), worst.seen(), worst.next())
                     : worst;
         }
@@ -75,7 +79,9 @@ final class NameEvidence {
         List<Facts.OfName> failing = state.edge().ofOwners().stream()
                 .filter(name -> name.services().contains(service.name()) && serving.contains(name.node()))
                 .toList();
-        Result result = failing.size() < serving.size() ? Result.PARTLY_FAILED : Result.FAILED;
+        Result result = failing.stream().map(Facts.OfName::node).distinct().count() < serving.size()
+                ? Result.ERRORS
+                : Result.FAILED;
         return failing.stream()
                 .findFirst()
                 .map(first -> new WayEvidence(
@@ -86,7 +92,33 @@ final class NameEvidence {
                         "on " + first.node() + ", " + first.fault().why(),
                         first.fault().next(),
                         "",
-                        own.curl()));
+                        own.curl(),
+                        own.metByVisitors()));
+    }
+
+    /** A copy that fails is no outage while another stands by, to which the first visitors' failures will send the rest. */
+    private WayEvidence besideTwins(Facts.OfService service, WayEvidence seen) {
+        if (seen.result() != Result.FAILED
+                || seen.step() != VisitorStep.CONTAINER
+                || seen.metByVisitors()
+                || !isPoolOfRoutes(service)) {
+            return seen;
+        }
+        boolean spare = service.backends().stream()
+                .filter(backend ->
+                        !backend.serving() && !backend.planned() && backend.status() == BackendVerdict.Status.UP)
+                .filter(backend -> !backend.node().equals(state.self().name()))
+                .anyMatch(backend -> state.edge().ofOwners().stream()
+                        .noneMatch(name -> name.node().equals(backend.node())
+                                && name.services().contains(service.name())));
+        return spare ? seen.with(Result.ERRORS, seen.step(), seen.seen(), seen.next()) : seen;
+    }
+
+    private boolean isPoolOfRoutes(Facts.OfService service) {
+        ServicePlan plan = state.plan().services().get(new ServiceName(service.name()));
+        return plan != null
+                && plan.service().route().isPresent()
+                && !plan.service().copies().takesTurns();
     }
 
     private static WayEvidence unplanned(WayEvidence own) {

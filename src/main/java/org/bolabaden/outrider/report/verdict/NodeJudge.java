@@ -1,241 +1,165 @@
 package org.bolabaden.outrider.report.verdict;
 
-import java.util.Collection;
-import java.util.Collections;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.config.registry.ServiceName;
-import org.bolabaden.outrider.plan.Proxies;
-import org.bolabaden.outrider.plan.ServicePlan;
-import org.bolabaden.outrider.report.verdict.WayEvidence.Result;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.cause.CauseKind;
 import org.bolabaden.outrider.support.cause.Condition;
-import org.bolabaden.outrider.support.cause.VisitorStep;
 
 /**
- * Judges a node's state. Pure.
- *
- * <p>The checks and the findings say first what is down, and why. A name whose request fails is down too, and its cause says what was seen.
- * Of the other names, only those are well whose way was seen to work. The rest are not verified, which is no alarm.
+ * Makes a node's verdict in three steps. The checks and the findings give the causes. Then each name is {@linkplain JudgedName judged} once,
+ * from its causes and its evidence. The headline is worded last. Pure.
  */
 final class NodeJudge {
+    private static final Comparator<Cause> WORST_FIRST = Comparator.comparing(Cause::condition)
+            .thenComparing(cause -> -cause.down().size())
+            .thenComparing(cause -> cause.about().service().isPresent());
+    // What a node finds while its programs stop and start for a reboot.
+    private static final Set<CauseKind> OF_A_REBOOT =
+            Set.of(CauseKind.ISOLATION, CauseKind.SOCKET, CauseKind.DISCOVERY, CauseKind.HOP, CauseKind.PART);
 
-    private static final String ALL_WELL = "All is well";
-    // These causes say that a service fails, and not why.
-    private static final Set<CauseKind> UNEXPLAINED = Set.of(CauseKind.SERVICE, CauseKind.FAILING);
-    private static final int MOST_NAMED = 3;
-    private static final int MOST_NOTES = 5;
+    private final Facts facts;
+    private final NameFacts names;
+    private final VerdictWords words;
+    private final Map<String, Condition> checked;
+    private final Map<String, Condition> nodes;
+    private final List<Cause> found;
+    private final Map<String, JudgedName> judged = new LinkedHashMap<>();
 
-    private final NodeState state;
-    private final List<Facts.OfService> services;
-    private final List<Facts.OfName> faults;
-    private final Map<String, WayEvidence> evidence;
-
-    NodeJudge(NodeState state) {
-        this.state = state;
-        this.services = new ServiceFacts(state).all();
-        this.faults = state.faults();
-        this.evidence = new NameEvidence(state, services).all();
-    }
-
-    Verdict overview() {
-        Facts facts = facts(List.of());
-        Verdict explained = Verdict.of(facts);
-        List<Cause> seen = evidence.values().stream()
-                .filter(way -> way.result().fails() && !isOut(way.name(), explained))
-                .map(this::cause)
-                .toList();
-        Verdict verdict = verified(seen.isEmpty() ? explained : Verdict.of(facts(seen)), facts)
-                .with(this::withItsWay);
-        return StartingCopies.named(verdict).allowing(UpdateGrace.of(facts, verdict, ofContainers()));
-    }
-
-    private Set<String> ofContainers() {
-        return Stream.of(
-                        state.edge().labelled().stream(),
-                        state.plan().services().values().stream()
-                                .map(ServicePlan::service)
-                                .filter(service -> service.route().isPresent())
-                                .map(service -> service.name().value()),
-                        state.plan().routing().passed().stream()
-                                .map(passed -> passed.service().name().value()))
-                .flatMap(Function.identity())
-                .collect(Collectors.toSet());
-    }
-
-    private Facts facts(List<Cause> seen) {
-        List<Cause> noted = Stream.of(state.failures(), state.findings().causes(), seen)
+    NodeJudge(Facts facts, NameFacts names) {
+        this.facts = facts;
+        this.names = names;
+        this.words = new VerdictWords(facts);
+        NameCauses steps = new NameCauses(facts);
+        ServiceCauses services = new ServiceCauses(facts, words, steps);
+        NodeCauses ofNodes = new NodeCauses(facts, words, services, steps);
+        List<Cause> ofSteps = steps.causes(services);
+        this.nodes = ofNodes.conditions();
+        this.checked = new LinkedHashMap<>(services.conditions());
+        // A name that is wanted and has not even become a service is down too.
+        ofSteps.forEach(cause -> cause.down().forEach(name -> checked.putIfAbsent(name, Condition.DOWN)));
+        this.found = Stream.of(
+                        ofNodes.causes(),
+                        NotReadyCauses.ofProxies(facts, words),
+                        ofSteps,
+                        CheckFaultCauses.of(facts, words, services, steps),
+                        facts.noted().stream()
+                                .filter(cause -> !steps.replaces(cause))
+                                .toList(),
+                        services.causes(ofNodes.failed()))
                 .flatMap(List::stream)
-                .filter(cause -> !isAvertedByHaproxy(cause))
-                .filter(cause -> !RepeatedCauses.includes(cause, services, state.now()))
-                .map(this::withLostWrites)
+                .sorted(WORST_FIRST)
                 .toList();
-        return new Facts(
-                state.now(), state.nodes(), services, state.planned().drains().all(), state.isolation(), noted, faults);
     }
 
-    private boolean isOut(String name, Verdict explained) {
-        Condition condition = explained.services().get(name);
-        return condition == null
-                ? !state.self().deadProxies().isEmpty()
-                : condition != Condition.WELL && condition != Condition.TROUBLE;
-    }
-
-    /** Returns true for a replica in a pool of which HAProxy's own check has chosen one server, as a check for the role does. */
-    private boolean isAvertedByHaproxy(Cause cause) {
-        ServicePlan service = cause.kind() == CauseKind.REPLICA
-                ? state.plan().services().get(new ServiceName(cause.subject()))
-                : null;
-        if (service == null) {
-            return false;
-        }
-        Collection<Proxies.Server> servers =
-                state.proxies().served(service).servers().values();
-        return servers.stream().filter(Proxies.Server::serving).count() == 1
-                && servers.stream()
-                        .flatMap(server -> server.out().stream())
-                        .anyMatch(out -> out.state().equals("down"));
-    }
-
-    /** A socket that takes no command is an outage of the services whose writes HAProxy sends to replicas meanwhile. */
-    private Cause withLostWrites(Cause cause) {
-        if (cause.kind() != CauseKind.SOCKET) {
-            return cause;
-        }
-        List<String> split = state.plan().services().values().stream()
-                .filter(service -> ServiceFacts.servesBesidePrimary(service, state.proxies()))
-                .map(service -> service.service().name().value())
+    Verdict verdict() {
+        judgeNames();
+        Map<String, Condition> conditions = conditions();
+        List<Cause> causes = Stream.concat(
+                        StartingCopies.named(found).stream()
+                                .flatMap(cause -> unlessExcused(cause).stream())
+                                .map(this::withItsWay),
+                        judged.values().stream().flatMap(name -> name.cause().stream()))
+                .sorted(WORST_FIRST)
                 .toList();
-        return split.isEmpty()
-                ? cause
-                : Cause.ofOutage(
-                        cause.kind(),
-                        cause.subject(),
-                        cause.title(),
-                        cause.why() + ". Clients reach servers that are not the primary",
-                        cause.next(),
-                        cause.since(),
-                        split);
-    }
-
-    private Cause cause(WayEvidence way) {
-        String name = way.name();
-        return way.result() == Result.FAILED
-                ? Cause.ofOutage(
-                        CauseKind.VISIT,
-                        name,
-                        name + " fails through the proxy",
-                        way.account(),
-                        way.next(),
-                        state.now(),
-                        List.of(name))
-                : Cause.ofService(
-                        CauseKind.VISIT,
-                        name,
-                        "some requests for " + name + " fail",
-                        way.account(),
-                        way.next(),
-                        state.now());
-    }
-
-    /** Adds what was seen to a cause that no finder explains. */
-    private Cause withItsWay(Cause cause) {
-        WayEvidence way = UNEXPLAINED.contains(cause.kind()) ? evidence.get(cause.subject()) : null;
-        if (way == null || faults.stream().anyMatch(fault -> fault.services().contains(cause.subject()))) {
-            return cause;
-        }
-        String more = way.step() == VisitorStep.CONTAINER && !way.result().passes() ? way.account() : way.passes();
-        return more.isEmpty()
-                ? cause
-                : new Cause(
-                        cause.kind(),
-                        cause.subject(),
-                        cause.condition(),
-                        cause.title(),
-                        cause.effect(),
-                        cause.why() + ". " + more,
-                        cause.next(),
-                        cause.since(),
-                        cause.about(),
-                        cause.down());
-    }
-
-    /** Takes the word "well" from every name that lacks the evidence for it. */
-    private Verdict verified(Verdict checked, Facts facts) {
-        List<WayEvidence> lacking = evidence.values().stream()
-                .filter(way -> !way.result().passes()
-                        && checked.services().getOrDefault(way.name(), Condition.WELL) == Condition.WELL)
+        UnverifiedNames unverified = new UnverifiedNames(
+                judged.values().stream()
+                        .flatMap(name -> name.lacking().stream())
+                        .toList(),
+                words);
+        Headline top = Headline.of(facts, words, causes, conditions, unverified);
+        // The headline counts the names that are not ready or not verified by itself, so their causes come after it.
+        List<Cause> all = Stream.concat(
+                        Stream.concat(
+                                        causes.stream(),
+                                        NotReadyCauses.ofServices(facts, words, conditions, causes).stream())
+                                .sorted(WORST_FIRST),
+                        unverified.notes(facts.now()).stream())
                 .toList();
-        Map<String, Condition> conditions = new LinkedHashMap<>(checked.services());
-        contradicted(checked).forEach(name -> conditions.replace(name, Condition.WELL, Condition.TROUBLE));
-        if (lacking.isEmpty()) {
-            return new Verdict(checked.condition(), checked.headline(), checked.causes(), conditions, checked.nodes());
-        }
-        lacking.forEach(way -> conditions.replace(way.name(), Condition.WELL, Condition.UNKNOWN));
-        List<String> names = lacking.stream()
-                .filter(way -> !way.result().fails())
-                .map(WayEvidence::name)
-                .toList();
-        VerdictWords words = new VerdictWords(facts);
-        List<Cause> notes = notes(lacking, words);
-        return new Verdict(
-                Collections.min(List.of(checked.condition(), Condition.UNKNOWN)),
-                checked.headline()
-                        .replace(
-                                ALL_WELL,
-                                "All checks pass; " + notVerified(names, words) + (notes.isEmpty() ? " yet" : "")),
-                Stream.concat(checked.causes().stream(), notes.stream()).toList(),
+        Verdict verdict = new Verdict(
+                top.condition(),
+                top.text(),
+                all,
                 conditions,
-                checked.nodes(),
-                names,
-                checked.grace());
+                nodes,
+                unverified.names(),
+                unverified.pending(),
+                UpdateGrace.NONE);
+        return verdict.allowing(
+                UpdateGrace.of(facts, verdict, names.containers()).with(names.updating(), verdict));
     }
 
-    /** Returns the services against which a cause, a handshake or Docker speaks, although their checks may pass. */
-    private Stream<String> contradicted(Verdict checked) {
-        return Stream.concat(
-                state.edge().faults().stream().flatMap(fault -> fault.services().stream()),
-                checked.causes().stream()
-                        .filter(cause -> cause.condition().isBad())
-                        .flatMap(cause -> cause.about().service().stream()));
+    private void judgeNames() {
+        Map<String, List<Cause>> byName = new HashMap<>();
+        found.stream()
+                .filter(cause -> cause.condition().isBad())
+                .forEach(cause -> Stream.concat(cause.about().service().stream(), cause.down().stream())
+                        .distinct()
+                        .forEach(name -> byName.computeIfAbsent(name, _ -> new ArrayList<>())
+                                .add(cause)));
+        // A host that stays on its node has no checks. A dead proxy explains its failure.
+        Condition unchecked = facts.self().deadProxies().isEmpty() ? Condition.WELL : Condition.UNKNOWN;
+        Stream.of(checked.keySet(), names.evidence().keySet(), names.drained())
+                .flatMap(Set::stream)
+                .distinct()
+                .forEach(name -> judged.put(
+                        name,
+                        JudgedName.of(
+                                name,
+                                checked.getOrDefault(name, unchecked),
+                                byName.getOrDefault(name, List.of()),
+                                names,
+                                facts.now())));
     }
 
-    private static String notVerified(List<String> names, VerdictWords words) {
-        return (names.size() == 1 ? names.getFirst() + " is" : words.services(names) + " are") + " not verified";
+    /** A host without a service is listed only while it is out. */
+    private Map<String, Condition> conditions() {
+        Map<String, Condition> conditions = new LinkedHashMap<>();
+        judged.forEach((name, one) -> {
+            if (checked.containsKey(name) || one.condition() == Condition.DOWN || one.excused()) {
+                conditions.put(name, one.condition());
+            }
+        });
+        return conditions;
     }
 
-    /** Returns one note for all names that the same line would verify. */
-    private List<Cause> notes(List<WayEvidence> lacking, VerdictWords words) {
-        return lacking.stream()
-                .filter(way -> way.result() == Result.UNVERIFIED)
-                .collect(Collectors.groupingBy(WayEvidence::account, LinkedHashMap::new, Collectors.toList()))
-                .values()
-                .stream()
-                .limit(MOST_NOTES)
-                .map(alike -> note(alike, words))
-                .toList();
+    /** Returns the cause without what the owner has done himself; empty if nothing else is left of it. */
+    private Optional<Cause> unlessExcused(Cause cause) {
+        List<String> down =
+                cause.down().stream().filter(name -> !isExcused(name)).toList();
+        if (!down.isEmpty()) {
+            return Optional.of(cause.as(cause.condition(), down));
+        }
+        if (facts.self().planned() && cause.condition().isBad() && OF_A_REBOOT.contains(cause.kind())) {
+            return Optional.of(cause.as(Condition.PLANNED, down));
+        }
+        boolean excused = cause.down().isEmpty()
+                ? cause.kind() != CauseKind.DRAIN
+                        && cause.about().service().filter(this::isExcused).isPresent()
+                : cause.kind() != CauseKind.PROXY;
+        return excused ? Optional.empty() : Optional.of(cause.as(cause.condition(), down));
     }
 
-    private Cause note(List<WayEvidence> alike, VerdictWords words) {
-        WayEvidence first = alike.getFirst();
-        List<String> names = alike.stream().map(WayEvidence::name).toList();
-        String named = names.size() == 1 || names.size() > MOST_NAMED ? "" : String.join(", ", names);
-        return new Cause(
-                CauseKind.UNVERIFIED,
-                first.name(),
-                Condition.WELL,
-                notVerified(names, words),
-                named,
-                first.account(),
-                first.next(),
-                state.now(),
-                Cause.About.CONFIGURATION,
-                List.of());
+    private boolean isExcused(String name) {
+        JudgedName one = judged.get(name);
+        return one != null && one.excused();
+    }
+
+    /** Adds what lies on the way to an outage that no finder explains. */
+    private Cause withItsWay(Cause cause) {
+        WayEvidence way = cause.kind() == CauseKind.SERVICE ? names.evidence().get(cause.subject()) : null;
+        if (way == null
+                || way.passes().isEmpty()
+                || facts.names().stream().anyMatch(fault -> fault.services().contains(cause.subject()))) {
+            return cause;
+        }
+        return cause.worded(cause.effect(), cause.why() + ". " + (way.result().fails() ? way.account() : way.passes()));
     }
 }

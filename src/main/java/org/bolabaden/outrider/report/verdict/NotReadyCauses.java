@@ -66,11 +66,15 @@ public final class NotReadyCauses {
      * Returns the causes for the services that have no serving backend and do not count as down: one for those that
      * are being checked, and one for those that are out as planned.
      */
-    static List<Cause> ofServices(Facts facts, VerdictWords words, Map<String, Condition> conditions) {
+    static List<Cause> ofServices(
+            Facts facts, VerdictWords words, Map<String, Condition> conditions, List<Cause> causes) {
+        List<String> updating = UpdateGrace.updating(causes);
         Map<Condition, List<String>> unserved = new EnumMap<>(Condition.class);
         for (Facts.OfService service : facts.services()) {
             Condition condition = conditions.getOrDefault(service.name(), Condition.UNKNOWN);
-            if (condition != Condition.DOWN && service.backends().stream().noneMatch(Facts.OfBackend::serving)) {
+            if (condition != Condition.DOWN
+                    && !updating.contains(service.name())
+                    && service.backends().stream().noneMatch(Facts.OfBackend::serving)) {
                 unserved.computeIfAbsent(condition, _ -> new ArrayList<>()).add(service.name());
             }
         }

@@ -30,24 +30,16 @@ public final class StartingCopies {
                 List.of());
     }
 
-    /** Returns the verdict in which the outage of each service with such a note says so. */
-    static Verdict named(Verdict verdict) {
-        Set<String> starting = verdict.causes().stream()
+    /** Returns the causes, among which the outage of each service with such a note says so. */
+    static List<Cause> named(List<Cause> causes) {
+        Set<String> starting = causes.stream()
                 .filter(cause -> cause.kind() == CauseKind.STARTING)
                 .flatMap(cause -> cause.about().service().stream())
                 .collect(Collectors.toSet());
-        return verdict.with(cause -> OF_THE_CONTAINER.contains(cause.kind()) && starting.contains(cause.subject())
-                ? new Cause(
-                        cause.kind(),
-                        cause.subject(),
-                        cause.condition(),
-                        cause.title(),
-                        "its container is starting",
-                        cause.why(),
-                        cause.next(),
-                        cause.since(),
-                        cause.about(),
-                        cause.down())
-                : cause);
+        return causes.stream()
+                .map(cause -> OF_THE_CONTAINER.contains(cause.kind()) && starting.contains(cause.subject())
+                        ? cause.worded("its container is starting", cause.why())
+                        : cause)
+                .toList();
     }
 }

@@ -1,8 +1,10 @@
 package org.bolabaden.outrider.report.verdict;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.cause.CauseKind;
 import org.bolabaden.outrider.support.cause.Condition;
@@ -48,6 +50,7 @@ public record UpdateGrace(Set<String> containers, Set<String> served, Set<String
 
     private static boolean mayBeAnUpdate(Cause cause, Facts facts, Set<String> served) {
         return switch (cause.kind()) {
+            case UPDATING -> true;
             case DRAIN -> cause.effect().equals(REDEPLOY);
             case NODE -> hasOnlyLostCopies(cause.subject(), facts, served);
             case NAME ->
@@ -81,6 +84,26 @@ public record UpdateGrace(Set<String> containers, Set<String> served, Set<String
                         .flatMap(service -> service.backends().stream())
                         .noneMatch(
                                 backend -> backend.serving() && backend.node().equals(name.node()));
+    }
+
+    /** Adds the names whose owner has announced an update. Their events wait even while no copy serves. */
+    UpdateGrace with(Set<String> announced, Verdict verdict) {
+        List<String> waiting = announced.stream()
+                .filter(name -> verdict.services().get(name) != Condition.DOWN)
+                .toList();
+        return new UpdateGrace(union(containers, waiting), union(served, waiting), causes);
+    }
+
+    private static Set<String> union(Set<String> some, List<String> more) {
+        return Stream.concat(some.stream(), more.stream()).collect(Collectors.toSet());
+    }
+
+    /** Returns the names that these causes call updating. */
+    static List<String> updating(List<Cause> causes) {
+        return causes.stream()
+                .filter(cause -> cause.kind() == CauseKind.UPDATING)
+                .map(Cause::subject)
+                .toList();
     }
 
     public boolean covers(Cause cause) {

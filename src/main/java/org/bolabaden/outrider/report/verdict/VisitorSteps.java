@@ -91,8 +91,8 @@ public final class VisitorSteps {
 
     private Optional<WayEvidence> failedVisit() {
         return way.filter(seen -> verdict.causes().stream()
-                .anyMatch(cause ->
-                        cause.kind() == CauseKind.VISIT && cause.subject().equals(seen.name())));
+                .anyMatch(cause -> (cause.kind() == CauseKind.VISIT || cause.kind() == CauseKind.FAILING)
+                        && cause.subject().equals(seen.name())));
     }
 
     private Optional<StepResult> unverified(VisitorStep step) {
@@ -122,7 +122,9 @@ public final class VisitorSteps {
     /** Returns the verdict's cause for the service being down, unless that is made of one of the faults. */
     private Optional<Cause> causeOfOutage() {
         return destination.flatMap(to -> verdict.causes().stream()
-                .filter(cause -> cause.down().contains(to.service().name().value()))
+                .filter(cause -> cause.down().contains(to.service().name().value())
+                        || (cause.kind() == CauseKind.UPDATING
+                                && cause.subject().equals(to.service().name().value())))
                 .findFirst()
                 .filter(cause -> faults.stream()
                         .noneMatch(fault -> cause.next().equals(fault.fault().next()))));
@@ -181,7 +183,8 @@ public final class VisitorSteps {
         if (to.isPassed() || state.edge().routed().contains(to.service().name().value())) {
             return StepResult.passed(VisitorStep.ROUTER, "Traefik on " + self + " takes the request");
         }
-        if (way.filter(seen -> seen.result().passes()).isPresent()) {
+        if (way.filter(seen -> seen.result().passes() || seen.result() == WayEvidence.Result.ERRORS)
+                .isPresent()) {
             return StepResult.passed(VisitorStep.ROUTER, "the proxy on " + self + " takes the request");
         }
         return StepResult.unknown(

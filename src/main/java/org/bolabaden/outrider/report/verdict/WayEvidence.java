@@ -12,6 +12,7 @@ import org.bolabaden.outrider.support.cause.VisitorStep;
  * @param next what to do; empty if nothing
  * @param passes the middlewares and addresses on the way, as a sentence; empty if they are not known
  * @param curl the command that shows the text of a bad answer; empty without such an answer
+ * @param metByVisitors whether visitors have failed too
  */
 public record WayEvidence(
         String name,
@@ -21,16 +22,20 @@ public record WayEvidence(
         String seen,
         String next,
         String passes,
-        String curl) {
+        String curl,
+        boolean metByVisitors) {
 
     /** The kind of the faults that a failed request makes. */
     public static final String KIND = "visit";
 
     /** What the evidence shows, from the worst to the best. */
     public enum Result {
+        /** Nothing is served. */
         FAILED,
-        /** The request fails, but other requests are served. */
+        /** Nothing is served at one of the name's hosts, paths or proxies, or to the new clients of a port. */
         PARTLY_FAILED,
+        /** Some requests fail while the site answers. */
+        ERRORS,
         /** This node cannot see whether the way works. */
         UNVERIFIED,
         /** The request has not been answered yet. */
@@ -40,7 +45,7 @@ public record WayEvidence(
         ANSWERED;
 
         public boolean fails() {
-            return this == FAILED || this == PARTLY_FAILED;
+            return this == FAILED || this == PARTLY_FAILED || this == ERRORS;
         }
 
         public boolean passes() {
@@ -51,7 +56,7 @@ public record WayEvidence(
     /** Creates evidence that has no answer to show. */
     public WayEvidence(
             String name, String host, Result result, VisitorStep step, String seen, String next, String passes) {
-        this(name, host, result, step, seen, next, passes, "");
+        this(name, host, result, step, seen, next, passes, "", false);
     }
 
     /** Returns evidence about the proxy's part of the way, which needs no remedy. */
@@ -61,12 +66,17 @@ public record WayEvidence(
 
     /** Returns other evidence for the same way. */
     public WayEvidence with(Result other, VisitorStep at, String words, String remedy) {
-        return new WayEvidence(name, host, other, at, words, remedy, passes, curl);
+        return new WayEvidence(name, host, other, at, words, remedy, passes, curl, metByVisitors);
     }
 
     /** Returns this evidence with the command that shows the answer's text. */
     public WayEvidence shownBy(String command) {
-        return new WayEvidence(name, host, result, step, seen, next, passes, command);
+        return new WayEvidence(name, host, result, step, seen, next, passes, command, metByVisitors);
+    }
+
+    /** Returns this evidence as of a failure that visitors have met. */
+    public WayEvidence met() {
+        return new WayEvidence(name, host, result, step, seen, next, passes, curl, true);
     }
 
     /** Returns what was seen, and what lies on the way. */

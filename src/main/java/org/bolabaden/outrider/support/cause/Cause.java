@@ -77,6 +77,16 @@ public record Cause(
         return new Cause(kind, subject, condition, title, effect, why, next, earlier, about, down);
     }
 
+    /** Returns a copy with other consequences. */
+    public Cause as(Condition other, List<String> services) {
+        return new Cause(kind, subject, other, title, effect, why, next, since, about, services);
+    }
+
+    /** Returns a copy in other words. */
+    public Cause worded(String otherEffect, String otherWhy) {
+        return new Cause(kind, subject, condition, title, otherEffect, otherWhy, next, since, about, down);
+    }
+
     public String sentence() {
         return effect.isEmpty() ? title : title + ": " + effect;
     }

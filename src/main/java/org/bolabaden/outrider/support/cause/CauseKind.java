@@ -44,9 +44,9 @@ public enum CauseKind implements Worded {
     PANIC(Trait.DEGRADES),
     /** A service, a proxy or a file is not ready, by plan or for a moment. */
     NOT_READY(Trait.DEGRADES),
-    /** Outrider's own request fails. */
-    VISIT(Trait.MEASURED),
-    /** Visitors' requests fail. */
+    /** A name serves nothing through one proxy or all. */
+    VISIT(Trait.MEASURED, Trait.FAILS_CLIENTS),
+    /** Some requests fail while the site answers. */
     FAILING(Trait.MEASURED),
     /** One backend fails visitors whom the others serve. */
     OUTLIER(Trait.MEASURED),
@@ -68,6 +68,10 @@ public enum CauseKind implements Worded {
     CRASH_LOOP(Trait.FAILS_CLIENTS),
     /** A container is not ready yet. */
     STARTING,
+    /** The owner is replacing the last container of a name. */
+    UPDATING(Trait.DEGRADES),
+    /** The paths of a host with client certificates lie on different nodes. */
+    SPLIT_HOST,
     /** Different applications ask for one name or port. */
     OWNER,
     /** Copies do not share their clients as their labels say. */

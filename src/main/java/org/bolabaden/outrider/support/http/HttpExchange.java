@@ -83,6 +83,11 @@ public final class HttpExchange extends InputStream {
         return Optional.ofNullable(headers.get(name));
     }
 
+    /** Returns each value of a header that the response may repeat. */
+    public List<String> values(String name) {
+        return headers.getAll(name);
+    }
+
     /** Returns all headers of the response, by names that are compared without regard to case. */
     Map<String, List<String>> headers() {
         Map<String, List<String>> all = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);

@@ -211,7 +211,7 @@ class VisitorsResultsIT {
     @Order(2)
     void aSiteWithoutATwinStaysInServiceAndStatusSaysThatItIsFailing() {
         String status = Reports.awaitOutput(
-                Case.ALONE.edge(), "status", Case.ALONE.host() + " is failing", "GET / answers 500");
+                Case.ALONE.edge(), "status", Case.ALONE.host() + " fails through the proxy", "is answered with 500");
 
         assertThat(status).doesNotContain("All is well");
         assertThat(CROWDS.get(Case.ALONE).latest(5))

@@ -11,6 +11,8 @@ import org.bolabaden.outrider.fleet.traefik.model.FileAdapter;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 import org.bolabaden.outrider.support.cause.NameFault;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** What the verdict says of the user's files while Traefik has the router for www.example.org alone. */
 class UserFileTest {
@@ -58,5 +60,20 @@ class UserFileTest {
                     assertThat(name.fault().outage()).isFalse();
                     assertThat(name.fault().why()).isEqualTo("/dynamic/site.yaml:6 on node1 is no valid YAML");
                 });
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "http: {middlewares: {office: {ipAllowList: {sourceRanges: [10.0.0.0/8]}}}}|has the unknown key http.middlewares.office.ipAllowList.sourceRanges",
+                "tls: {certificates: [{certFiles: a.pem}]}|has the unknown key tls.certificates.certFiles",
+                "tcp: {routers: {}}|has the empty section tcp.routers",
+                "http: {middlewares: {slow: {rateLimit: {average: many}}}}|defines slow@file, which Traefik has not loaded"
+            })
+    void aRefusedFileIsNamedAlthoughNoRouterIsMissing(String text, String why) {
+        assertThat(faults(text))
+                .extracting(name -> name.fault().why())
+                .containsExactly("/dynamic/site.yaml on node1 " + why);
     }
 }

@@ -5,9 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import org.bolabaden.outrider.config.registry.NodeSettings;
+import org.bolabaden.outrider.config.registry.Section;
 import org.bolabaden.outrider.config.registry.TestBackends;
 import org.bolabaden.outrider.fleet.discovery.own.OwnContainer;
 import org.bolabaden.outrider.fleet.discovery.services.WatchedBackend;
+import org.bolabaden.outrider.fleet.docker.ContainerServices;
 import org.bolabaden.outrider.health.probe.FailureReason;
 import org.bolabaden.outrider.health.probe.FailureReason.Kind;
 import org.bolabaden.outrider.health.probe.ProbeResult;
@@ -21,12 +24,18 @@ class OwnContainersTest {
 
     private final OwnContainers own = new OwnContainers();
     private WatchedBackend name;
+    private Section checked = Section.HTTP;
     private Instant now = Instant.EPOCH;
 
     private void given(boolean login, boolean mayWake, Endpoint... ports) {
         OwnContainer container = new OwnContainer(OwnContainer.Kind.SERVERS, List.of(ports), login, mayWake);
         name = new WatchedBackend(
-                TestBackends.local("shop", "node1", 443), "shop", false, false, Optional.of(container));
+                TestBackends.local("shop", "node1", 443)
+                        .with(ContainerServices.check(checked, NodeSettings.HealthChecks.DEFAULT.schedule())),
+                "shop",
+                false,
+                false,
+                Optional.of(container));
         assertThat(own.follow(List.of(name))).hasSize(ports.length);
     }
 
@@ -143,5 +152,23 @@ class OwnContainersTest {
         answers(502);
 
         assertThat(fails(Kind.REFUSED)).isInstanceOf(Advice.Dead.class);
+    }
+
+    @Test
+    void aContainerThatNoCheckMayAskIsJudgedByItsPort() {
+        checked = Section.TCP;
+        given(false, false, PORT);
+
+        assertThat(opens(PORT)).isEqualTo(Advice.WELL);
+        assertThat(fails(Kind.REFUSED)).isInstanceOf(Advice.Dead.class);
+    }
+
+    @Test
+    void anApplicationWhoseMiddlewareHasLetOutriderInIsNotWokenToSeeWhetherItSleeps() {
+        given(true, true, PORT);
+        opens(PORT);
+        answers(200);
+
+        assertThat(fails(Kind.REFUSED)).isEqualTo(Advice.WELL);
     }
 }

@@ -2,12 +2,9 @@ package org.bolabaden.outrider.health.outliers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.time.Instant;
 import java.util.Random;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.TestBackends;
-import org.bolabaden.outrider.support.cause.Condition;
-import org.bolabaden.outrider.support.observe.Event;
 import org.junit.jupiter.api.Test;
 
 class ServiceWatchTest {
@@ -86,11 +83,9 @@ class ServiceWatchTest {
         site.run(3, 10, (_, _) -> false);
 
         assertThat(site.everEjected()).isEmpty();
-        assertThat(failing.causes(Instant.EPOCH, Instant.EPOCH)).singleElement().satisfies(cause -> {
-            assertThat(cause.condition()).isEqualTo(Condition.DOWN);
-            assertThat(cause.why()).isEqualTo("its checks pass, but 20 of 20 requests failed, and GET / answers 500");
-        });
-        assertThat(site.report().eventsSince(failing)).extracting(Event::name).containsExactly("site_recovered");
+        assertThat(failing.failing().values())
+                .containsExactly(new VisitorErrors(true, true, "20 of 20 requests failed"));
+        assertThat(site.report().failing()).isEmpty();
     }
 
     @Test

@@ -50,6 +50,7 @@ public final class SimulatedWays {
         Way way = record.way();
         boolean served = way.is(Way.Trait.DIRECT)
                 || way.visit()
+                        .or(way::atContainer)
                         .filter(visit -> answers.test(visit.host(), visit.path()))
                         .isPresent();
         for (int second = 0; second < SECONDS_TO_NOTICE; second++) {
@@ -57,7 +58,7 @@ public final class SimulatedWays {
             if (!way.counters().isEmpty()) {
                 record.count(oneMoreVisitor(way, served), then);
             }
-            record.next(then).ifPresent(visit -> record.take(visit, answer(visit, served), then));
+            record.next(then).ifPresent(visit -> record.take(answer(visit, served || visit.isDirect()), then));
             record.evidence(then);
         }
         return record.evidence(now.plusSeconds(SECONDS_TO_NOTICE));

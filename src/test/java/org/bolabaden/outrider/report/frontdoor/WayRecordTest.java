@@ -2,12 +2,14 @@ package org.bolabaden.outrider.report.frontdoor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.apply.haproxy.HaproxyFrontends;
+import org.bolabaden.outrider.health.outliers.VisitorErrors;
 import org.bolabaden.outrider.report.frontdoor.VisitAnswer.Kind;
 import org.bolabaden.outrider.report.frontdoor.Way.Trait;
 import org.bolabaden.outrider.report.verdict.Facts;
@@ -28,6 +30,15 @@ class WayRecordTest {
             .asking(PAGE)
             .with(Trait.HAND_WRITTEN, true)
             .with(Trait.UNSURE, true);
+    private static final OwnVisit AT_CONTAINER = OwnVisit.request(
+                    new Endpoint("172.17.0.9", 80), false, PAGE.host(), "/")
+            .direct(true);
+    private static final Way OWN =
+            SHOP.endingAt(new Application("shop@docker", List.of(AT_CONTAINER), List.of(), Optional.empty()));
+    private static final VisitAnswer NO_DATABASE = answer(500, "no database");
+    private static final VisitAnswer LOGIN = answer(401, "");
+    private static final Optional<VisitorErrors> ALL_FAIL =
+            Optional.of(new VisitorErrors(true, true, "12 of 12 requests failed"));
     private static final VisitAnswer SERVED = answer(200, "");
     private static final VisitAnswer BAD_GATEWAY = answer(502, "Bad Gateway");
     private static final VisitAnswer REFUSED = VisitAnswer.without(Kind.REFUSED, "is refused");
@@ -35,6 +46,7 @@ class WayRecordTest {
     private Instant now = Instant.EPOCH;
     private WayRecord record = new WayRecord(SHOP, now);
     private int requests;
+    private final List<OwnVisit> sent = new ArrayList<>();
 
     private static VisitAnswer answer(int status, String body) {
         return VisitAnswer.of(PAGE, status, _ -> Optional.empty(), body);
@@ -42,11 +54,17 @@ class WayRecordTest {
 
     /** Gives each request of the next seconds that answer, and returns the result of each second. */
     private List<Result> run(int seconds, VisitAnswer answer) {
+        return run(seconds, answer, answer);
+    }
+
+    private List<Result> run(int seconds, VisitAnswer ofProxy, VisitAnswer ofContainer) {
         List<Result> results = new ArrayList<>();
         for (int second = 0; second < seconds; second++) {
+            new RestTurns(List.of(record)).repeat(now);
             record.next(now).ifPresent(visit -> {
                 requests++;
-                record.take(visit, answer, now);
+                sent.add(visit);
+                record.take(visit.isDirect() ? ofContainer : ofProxy, now);
             });
             results.add(record.evidence(now).result());
             now = now.plusSeconds(1);
@@ -55,14 +73,14 @@ class WayRecordTest {
     }
 
     @Test
-    void aWayGetsOneRequestWhenItIsNewOneForEachChangeAndNoneAtRest() {
+    void aWayToAnotherNodeGetsOneRequestWhenItIsNewOneForEachChangeAndNoneAtRest() {
         assertThat(record.evidence(now).result()).isEqualTo(Result.PENDING);
         run(1_000, SERVED);
         record.follow(SHOP.dependingOn("another port"), now);
 
         assertThat(run(1_000, SERVED)).containsOnly(Result.ANSWERED);
         assertThat(requests).isEqualTo(2);
-        assertThat(record.isAtRest()).isTrue();
+        assertThat(record.isAtRest(now)).isTrue();
     }
 
     @Test
@@ -75,11 +93,147 @@ class WayRecordTest {
         assertThat(run(4, SERVED)).endsWith(Result.ANSWERED);
     }
 
+    private void start(Way way) {
+        record = new WayRecord(way, now);
+        run(2, way.is(Trait.SHIELDED) ? LOGIN : SERVED, SERVED);
+        sent.clear();
+    }
+
+    @Test
+    void anOwnCopyGetsOneRequestAMinuteAtRestAndNoneWhileVisitorsAreServed() {
+        start(OWN);
+        assertThat(run(600, SERVED)).containsOnly(Result.ANSWERED);
+        assertThat(sent).hasSize(10);
+
+        for (int visitor = 1; visitor < 20; visitor++) {
+            record.count(new VisitorCounts(visitor, 0), now);
+            run(50, SERVED);
+        }
+        assertThat(sent).hasSize(10);
+    }
+
+    @Test
+    void theHostsOfOneApplicationShareItsRequestAndFailTogether() {
+        List<WayRecord> hosts =
+                Stream.generate(() -> new WayRecord(OWN, now)).limit(3).toList();
+        RetryPace pace = new RetryPace();
+
+        runAll(hosts, pace, 601, SERVED);
+
+        assertThat(requests).isEqualTo(3 + 10);
+        assertThat(runAll(hosts, pace, 90, NO_DATABASE)).containsOnly(Result.FAILED);
+    }
+
+    @Test
+    void aSiteThatBreaksAtNightFailsWithinNinetySecondsButNotForAShortError() {
+        start(OWN);
+        assertThat(run(70, NO_DATABASE)).doesNotContain(Result.FAILED);
+        run(4, SERVED);
+
+        assertThat(run(90, NO_DATABASE)).endsWith(Result.FAILED);
+        assertThat(run(3_600, NO_DATABASE)).containsOnly(Result.FAILED);
+        assertThat(run(16, SERVED)).endsWith(Result.ANSWERED);
+    }
+
+    @Test
+    void anOperatorsQuestionIsSentAtOnceAndAHangIsNotCalledWell() {
+        start(OWN);
+
+        record.askNow(now);
+
+        assertThat(record.next(now)).contains(PAGE);
+        assertThat(record.evidence(now.plusSeconds(2)).result()).isEqualTo(Result.PENDING);
+    }
+
+    @Test
+    void thePageBehindARedirectIsRepeatedAloneUntilItFails() {
+        record = new WayRecord(OWN, now);
+        run(1, SERVED.after(List.of(PAGE.at("/login"))));
+
+        run(61, NO_DATABASE);
+
+        assertThat(sent).extracting(OwnVisit::path).containsExactly("/", "/login", "/");
+    }
+
+    @Test
+    void behindALoginOnlyTheContainerIsAskedAndItsOutageOutlastsItsVisitor() {
+        start(OWN.with(Trait.SHIELDED, true));
+        run(300, LOGIN, SERVED);
+
+        record.count(new VisitorCounts(0, 1), now);
+
+        assertThat(run(15, LOGIN, NO_DATABASE)).endsWith(Result.FAILED);
+        assertThat(run(600, LOGIN, NO_DATABASE)).containsOnly(Result.FAILED);
+        assertThat(sent).containsOnly(AT_CONTAINER);
+    }
+
+    @Test
+    void anApplicationThatSleepsIsNeitherWokenNorCalledDown() {
+        start(OWN.with(Trait.SHIELDED, true));
+
+        assertThat(run(600, SERVED, REFUSED)).allMatch(Result::passes);
+        assertThat(sent).containsOnly(AT_CONTAINER);
+    }
+
+    @Test
+    void aBrokenLinkIsNoOutageHoweverOftenItIsAskedFor() {
+        start(OWN);
+
+        for (int turn = 1; turn < 30; turn++) {
+            record.count(new VisitorCounts(0, 12L * turn), now);
+            record.measure(ALL_FAIL, now);
+            assertThat(run(2, SERVED)).containsOnly(Result.ERRORS);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"500", "501"})
+    void ownRequestsForAPageThatNeverWorkedAreNoFailingVisitors(int status) {
+        record = new WayRecord(OWN, now);
+        for (int second = 0; second < 3_600; second++) {
+            int before = requests;
+            assertThat(run(1, answer(status, "only POST"))).containsOnly(Result.UNVERIFIED);
+            record.visitors().discount(new VisitorCounts(0, requests - before), now);
+            record.count(new VisitorCounts(0, requests), now);
+            assertThat(record.visitors().failedWithin(Duration.ofHours(1), now)).isFalse();
+        }
+        assertThat(requests).isLessThan(7);
+    }
+
+    @Test
+    void aPageThatNeverWorkedIsAnOutageOnceManyVisitorsFailAndNoneIsServed() {
+        for (int turn = 0; turn < 6; turn++) {
+            record.count(new VisitorCounts(0, 4L * turn), now);
+            run(2, NO_DATABASE);
+        }
+
+        assertThat(run(600, NO_DATABASE)).containsOnly(Result.FAILED);
+    }
+
+    @Test
+    void whatHasWorkedIsRememberedWhileTheContainerIsReplaced() {
+        start(OWN);
+        record.follow(Way.pending(Facts.TRAEFIK, "shop", PAGE.host()), now);
+        run(100, SERVED);
+        assertThat(sent).isEmpty();
+
+        record.follow(OWN.dependingOn("the new release"), now);
+
+        assertThat(run(10, NO_DATABASE)).endsWith(Result.FAILED).noneMatch(Result::passes);
+    }
+
+    @Test
+    void theOutageThatThePreviousProcessKnewGoesOn() {
+        record.worked().down(true);
+
+        assertThat(run(10, NO_DATABASE)).endsWith(Result.FAILED);
+    }
+
     @Test
     void anAnswerFromBeforeAChangeVerifiesNothing() {
-        OwnVisit early = record.next(now).orElseThrow();
+        record.next(now).orElseThrow();
         record.follow(SHOP.dependingOn("another port"), now);
-        record.take(early, SERVED, now);
+        record.take(SERVED, now);
 
         assertThat(record.evidence(now).result()).isEqualTo(Result.PENDING);
     }
@@ -96,11 +250,15 @@ class WayRecordTest {
     }
 
     @Test
-    void aSiteWhoseVisitorsAreServedIsNotDown() {
-        run(10, BAD_GATEWAY);
-        record.count(new VisitorCounts(20, 4), now);
+    void aSiteWhoseVisitorsAreServedIsNotDownButOneServedFileEndsNoOutage() {
+        start(OWN);
+        run(100, BAD_GATEWAY);
 
-        assertThat(run(5, BAD_GATEWAY)).endsWith(Result.PARTLY_FAILED);
+        record.count(new VisitorCounts(1, 0), now);
+        assertThat(run(5, BAD_GATEWAY)).containsOnly(Result.FAILED);
+
+        record.count(new VisitorCounts(20, 4), now);
+        assertThat(run(5, BAD_GATEWAY)).containsOnly(Result.ERRORS);
     }
 
     @Test
@@ -113,18 +271,19 @@ class WayRecordTest {
     }
 
     @Test
-    void aPageThatIsGoneAfterAChangeIsNotVerified() {
+    void aPageThatIsGoneAfterAnUpdateIsAnOutage() {
         assertThat(run(10, answer(404, ""))).containsOnly(Result.ANSWERED);
         record.follow(SHOP.dependingOn(1), now);
         run(10, SERVED);
         record.follow(SHOP.dependingOn(2), now);
 
-        assertThat(run(10, answer(404, ""))).endsWith(Result.UNVERIFIED);
+        assertThat(run(10, answer(404, ""))).endsWith(Result.FAILED);
     }
 
     @Test
     void aLoginThatAnswersDoesNotHideVisitorsWhoFailBehindIt() {
-        VisitAnswer login = answer(401, "");
+        VisitAnswer login = LOGIN;
+        record = new WayRecord(SHOP.with(Trait.SHIELDED, true), now);
         run(10, login);
         record.count(new VisitorCounts(0, 20), now);
         assertThat(run(20, login)).as("one visitor has left a page").containsOnly(Result.ANSWERED);
@@ -133,7 +292,7 @@ class WayRecordTest {
             record.count(new VisitorCounts(0, failed), now);
             run(3, login);
         }
-        assertThat(run(3, login)).containsOnly(Result.PARTLY_FAILED);
+        assertThat(run(600, login)).as("the visitors have given up").containsOnly(Result.FAILED);
 
         record.count(new VisitorCounts(1, 23), now);
         assertThat(run(3, login)).containsOnly(Result.ANSWERED);
@@ -152,12 +311,17 @@ class WayRecordTest {
         record = new WayRecord(Way.pending(Facts.HAPROXY, "db", "").asking(OwnVisit.connection(PAGE.address())), now);
 
         for (int turn = 1; turn <= 4; turn++) {
-            record.carry(new HaproxyFrontends.Bytes(1 + turn * newSessions, turn * 20, sentBefore + turn * sends), now);
+            record.visitors()
+                    .carry(
+                            new HaproxyFrontends.Bytes(1 + turn * newSessions, turn * 20, sentBefore + turn * sends),
+                            now);
             run(3, taken);
         }
 
-        assertThat(run(10, taken)).as(server).startsWith(expected).endsWith(Result.ANSWERED);
-        assertThat(record.isAtRest()).isTrue();
+        assertThat(run(100, taken)).as(server).containsOnly(expected);
+        record.visitors().carry(new HaproxyFrontends.Bytes(9, 999, 999), now);
+        assertThat(run(1, taken)).containsOnly(Result.ANSWERED);
+        assertThat(record.isAtRest(now)).isTrue();
     }
 
     @Test
@@ -235,10 +399,11 @@ class WayRecordTest {
     private List<Result> runAll(List<WayRecord> all, RetryPace pace, int seconds, VisitAnswer answer) {
         List<Result> results = List.of();
         for (int second = 0; second < seconds; second++) {
+            new RestTurns(all).repeat(now);
             pace.admit(all, now)
                     .forEach(way -> way.next(now).ifPresent(visit -> {
                         requests++;
-                        way.take(visit, answer, now);
+                        way.take(answer, now);
                     }));
             results = all.stream().map(way -> way.evidence(now).result()).toList();
             now = now.plusSeconds(1);

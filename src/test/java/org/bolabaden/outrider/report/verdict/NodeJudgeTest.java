@@ -8,10 +8,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.NodeName;
 import org.bolabaden.outrider.config.registry.Registry;
+import org.bolabaden.outrider.fleet.docker.UpdateStep;
 import org.bolabaden.outrider.fleet.gone.GoneNames;
 import org.bolabaden.outrider.fleet.routing.NameTable;
 import org.bolabaden.outrider.fleet.routing.PlannedRouting;
@@ -50,6 +52,10 @@ class NodeJudgeTest {
                 "Requests go to birch:80");
     }
 
+    private static Verdict judge(NodeState state) {
+        return Verdict.of(state, Set.of());
+    }
+
     private static NodeState state(Plan plan, WayEvidence... ways) {
         return new NodeState(
                 NOW,
@@ -75,7 +81,7 @@ class NodeJudgeTest {
         "FAILED,DOWN,false"
     })
     void theWayDecidesAndOnlyAFailureChangesTheExitCode(Result seen, Condition expected, boolean ok) {
-        Verdict verdict = Verdict.of(state(PLAN, way("site", seen)));
+        Verdict verdict = judge(state(PLAN, way("site", seen)));
 
         assertThat(verdict.condition()).isEqualTo(expected);
         assertThat(verdict.services()).containsEntry("site", expected);
@@ -84,7 +90,7 @@ class NodeJudgeTest {
 
     @Test
     void thePlanAloneMakesNoSiteWellButCountsForItsUptime() {
-        Verdict verdict = Verdict.of(state(PLAN));
+        Verdict verdict = judge(state(PLAN));
 
         assertThat(verdict.headline()).isEqualTo("All checks pass; site is not verified yet");
         assertThat(verdict.byChecks().services()).containsEntry("site", Condition.WELL);
@@ -95,10 +101,10 @@ class NodeJudgeTest {
         NodeState failing = state(PLAN, way("site", Result.FAILED));
         Cause found = Cause.ofOutage(CauseKind.LOGIN, "site", "its login server is dead", "", "", NOW, List.of("site"));
 
-        assertThat(Verdict.of(failing).causes())
+        assertThat(judge(failing).causes())
                 .extracting(Cause::why)
                 .containsExactly("GET / is answered with 502. Requests go to birch:80");
-        assertThat(Verdict.of(failing.with(new Findings(List.of(found), List.of(), Map.of())))
+        assertThat(judge(failing.with(new Findings(List.of(found), List.of(), Map.of())))
                         .causes())
                 .containsExactly(found);
     }
@@ -120,7 +126,7 @@ class NodeJudgeTest {
                 PLAN.forwarding(),
                 new PlannedRouting(names, List.of(), List.of(), OwnFiles.NONE, false, false, GoneNames.NONE));
 
-        Verdict verdict = Verdict.of(state(plan, way("on.alder", Result.FAILED)));
+        Verdict verdict = judge(state(plan, way("on.alder", Result.FAILED)));
 
         assertThat(verdict.services()).containsEntry("on.alder", Condition.DOWN);
         assertThat(verdict.unverified()).containsExactly("on.birch");
@@ -131,11 +137,11 @@ class NodeJudgeTest {
         LatestVerdict latest = new LatestVerdict();
         List<Condition> told = new ArrayList<>();
         latest.follow(verdict -> told.add(verdict.condition()));
-        Verdict down = Verdict.of(state(PLAN, way("site", Result.FAILED)));
+        Verdict down = judge(state(PLAN, way("site", Result.FAILED)));
 
         latest.publish(down);
         latest.publish(down.with(cause -> cause.began(NOW.plusSeconds(2))));
-        latest.publish(Verdict.of(state(PLAN, way("site", Result.ANSWERED))));
+        latest.publish(judge(state(PLAN, way("site", Result.ANSWERED))));
 
         assertThat(told).containsExactly(Condition.DOWN, Condition.WELL);
     }
@@ -146,13 +152,87 @@ class NodeJudgeTest {
         Cause note = StartingCopies.note(BACKEND.id().service(), BACKEND.node(), NOW);
         Cause gone = Cause.ofOutage(CauseKind.GONE, "site", "site is down", "", "", NOW, List.of("site"));
 
-        assertThat(Verdict.of(served.with(new Findings(List.of(note), List.of(), Map.of()))))
+        assertThat(judge(served.with(new Findings(List.of(note), List.of(), Map.of()))))
                 .returns(Condition.WELL, Verdict::condition)
                 .returns(List.of(note), Verdict::causes);
-        assertThat(Verdict.of(served.with(new Findings(List.of(note, gone), List.of(), Map.of())))
+        assertThat(judge(served.with(new Findings(List.of(note, gone), List.of(), Map.of())))
                         .causes()
                         .getFirst()
                         .sentence())
                 .isEqualTo("site is down: its container is starting");
+    }
+
+    @Test
+    void aSiteThatIsNotVerifiedIsNotCalledUpBesideAnotherFault() {
+        Cause other = Cause.ofConfiguration(CauseKind.DNS, "", "a record is wrong", "", "", NOW);
+
+        assertThat(judge(state(PLAN, way("site", Result.UNVERIFIED))
+                                .with(new Findings(List.of(other), List.of(), Map.of())))
+                        .headline())
+                .isEqualTo("site is not verified; a record is wrong");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"ERRORS,false", "PARTLY_FAILED,true", "FAILED,true"})
+    void errorsAtSomeAddressesAreOnlyAWarning(Result seen, boolean error) {
+        assertThat(judge(state(PLAN, way("site", seen)))
+                        .causes()
+                        .getFirst()
+                        .kind()
+                        .failsClients())
+                .isEqualTo(error);
+    }
+
+    /** Each phase has its seconds, the announced step or a dash, and the evidence. */
+    @ParameterizedTest
+    @CsvSource({
+        "an update,10 STOPPING FAILED;2 STOPPED FAILED;100 STARTED FAILED,site is updating",
+        "a bad release,10 STOPPING FAILED;112 STARTED FAILED,1 service is down: site",
+        "a mere stop,1 STOPPING FAILED;16 STOPPED FAILED,1 service is down: site",
+        "a restart in an outage,10 - FAILED;1 STOPPING FAILED;3 STARTED PENDING;3 STARTED FAILED,1 service is down: site",
+        "a fault after the update,5 STARTED FAILED;15 STARTED ANSWERED;1 STARTED FAILED,1 service is down: site",
+        "a second update,100 STARTED FAILED;15 STARTED ANSWERED;1 STOPPING FAILED;100 STARTED FAILED,site is updating",
+        "endless restarts,70 STARTED FAILED;1 STOPPING FAILED;70 STARTED FAILED,1 service is down: site"
+    })
+    void anOrderlyUpdateHasTwoMinutes(String story, String phases, String headline) {
+        Updates updates = Updates.NONE;
+        Instant now = NOW;
+        String said = "";
+        for (String phase : phases.split(";")) {
+            String[] words = phase.split(" ");
+            for (int second = 0; second < Integer.parseInt(words[0]); second++) {
+                now = now.plusSeconds(1);
+                updates = updates.hearing(
+                        words[1].equals("-") ? Map.of() : Map.of("site", UpdateStep.valueOf(words[1])), now);
+                Verdict verdict = Verdict.of(state(PLAN, way("site", Result.valueOf(words[2]))), updates.excused(now));
+                updates = updates.after(verdict, now);
+                said = verdict.headline();
+            }
+        }
+        assertThat(said).as(story).isEqualTo(headline);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true,PLANNED", "false,DOWN"})
+    void whatOnlyADrainedNodeCarriesIsOutAsPlanned(boolean drained, Condition expected) {
+        NodeState usual = state(PLAN);
+        Cause refused = Cause.ofOutage(CauseKind.TURN, "site", "site is refused", "", "", NOW, List.of("site"));
+        Facts.OfNode birch = new Facts.OfNode(BACKEND.node().value(), Facts.Contact.SILENT, NOW, "", Map.of(), drained);
+
+        Verdict verdict = judge(new NodeState(
+                NOW,
+                PLAN,
+                usual.health(),
+                usual.proxies(),
+                usual.planned(),
+                List.of(usual.self(), birch),
+                Optional.empty(),
+                Map.of(),
+                List.of(refused),
+                usual.edge(),
+                Findings.NONE));
+
+        assertThat(verdict.condition()).isEqualTo(expected);
+        assertThat(verdict.causes().isEmpty()).isEqualTo(drained);
     }
 }

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.BackendId;
@@ -46,7 +47,7 @@ final class SimulatedVerdict {
     void requireTrue(Routing routing, Plan ofServices, Map<BackendId, BackendVerdict> checks, Drains drains) {
         Plan plan = new Plan(0, ofServices.services(), ofServices.forwarding(), routing.planned());
         NodeState state = state(routing.running(), plan, checks, drains);
-        Map<String, Condition> conditions = Verdict.of(state).services();
+        Map<String, Condition> conditions = Verdict.of(state, Set.of()).services();
         Stream.concat(
                         plan.services().values().stream().map(ServicePlan::service),
                         plan.routing().passed().stream().map(PassedService::service))

@@ -4,6 +4,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.CheckLabels;
 import org.bolabaden.outrider.fleet.traefik.model.Rule;
 
 /** Finds the path at which a check reaches a route. A check is a GET without a query, and without the headers that rules ask for. Pure. */
@@ -12,10 +13,13 @@ final class CheckPath {
 
     /**
      * Returns the path for the route's check; empty if a check might miss the route, and so take its container for
-     * absent.
+     * absent, or if the container's label forbids requests.
      */
-    static Optional<String> of(Rule rule, String host) {
-        return rule.examplePath(host).filter(path -> answer(rule, host, path) == Rule.Answer.YES);
+    static Optional<String> of(Rule rule, String host, CheckLabels labels, String router) {
+        return Stream.of(labels.path(router), rule.examplePath(host))
+                .flatMap(Optional::stream)
+                .filter(path -> !labels.isOff(router) && answer(rule, host, path.split("\\?", 2)[0]) == Rule.Answer.YES)
+                .findFirst();
     }
 
     private static Rule.Answer answer(Rule rule, String host, String path) {

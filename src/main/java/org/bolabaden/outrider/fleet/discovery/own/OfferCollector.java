@@ -188,7 +188,7 @@ final class OfferCollector {
                 rule.text(),
                 host,
                 rule instanceof Rule.Matcher,
-                CheckPath.of(rule, host)
+                CheckPath.of(rule, host, local.names().checks(), router.shortName())
                         .filter(path ->
                                 OfferLimits.isPath(path) && !target.name().equals("noop@internal")),
                 HeaderHopJudge.guardOf(passages),
@@ -201,7 +201,9 @@ final class OfferCollector {
                 Optional.empty(),
                 local.copies().ofHost(host));
         offered.merge(host + " " + route.rule(), route, OfferCollector::both);
-        containers.put(route.key(), OwnContainer.of(passages));
+        OwnContainer container = OwnContainer.of(passages);
+        containers.put(
+                route.key(), local.names().checks().isOff(router.shortName()) ? container.neverAsked() : container);
     }
 
     /** Returns the guards by which the router's container is compared with copies on other nodes. */

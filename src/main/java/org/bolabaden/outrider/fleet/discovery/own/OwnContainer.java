@@ -85,4 +85,14 @@ public record OwnContainer(
     public Optional<Endpoint> address() {
         return ports.stream().filter(port -> HostName.isAddress(port.host())).findFirst();
     }
+
+    /** Returns this container as one that no check reaches, so that its ports alone tell of it. */
+    public OwnContainer shielded() {
+        return new OwnContainer(kind, ports, true, mayWake, service, tls);
+    }
+
+    /** Without a request, the closed port of a container that may sleep says nothing. */
+    OwnContainer neverAsked() {
+        return mayWake ? new OwnContainer(Kind.UNKNOWN, ports, login, true, service, tls) : this;
+    }
 }

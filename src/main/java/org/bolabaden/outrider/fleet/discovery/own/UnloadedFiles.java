@@ -2,17 +2,22 @@ package org.bolabaden.outrider.fleet.discovery.own;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.NodeName;
 import org.bolabaden.outrider.fleet.traefik.UserFile;
+import org.bolabaden.outrider.fleet.traefik.model.Element;
+import org.bolabaden.outrider.fleet.traefik.model.FileAdapter;
 import org.bolabaden.outrider.fleet.traefik.model.Rule;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 import org.bolabaden.outrider.support.cause.NameFault;
 import org.bolabaden.outrider.support.cause.StepFault;
 import org.bolabaden.outrider.support.cause.VisitorStep;
+import org.bolabaden.outrider.support.observe.QuotableText;
 
 /**
  * Compares the user's files with the routers that Traefik has. One file that Traefik cannot use makes it ignore every later change of
@@ -23,7 +28,7 @@ public record UnloadedFiles(NodeName self, List<UserFile> files, TraefikConfig t
     private static final String STOPS_ALL =
             " Until then Traefik loads no change of that directory, not even Outrider's.";
 
-    /** Returns a fault for each file that is no valid YAML, and for each host that a file names and Traefik lacks. */
+    /** Returns a fault for each file that Traefik refuses, and for each host that a file names and Traefik lacks. */
     public List<NameFault> all() {
         if (files.isEmpty()) {
             return List.of();
@@ -48,7 +53,61 @@ public record UnloadedFiles(NodeName self, List<UserFile> files, TraefikConfig t
                 faults.add(new NameFault(String.valueOf(file.path().getFileName()), invalid(file, false)));
             }
         }
-        return faults;
+        return faults.isEmpty() ? withoutRouters().stream().toList() : faults;
+    }
+
+    /** Finds the file to blame while no router is missing. One with a mistake comes before those that only wait behind it. */
+    private Optional<NameFault> withoutRouters() {
+        return first(this::mistake).or(() -> first(this::missing));
+    }
+
+    private Optional<NameFault> first(Function<UserFile, Optional<String>> finder) {
+        return files.stream()
+                .flatMap(file -> finder.apply(file).map(why -> refused(file, why)).stream())
+                .findFirst();
+    }
+
+    private Optional<String> mistake(UserFile file) {
+        return file.emptySection()
+                .map(path -> "has the empty section " + path)
+                .or(() -> file.unknownKey()
+                        .filter(_ -> !knowsNewerKeys())
+                        .map(path -> "has the unknown key " + quotable(path)));
+    }
+
+    private static String quotable(String path) {
+        return Stream.of(path.split("\\.", -1)).map(QuotableText::part).collect(Collectors.joining("."));
+    }
+
+    /** A key that Outrider does not know is no mistake beside a Traefik that shows such keys itself. */
+    private boolean knowsNewerKeys() {
+        return Stream.of(traefik.http(), traefik.tcp())
+                .<Map<String, ? extends Element>>flatMap(
+                        all -> Stream.of(all.routers(), all.services(), all.middlewares()))
+                .anyMatch(elements -> elements.values().stream()
+                        .anyMatch(one -> one.provider().equals(FileAdapter.PROVIDER)
+                                && !one.unknownKeys().isEmpty()));
+    }
+
+    private Optional<String> missing(UserFile file) {
+        return file.defined().stream()
+                .filter(name -> !name.startsWith(":"))
+                .filter(name -> !traefik.http().middlewares().containsKey(name)
+                        && !traefik.http().services().containsKey(name))
+                .findFirst()
+                .map(name -> "defines " + name + ", which Traefik has not loaded");
+    }
+
+    private NameFault refused(UserFile file, String why) {
+        return new NameFault(
+                String.valueOf(file.path().getFileName()),
+                new StepFault(
+                        VisitorStep.OWNER_ROUTER,
+                        "invalid_file",
+                        "a mistake that stops Traefik's file provider",
+                        file.path() + " on " + self + " " + why,
+                        "Correct what Traefik's log names, or remove the file." + STOPS_ALL,
+                        false));
     }
 
     private StepFault invalid(UserFile file, boolean outage) {
@@ -57,7 +116,7 @@ public record UnloadedFiles(NodeName self, List<UserFile> files, TraefikConfig t
                 VisitorStep.OWNER_ROUTER,
                 "invalid_file",
                 outage ? "a router that Traefik has not loaded" : "a mistake that stops Traefik's file provider",
-                file.path() + (line == 0 ? "" : ":" + line) + " on " + self + " is no valid YAML",
+                file.path() + (line == 0 ? "" : ":" + line) + " on " + self + " is no valid " + file.format(),
                 "Correct that file, or remove it." + STOPS_ALL,
                 outage);
     }

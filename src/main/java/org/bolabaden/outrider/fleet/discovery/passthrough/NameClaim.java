@@ -2,6 +2,8 @@ package org.bolabaden.outrider.fleet.discovery.passthrough;
 
 import java.time.Instant;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.bolabaden.outrider.config.registry.Copies;
 import org.bolabaden.outrider.fleet.traefik.model.Rule;
 
@@ -92,6 +94,18 @@ public record NameClaim(
     /** Returns true if its routers keep some clients out, by their certificates or their addresses. */
     public boolean isGuarded() {
         return kind == Kind.CLIENT_CERTIFICATE || !guards.isEmpty() || isByAddress();
+    }
+
+    /** Only a newer Traefik's claims list their paths. Otherwise the highest router tells, whose priority is the length of its rule. */
+    boolean hasOtherPathsThan(NameClaim other) {
+        if (paths.equals(GuardedPaths.WHOLE_HOST) || other.paths.equals(GuardedPaths.WHOLE_HOST)) {
+            return !router.equals(other.router) && priority != ("Host(`" + name.host() + "`)").length();
+        }
+        return !conditions().equals(other.conditions());
+    }
+
+    private Set<String> conditions() {
+        return paths.stream().map(GuardedPaths::condition).collect(Collectors.toSet());
     }
 
     private boolean isByAddress() {

@@ -2,9 +2,12 @@ package org.bolabaden.outrider.fleet.discovery.passthrough;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.BiFunction;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.NodeName;
 import org.bolabaden.outrider.fleet.discovery.links.PassedPortTests;
@@ -193,7 +196,21 @@ record NameRouting(NameChoice choice, Leases leases, Set<NodeName> granted, Pass
                         : choice.earlierInTurn().stream().findFirst().map(this::whyOutOfTurn);
         return all.isEmpty()
                 ? Optional.empty()
-                : Optional.of(new PassedCopies(choice.name(), choice.copies(), all, outOfTurn));
+                : Optional.of(new PassedCopies(choice.name(), choice.copies(), all, outOfTurn, split()));
+    }
+
+    /** A connection goes to one node as a whole, so its requests cannot reach paths that only another node has. */
+    private Optional<String> split() {
+        Map<NodeName, NameClaim> claims = new TreeMap<>();
+        choice.own().ifPresent(claim -> claims.put(choice.fleet().self(), claim));
+        choice.others().forEach(other -> claims.put(other.node(), other.claim()));
+        claims.values().removeIf(claim -> !claim.isShared() || claim.kind() != NameClaim.Kind.CLIENT_CERTIFICATE);
+        return claims.values().stream().anyMatch(one -> claims.values().stream().anyMatch(one::hasOtherPathsThan))
+                ? Optional.of(claims.entrySet().stream()
+                        .map(one -> one.getKey() + " has the router "
+                                + one.getValue().router())
+                        .collect(Collectors.joining(", and ")))
+                : Optional.empty();
     }
 
     private PassedCopies.Copy ownCopy(NameClaim claim, boolean chosen) {

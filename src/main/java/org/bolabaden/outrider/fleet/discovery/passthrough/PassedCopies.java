@@ -12,8 +12,10 @@ import org.bolabaden.outrider.health.verdicts.BackendVerdict;
  * @param setting how they share the connections
  * @param all this node's copy first, then the others in the order of preference
  * @param outOfTurn why this node's own copy serves although another one has the turn; empty if it does not
+ * @param split which nodes have different paths of a host with client certificates; empty if none do
  */
-public record PassedCopies(SniName name, Copies setting, List<Copy> all, Optional<String> outOfTurn) {
+public record PassedCopies(
+        SniName name, Copies setting, List<Copy> all, Optional<String> outOfTurn, Optional<String> split) {
 
     /**
      * One node's container for the name.

@@ -76,7 +76,9 @@ record RouteService(
                 new EdgeBackend.Asked(
                         name,
                         own.host(),
-                        own.path(),
+                        own.path()
+                                .filter(path -> own.whole()
+                                        || !Rule.asWritten(own.rule()).isExactPath(own.host(), path)),
                         own.variant(own.mainScheme()).orElseThrow().needs().terms(),
                         own.login(),
                         wanted.check()

@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Backend;
+import org.bolabaden.outrider.config.registry.Check;
 import org.bolabaden.outrider.fleet.discovery.own.OwnContainer;
 
 /**
@@ -46,5 +47,10 @@ public record WatchedBackend(
 
     static boolean isWatched(Backend backend) {
         return backend.check().schedule().patience().isPresent();
+    }
+
+    /** Returns false if its check only connects to the owner's Traefik, since no request may or can reach the container. */
+    public boolean isAsked() {
+        return !(backend.check() instanceof Check.Tls || backend.check() instanceof Check.Tcp);
     }
 }

@@ -152,6 +152,11 @@ public sealed interface Rule {
         return RulePaths.answer(this, host, path);
     }
 
+    /** Returns true if the rule singles out that path, and takes nothing below it. A request for it may start a job. */
+    default boolean isExactPath(String host, String path) {
+        return RulePaths.isExact(this, host, path);
+    }
+
     /** A path at which the rule takes the host's requests; empty if none was found. */
     default Optional<String> examplePath(String host) {
         return RulePaths.example(this, host);

@@ -1,5 +1,6 @@
 package org.bolabaden.outrider.fleet.traefik.model;
 
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -39,10 +40,19 @@ final class RulePaths {
                                 .filter(Matchers::isOfPath)
                                 .map(RulePaths::candidate)
                                 .filter(path -> path.startsWith("/")))
+                .sorted(Comparator.comparing(path -> isExact(rule, host, path)))
                 .toList();
         return Stream.of(Answer.YES, Answer.PERHAPS)
                 .flatMap(wanted -> paths.stream().filter(path -> answer(rule, host, path) == wanted))
                 .findFirst();
+    }
+
+    static boolean isExact(Rule rule, String host, String path) {
+        return answer(rule, host, path) != Answer.NO
+                && (answer(rule, host, path.replaceFirst("/$", "") + UNUSED_PATH) == Answer.NO
+                        || rule.matchers()
+                                .anyMatch(matcher -> matcher.name().equals("path")
+                                        && matcher.argument().equals(path)));
     }
 
     private static String candidate(Rule.Matcher matcher) {

@@ -44,7 +44,8 @@ public record ServiceTree(Map<String, TraefikService> services) {
         return urls;
     }
 
-    private static Optional<URI> parse(String text) {
+    /** Returns empty for a text that names no host and port. */
+    public static Optional<URI> parse(String text) {
         try {
             URI url = URI.create(text);
             return url.getRawAuthority() != null && Endpoint.of(url).port() > 0 ? Optional.of(url) : Optional.empty();

@@ -194,4 +194,17 @@ class RuleTest {
             assertThat(restricted.answer("b.org", path)).isEqualTo(Rule.Answer.NO);
         }
     }
+
+    @ParameterizedTest
+    @CsvSource({
+        "Path(`/hook`),/hook,true",
+        "PathRegexp(`^/hook$`),/hook,true",
+        "PathPrefix(`/api`),/api,false",
+        "Path(`/hook`) || PathPrefix(`/app`),/app,false",
+        "!Path(`/hook`),/,false"
+    })
+    void theExampleIsAnExactPathOnlyIfTheRuleTakesNoOther(String text, String path, boolean exact) {
+        assertThat(Rule.asWritten(text).examplePath("a")).contains(path);
+        assertThat(Rule.asWritten(text).isExactPath("a", path)).isEqualTo(exact);
+    }
 }

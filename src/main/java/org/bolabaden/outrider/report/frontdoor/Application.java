@@ -1,0 +1,17 @@
+package org.bolabaden.outrider.report.frontdoor;
+
+import java.util.List;
+import java.util.Optional;
+import org.bolabaden.outrider.support.names.Endpoint;
+
+/**
+ * The application at the end of a way, as far as this node can ask it.
+ *
+ * @param name equal for all ways that end at the same containers; empty if this node repeats no request at rest
+ * @param containers the request for each of this node's containers, which goes round the proxy
+ * @param logins the login servers before it
+ * @param frontPage the request for a second opinion, where a health path may pass while visitors fail
+ */
+record Application(String name, List<OwnVisit> containers, List<Endpoint> logins, Optional<OwnVisit> frontPage) {
+    static final Application UNKNOWN = new Application("", List.of(), List.of(), Optional.empty());
+}

@@ -1,0 +1,51 @@
+package org.bolabaden.outrider.report.frontdoor;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/** Lets evidence age. An application without visitors gets one request a minute, for which its hosts and paths take turns. */
+final class RestTurns {
+    private static final Duration PERIOD = Duration.ofMinutes(1);
+
+    private final Collection<List<WayRecord>> applications;
+
+    RestTurns(Collection<WayRecord> all) {
+        applications = all.stream()
+                .filter(record -> !record.way().application().name().isEmpty())
+                .collect(Collectors.groupingBy(
+                        record -> record.way().application().name()))
+                .values();
+    }
+
+    /** Makes the requests due whose turn has come. */
+    void repeat(Instant now) {
+        applications.forEach(ways -> due(ways, now).forEach(record -> record.repeat(now)));
+    }
+
+    private static List<WayRecord> due(List<WayRecord> ways, Instant now) {
+        Instant aged = now.minus(PERIOD);
+        Optional<Instant> failing =
+                ways.stream().flatMap(way -> way.failingSince().stream()).max(Instant::compareTo);
+        if (failing.isPresent()) {
+            // What fails for one host of an application may well fail for the others.
+            return ways.stream()
+                    .filter(way -> way.isQuietSince(Collections.max(List.of(aged, failing.get()))))
+                    .toList();
+        }
+        return ways.stream()
+                        .anyMatch(
+                                way -> way.awaitsAnswer(now) || way.answeredAt().isAfter(aged))
+                ? List.of()
+                : ways.stream()
+                        .filter(way -> way.isQuietSince(aged))
+                        .min(Comparator.comparing(WayRecord::answeredAt))
+                        .stream()
+                        .toList();
+    }
+}

@@ -1,0 +1,109 @@
+package org.bolabaden.outrider.report.frontdoor;
+
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.bolabaden.outrider.report.frontdoor.VisitAnswer.Kind;
+import org.bolabaden.outrider.report.frontdoor.Way.Trait;
+
+/**
+ * Remembers which requests of one way have worked, through any update of its containers. A bad answer is an outage only for such a request,
+ * or if it is the proxy's own. Many healthy applications have no front page. Not thread-safe.
+ */
+final class WorkedRequests {
+    private static final int NOT_FOUND = 404;
+
+    private final Set<String> pages = new HashSet<>();
+    private Optional<OwnVisit> atProxy = Optional.empty();
+    private boolean atContainer;
+    private boolean wasDown;
+
+    void add(OwnVisit visit, VisitAnswer answer) {
+        if (visit.isDirect()) {
+            atContainer = true;
+        } else {
+            atProxy = Optional.of(visit);
+        }
+        if (answer.status() != NOT_FOUND) {
+            pages.add(page(visit));
+        }
+    }
+
+    private static String page(OwnVisit visit) {
+        return (visit.isDirect() ? "container " : "proxy ") + visit.path();
+    }
+
+    /** While the way was last known to be down, any server error continues that outage. */
+    void down(boolean down) {
+        wasDown = down;
+    }
+
+    void forget() {
+        pages.clear();
+        atProxy = Optional.empty();
+        atContainer = false;
+        wasDown = false;
+    }
+
+    Optional<OwnVisit> atProxy() {
+        return atProxy;
+    }
+
+    boolean any() {
+        return atContainer || atProxy.isPresent();
+    }
+
+    /** An address at which the proxy has never answered may not be the proxy's, as in a container with a network of its own. */
+    boolean include(OwnVisit visit) {
+        return visit.isDirect()
+                ? atContainer
+                : atProxy.filter(earlier -> earlier.address().equals(visit.address()))
+                        .isPresent();
+    }
+
+    /** Returns the answer as it counts. A page that was there does not go, and a login does not answer 404. */
+    VisitAnswer weigh(Way way, OwnVisit visit, VisitAnswer answer) {
+        if (visit.isDirect() && answer.hadNoConnection()) {
+            // The checks of the container's port tell whether it is dead, sleeps, or is in a network of its own.
+            return VisitAnswer.without(Kind.NOT_SENT, "is not sent, since the container takes no connection from here");
+        }
+        if (way.is(Trait.DIRECT) && !answer.isGood() && answer.kind() != Kind.REFUSED) {
+            return VisitAnswer.without(Kind.NOT_SENT, answer.words());
+        }
+        return answer.status() == NOT_FOUND
+                        && (pages.contains(page(visit))
+                                || (!visit.terms().awake().isEmpty() && !atContainer))
+                ? answer.doubted()
+                : answer;
+    }
+
+    /** Returns true if the answer is one that the way's visitors get too. */
+    boolean isFailure(Way way, OwnVisit visit, VisitAnswer answer, VisitorCounts counted) {
+        boolean worked = include(visit) || (wasDown && answer.isServerError());
+        return switch (answer.kind()) {
+            case FAILED ->
+                worked
+                        || !(way.is(Trait.UNSURE)
+                                || visit.isDirect()
+                                || !answer.followed().isEmpty());
+            case REFUSED -> worked || way.is(Trait.DIRECT);
+            case SILENT, UNREACHABLE -> worked;
+            case UNCLEAR ->
+                worked && (answer.status() != NOT_FOUND || !way.is(Trait.HAND_WRITTEN) || counted.served() == 0);
+            case ANSWERED, NOT_SENT -> false;
+        };
+    }
+
+    /** Returns how to ask the way's containers. What a login has answered says nothing of them. */
+    CopyAnswer.Question question(Way way) {
+        boolean open = !way.is(Trait.SHIELDED);
+        List<OwnVisit> containers = way.application().containers();
+        return new CopyAnswer.Question(
+                containers,
+                atContainer || (open && any()),
+                containers.stream()
+                        .anyMatch(visit ->
+                                pages.contains(page(visit)) || (open && pages.contains("proxy " + visit.path()))));
+    }
+}

@@ -1,0 +1,52 @@
+package org.bolabaden.outrider.report.verdict;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.fleet.docker.LabelRequests;
+import org.bolabaden.outrider.fleet.docker.UpdateStep;
+import org.bolabaden.outrider.fleet.gone.Absence;
+import org.bolabaden.outrider.plan.Plan;
+import org.bolabaden.outrider.plan.ServicePlan;
+
+/** Finds the names that the updates in the nodes' reports concern. Pure. */
+public final class AnnouncedUpdates {
+    private AnnouncedUpdates() {}
+
+    /** Returns the step of each name. One whose container has crashed is not updating, whatever happens to the rest of its project. */
+    public static Map<String, UpdateStep> of(Plan plan, List<Set<String>> reports) {
+        Map<String, UpdateStep> steps = new HashMap<>();
+        for (UpdateStep step : UpdateStep.values()) {
+            Set<String> requests = reports.stream().flatMap(step::requestsIn).collect(Collectors.toSet());
+            if (!requests.isEmpty()) {
+                names(plan, new LabelRequests(requests)).forEach(name -> steps.putIfAbsent(name, step));
+            }
+        }
+        plan.routing().gone().all().stream()
+                .filter(gone -> gone.isDown() && gone.missing().absence() == Absence.CRASHED)
+                .forEach(gone -> steps.remove(gone.service().value()));
+        return steps;
+    }
+
+    private static Stream<String> names(Plan plan, LabelRequests asked) {
+        Set<String> served = ServiceHosts.of(plan).keySet();
+        return Stream.of(
+                        plan.services().values().stream()
+                                .map(ServicePlan::service)
+                                .filter(asked::make)
+                                .map(service -> service.name().value()),
+                        plan.routing().passed().stream()
+                                .filter(one -> asked.name(one.copies().name().host()))
+                                .map(one -> one.service().name().value()),
+                        plan.routing().gone().all().stream()
+                                .filter(gone -> asked.include(
+                                        gone.name().asker(), gone.name().host()))
+                                .map(gone -> gone.service().value()),
+                        asked.hosts().filter(host -> !served.contains(host)))
+                .flatMap(Function.identity());
+    }
+}

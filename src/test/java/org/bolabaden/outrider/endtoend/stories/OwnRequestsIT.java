@@ -1,0 +1,185 @@
+package org.bolabaden.outrider.endtoend.stories;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static org.bolabaden.outrider.endtoend.rig.Reports.eventually;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.endtoend.rig.Fleet;
+import org.bolabaden.outrider.endtoend.rig.FleetNode;
+import org.bolabaden.outrider.endtoend.rig.HttpMessage;
+import org.bolabaden.outrider.endtoend.rig.LoginServer;
+import org.bolabaden.outrider.endtoend.rig.PassedSites;
+import org.bolabaden.outrider.endtoend.rig.Reports;
+import org.bolabaden.outrider.endtoend.rig.WebServer;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.io.TempDir;
+
+/** All containers run on alder and have no visitors. birch must come to the same verdict. */
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+class OwnRequestsIT {
+    private static final Map<String, Integer> STATUS = new ConcurrentHashMap<>(Map.of("rpc", 501));
+    private static final List<String> REQUESTS = new CopyOnWriteArrayList<>();
+    private static final Map<String, WebServer> SERVERS = new HashMap<>();
+
+    @TempDir
+    static Path directory;
+
+    private static Fleet fleet;
+    private static FleetNode alder;
+    private static FleetNode birch;
+
+    @BeforeAll
+    static void start() throws IOException {
+        fleet = Fleet.installed(directory, 2);
+        alder = fleet.node(1);
+        birch = fleet.node(2);
+        // An installed Traefik cannot read the test's files, so it gets the authority as text.
+        String options = PassedSites.tlsOptions(fleet)
+                .replace(
+                        fleet.pki().authority().toString(),
+                        '"' + Files.readString(fleet.pki().authority()).replace("\n", "\\n") + '"');
+        fleet.nodes().forEach(node -> node.label("visitors", options));
+        Stream.of("forum", "shop", "rpc", "wiki", "unit").forEach(OwnRequestsIT::run);
+        run(
+                "admin",
+                "traefik.http.routers.admin.middlewares=staff",
+                "traefik.http.middlewares.staff.basicauth.users=" + LoginServer.BASIC_USER);
+        run("office", "traefik.http.routers.office.tls.options=visitors@file");
+        run("hook", GoneSitesIT.rule("hook") + " && Path(`/deploy`)");
+        run("shy", "outrider.check=off");
+        run("api", "outrider.check=/health");
+        fleet.start();
+        fleet.nodes()
+                .forEach(node -> eventually(() -> assertThat(Reports.headline(node))
+                        .as(() -> Reports.overview(node).toString())
+                        .isEqualTo("All checks pass; rpc.example.org is not verified")));
+        Stream.of("forum", "admin", "office").forEach(site -> STATUS.put(site, 500));
+    }
+
+    @AfterAll
+    static void stop() {
+        if (fleet != null) {
+            fleet.close();
+        }
+    }
+
+    private static void run(String site, String... labels) {
+        int port = 9420 + SERVERS.size();
+        SERVERS.put(site, alder.serve(port, (request, _) -> {
+            REQUESTS.add(site + request.path());
+            return site.equals("forum") && request.path().equals("/")
+                    ? HttpMessage.answer(302, Map.of("Location", "/login"), "")
+                    : HttpMessage.answer(STATUS.getOrDefault(site, 200), Map.of(), site);
+        }));
+        alder.docker()
+                .run(
+                        site,
+                        Stream.concat(
+                                        Stream.of(
+                                                GoneSitesIT.rule(site),
+                                                "traefik.http.services.%s.loadbalancer.server.port=%d"
+                                                        .formatted(site, port)),
+                                        Stream.of(labels))
+                                .toArray(String[]::new));
+    }
+
+    private static List<String> causes(FleetNode node, String about) {
+        return Reports.overview(node)
+                .path("causes")
+                .valueStream()
+                .filter(cause -> cause.path("title").asText().contains(about))
+                .map(cause -> cause.path("condition").asText() + " "
+                        + cause.path("kind").asText())
+                .toList();
+    }
+
+    private static void awaitCause(String about, String cause) {
+        fleet.nodes()
+                .forEach(node -> await().atMost(Duration.ofMinutes(2))
+                        .pollInterval(Duration.ofSeconds(1))
+                        .untilAsserted(() -> assertThat(causes(node, about))
+                                .as(() -> node + ": " + Reports.overview(node))
+                                .contains(cause)));
+    }
+
+    @Test
+    @Order(1)
+    void explainAsksAtOnce() {
+        STATUS.put("shop", 500);
+
+        await().atMost(Duration.ofSeconds(30))
+                .untilAsserted(() -> assertThat(alder.outrider()
+                                .run("explain", "shop.example.org")
+                                .text())
+                        .contains("is answered with 500"));
+    }
+
+    @Test
+    @Order(2)
+    void aSiteIsUpdatingWhileItsOnlyContainerIsReplaced() {
+        alder.docker().signal("wiki");
+        alder.docker().exit("wiki", 0);
+        alder.docker().health("wiki", "starting");
+        alder.docker().start("wiki");
+        awaitCause("wiki", "planned updating");
+
+        alder.docker().health("wiki", "healthy");
+
+        fleet.nodes()
+                .forEach(node ->
+                        eventually(() -> assertThat(causes(node, "wiki")).isEmpty()));
+    }
+
+    @Test
+    @Order(3)
+    void aCrashIsACrashAlthoughDockerRemovesTheContainer() {
+        alder.docker().exit("unit", 1);
+        alder.docker().remove("unit");
+
+        awaitCause("unit", "down gone");
+    }
+
+    @Test
+    @Order(4)
+    void sitesThatBreakBehindARedirectAPasswordOrClientCertificatesAreDownWithoutAVisitor() {
+        Stream.of("forum", "admin", "office").forEach(site -> awaitCause(site, "down visit"));
+    }
+
+    @Test
+    @Order(5)
+    void onlyThePagesThatMayBeAskedForWereAndAClosedPortShowsAllTheSame() {
+        assertThat(REQUESTS).contains("api/health").doesNotContain("api/", "hook/deploy", "hook/", "shy/");
+        awaitCause("rpc", "well unverified");
+
+        SERVERS.get("shy").close();
+
+        awaitCause("shy", "down service");
+    }
+
+    @Test
+    @Order(6)
+    void aHostWithClientCertificatesIsNamedIfItsPathsLieOnTwoNodes() {
+        birch.docker()
+                .run(
+                        "desk",
+                        "traefik.http.routers.desk.rule=Host(`office.example.org`) && PathPrefix(`/desk`)",
+                        "traefik.http.routers.desk.tls.options=visitors@file");
+
+        awaitCause("office", "trouble split_host");
+    }
+}
