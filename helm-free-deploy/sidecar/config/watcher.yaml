@@ -3,7 +3,7 @@
 node: sidecar
 # These are paths inside the containers, where this folder is /etc/bolabaden. Leave them as they are.
 haproxy:
-  socket: /run/haproxy/admin.sock
+  follow: /run/haproxy/admin.sock
   master_socket: /run/haproxy/master.sock
   config: /etc/bolabaden/haproxy.cfg
 # The status page and /metrics. For a Prometheus on another host or in a bridge network, write a private address of this host.

@@ -46,6 +46,7 @@ final class PoolPlan {
     private final Optional<String> shared;
     private final boolean localServes;
     private final boolean peerServes;
+    private final boolean backupsWait;
     private final Optional<String> panic;
 
     PoolPlan(Service service, PlanInput input) {
@@ -62,6 +63,8 @@ final class PoolPlan {
                 && service.backends().stream()
                         .anyMatch(backend -> backend.local() && serves(backend) && !isAdopted(backend));
         peerServes = service.backends().stream().anyMatch(backend -> !backend.local() && serves(backend));
+        backupsWait = service.isFollowed()
+                && service.backends().stream().anyMatch(backend -> !backend.isBackup() && serves(backend));
         panic = service.readsOf().isPresent()
                 ? Optional.empty()
                 : input.rules()
@@ -95,6 +98,8 @@ final class PoolPlan {
     List<ServerPlan> servers() {
         return service.backends().stream()
                 .map(this::server)
+                .map(server -> service.isFollowed() ? server.with(Caveat.FOLLOWED) : server)
+                .map(server -> repeatsHaproxy(server.backend()) ? server.with(Caveat.LEFT_TO_HAPROXY) : server)
                 .map(server -> shared.isPresent() ? server.with(Caveat.SHARED) : server)
                 .toList();
     }
@@ -109,7 +114,7 @@ final class PoolPlan {
             return plan(backend, Admin.DRAIN, Weight.ZERO, Role.ACTIVE, why);
         }
         if (isUp(backend)) {
-            Role role = backend.local() || !localServes ? Role.ACTIVE : Role.FALLBACK;
+            Role role = role(backend);
             String only = drainReason
                     .map(why -> "; " + why + ", but no other backend can serve")
                     .orElse("");
@@ -129,7 +134,7 @@ final class PoolPlan {
                             + " be wrong; " + evidence(backend));
         }
         if (asIfUp(backend)) {
-            Role role = backend.local() || !localServes ? Role.ACTIVE : Role.FALLBACK;
+            Role role = role(backend);
             return plan(
                     backend,
                     Admin.READY,
@@ -144,6 +149,11 @@ final class PoolPlan {
                 : "";
         String why = word(backend) + ": " + evidence(backend) + held + drained;
         return plan(backend, Admin.MAINT, Weight.ZERO, Role.ACTIVE, why);
+    }
+
+    private Role role(Backend backend) {
+        boolean waits = backend.isBackup() ? backupsWait : localServes && !backend.local();
+        return waits ? Role.FALLBACK : Role.ACTIVE;
     }
 
     private ServerPlan plan(Backend backend, Admin admin, Weight weight, Role role, String reason) {
@@ -229,6 +239,10 @@ final class PoolPlan {
                 && drainedBackends.wished(backend).isEmpty()
                 && backend.weight().value() > 0
                 && service.backends().stream().noneMatch(this::isUp);
+    }
+
+    private boolean repeatsHaproxy(Backend backend) {
+        return input.verdict(backend).filter(BackendVerdict::repeatsHaproxy).isPresent();
     }
 
     private boolean isAbsent(Backend backend) {
@@ -324,6 +338,9 @@ final class PoolPlan {
     }
 
     private static String reason(Backend backend, Role role) {
+        if (backend.followed().isPresent()) {
+            return backend.isBackup() ? "healthy, and a backup in haproxy.cfg" : "healthy";
+        }
         return switch (role) {
             case FALLBACK -> "healthy, stands by while a local backend serves";
             case ACTIVE ->

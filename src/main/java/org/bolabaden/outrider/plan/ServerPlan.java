@@ -66,6 +66,10 @@ public record ServerPlan(
         NEEDED,
         /** The server's pool has a local server, and does not prefer it. */
         SHARED,
+        /** HAProxy's own check has taken the server out and will bring it back, so it is not held down. */
+        LEFT_TO_HAPROXY,
+        /** The server comes from a followed HAProxy, so it is never added, moved or deleted. */
+        FOLLOWED,
         /** No check of the server has finished yet. */
         UNCHECKED,
         /**

@@ -1,20 +1,26 @@
 package org.bolabaden.outrider.sidecar;
 
 import java.time.Duration;
+import java.time.Instant;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ThreadLocalRandom;
 import org.bolabaden.outrider.config.registry.AddressRule;
 import org.bolabaden.outrider.config.registry.Backend;
+import org.bolabaden.outrider.config.registry.BackendId;
 import org.bolabaden.outrider.config.registry.NodeSettings;
 import org.bolabaden.outrider.fleet.peers.CheckSharingStage;
 import org.bolabaden.outrider.fleet.watch.ContainerWatch;
+import org.bolabaden.outrider.health.followed.FollowedChecks;
+import org.bolabaden.outrider.health.followed.ProxyReport;
 import org.bolabaden.outrider.health.probe.ProbeEngine;
 import org.bolabaden.outrider.health.probe.ProbeListener;
 import org.bolabaden.outrider.health.probe.ProbeMetrics;
 import org.bolabaden.outrider.health.probe.ProbeResult;
 import org.bolabaden.outrider.health.probe.RecentChecks;
 import org.bolabaden.outrider.health.replicas.ReplicaWatch;
+import org.bolabaden.outrider.health.standby.StandbyWatch;
 import org.bolabaden.outrider.health.verdicts.HealthTracker;
 import org.bolabaden.outrider.health.verdicts.HealthTracker.Judgement;
 import org.bolabaden.outrider.health.verdicts.WitnessChecker;
@@ -30,7 +36,9 @@ record CheckStages(
         WitnessChecker witnesses,
         CheckSharingStage sharing,
         OwnChecks counts,
-        ReplicaWatch replicas) {
+        ReplicaWatch replicas,
+        StandbyWatch standbys,
+        FollowedChecks followed) {
     /** Hands each result to the list of recent checks, to the counts, to the watch for replicas and to the health tracker. */
     private record Results(HealthTracker health, RecentChecks recent, OwnChecks counts, ReplicaWatch replicas)
             implements ProbeListener {
@@ -69,11 +77,17 @@ record CheckStages(
         ReplicaWatch replicas = new ReplicaWatch(
                 () -> configuration.registry().running().registry(),
                 backend -> later.engine().probeOnce(backend));
+        StandbyWatch standbys = new StandbyWatch(
+                health::of,
+                port -> later.engine()
+                        .probePatiently(port, port.check().schedule().timeout()),
+                new Results(health, recent, counts, replicas));
+        FollowedChecks followed = new FollowedChecks(standbys, context.clock());
         ContainerWatch watch = new ContainerWatch(
                 configuration.discovery(),
                 later::engine,
                 health,
-                new Results(health, recent, counts, replicas),
+                followed,
                 probes,
                 () -> configuration.peers().fleet().healthyRoutes(),
                 configuration.peers()::publishSoon);
@@ -86,7 +100,8 @@ record CheckStages(
                 watch,
                 context.events());
         CheckSharingStage sharing = new CheckSharingStage(context.vertx(), health, engine, configuration::running);
-        return new CheckStages(addresses, engine, watch, health, recent, witnesses, sharing, counts, replicas);
+        return new CheckStages(
+                addresses, engine, watch, health, recent, witnesses, sharing, counts, replicas, standbys, followed);
     }
 
     /** Makes one check beside the schedule, which does not count as a visitor either. */
@@ -95,5 +110,11 @@ record CheckStages(
             counts.sent(backend, result);
             return result;
         });
+    }
+
+    /** Takes what HAProxy says of its servers. */
+    void reported(Map<BackendId, ProxyReport> reports) {
+        standbys.reported(reports, Instant.now());
+        followed.reported(reports).forEach(engine::probeSoon);
     }
 }

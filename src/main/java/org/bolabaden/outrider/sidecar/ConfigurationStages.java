@@ -3,6 +3,7 @@ package org.bolabaden.outrider.sidecar;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.Optional;
+import org.bolabaden.outrider.apply.haproxy.follow.HaproxySource;
 import org.bolabaden.outrider.apply.proxyfiles.ProxyFiles;
 import org.bolabaden.outrider.config.distribution.DistributionStage;
 import org.bolabaden.outrider.config.distribution.editions.FleetGuard;
@@ -34,6 +35,7 @@ record ConfigurationStages(
         DistributionStage distribution,
         Replica replica,
         RegistryStage registry,
+        HaproxySource haproxy,
         PeerStage peers,
         DrainStage drains,
         ProxyFiles files,
@@ -65,8 +67,9 @@ record ConfigurationStages(
         DrainStage drains = new DrainStage(
                 state, context.settings().node(), peers::fleet, events, clock, new ClockSteps(clock, System::nanoTime));
         ProxyFiles files = new ProxyFiles(events);
+        HaproxySource haproxy = new HaproxySource(registry::running);
         RoutingStage.Inputs inputs = new RoutingStage.Inputs(
-                registry::running,
+                haproxy::running,
                 peers::facts,
                 () -> PeerContact.of(peers.fleet()),
                 drains::inForce,
@@ -81,6 +84,7 @@ record ConfigurationStages(
                 distribution,
                 replica,
                 registry,
+                haproxy,
                 peers,
                 drains,
                 files,

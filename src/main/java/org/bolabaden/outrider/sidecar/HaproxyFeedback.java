@@ -17,7 +17,6 @@ import org.bolabaden.outrider.config.registry.BackendId;
 import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.NodeSettings;
 import org.bolabaden.outrider.config.registry.Stage;
-import org.bolabaden.outrider.health.probe.ProbeEngine;
 import org.bolabaden.outrider.report.stages.Stages;
 import org.jboss.logging.Logger;
 
@@ -32,13 +31,13 @@ final class HaproxyFeedback implements Stage, TrafficListener {
     private static final Logger LOG = Logger.getLogger(HaproxyFeedback.class);
 
     private final Supplier<Stages> stages;
-    private final ProbeEngine engine;
+    private final CheckStages checking;
     private final HaproxyMetrics metrics;
     private boolean stateRead;
 
-    HaproxyFeedback(Supplier<Stages> stages, ProbeEngine engine, HaproxyMetrics metrics) {
+    HaproxyFeedback(Supplier<Stages> stages, CheckStages checking, HaproxyMetrics metrics) {
         this.stages = stages;
-        this.engine = engine;
+        this.checking = checking;
         this.metrics = metrics;
     }
 
@@ -63,7 +62,8 @@ final class HaproxyFeedback implements Stage, TrafficListener {
         }
     }
 
-    private boolean adopt(ActualState found) {
+    /** Takes over which servers are in use, and returns true if that calls for a new plan. */
+    boolean adopt(ActualState found) {
         Map<BackendId, InetAddress> serving = ServersInUse.of(
                         found, stages.get().services().services().values())
                 .serving();
@@ -104,7 +104,10 @@ final class HaproxyFeedback implements Stage, TrafficListener {
                 && !(signal == PassiveCheckSignal.STALL
                         && stages.get().health().busy().contains(backend))) {
             metrics.suspected(signal);
-            engine.suspect(backend, checks.consecutiveFailures(), checks.succession());
+            if (signal == PassiveCheckSignal.CONNECT_ERRORS) {
+                checking.followed().connectionFailed(backend);
+            }
+            checking.engine().suspect(backend, checks.consecutiveFailures(), checks.succession());
         }
     }
 

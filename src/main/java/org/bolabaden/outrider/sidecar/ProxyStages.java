@@ -8,7 +8,6 @@ import org.bolabaden.outrider.apply.render.OutputStage;
 import org.bolabaden.outrider.apply.render.RenderMetrics;
 import org.bolabaden.outrider.apply.traefik.RunningTraefik;
 import org.bolabaden.outrider.fleet.traefik.TraefikMetrics;
-import org.bolabaden.outrider.health.probe.ProbeEngine;
 import org.bolabaden.outrider.health.sentinel.PrimaryStage;
 import org.bolabaden.outrider.report.otlp.OtlpExport;
 import org.bolabaden.outrider.report.stages.Stages;
@@ -34,7 +33,7 @@ record ProxyStages(
     static ProxyStages of(
             StageContext context,
             ConfigurationStages configuration,
-            ProbeEngine engine,
+            CheckStages checks,
             PrimaryStage primaries,
             boolean upgraded,
             Optional<OtlpExport> otlp,
@@ -47,7 +46,7 @@ record ProxyStages(
                     .flatMap(HaproxyStage::lastPlan)
                     .ifPresent(applied -> stages.get().healthEvents().weighed(applied, stages.get()::proxies));
         });
-        HaproxyFeedback feedback = new HaproxyFeedback(stages, engine, haproxyMetrics);
+        HaproxyFeedback feedback = new HaproxyFeedback(stages, checks, haproxyMetrics);
         Optional<HaproxyStage> haproxy = HaproxyStage.of(
                 context.settings(),
                 upgraded,

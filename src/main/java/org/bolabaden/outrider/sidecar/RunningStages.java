@@ -91,6 +91,18 @@ final class RunningStages {
         return changed;
     }
 
+    /**
+     * Configures every stage with the present services of a followed HAProxy.
+     *
+     * @param adopt takes over the servers in use, which the next plan must know
+     */
+    synchronized void followHaproxy(Runnable adopt) {
+        stages().discovery().decideNow();
+        configure();
+        adopt.run();
+        follow();
+    }
+
     /** Writes files and loads them under one lock, so that no load sees only some of them. {@code write} returns whether to force the load. */
     synchronized void reloadAfter(BooleanSupplier write) {
         reload(write.getAsBoolean());
@@ -98,6 +110,12 @@ final class RunningStages {
 
     /** Gives the stages the running configuration if it has changed, and has a plan made of the last routing decision. */
     synchronized void follow() {
+        configure();
+        stages().planner().replan();
+        stages().orderer().changed();
+    }
+
+    private void configure() {
         Configuration running = stages().running();
         if (!followed.equals(Optional.of(running))) {
             followed = Optional.of(running);
@@ -105,8 +123,6 @@ final class RunningStages {
             all.forEach(Stage::endRest);
             stages().peers().publishSoon();
         }
-        stages().planner().replan();
-        stages().orderer().changed();
     }
 
     /** Reacts to a change of a file that the configuration or a template has. */

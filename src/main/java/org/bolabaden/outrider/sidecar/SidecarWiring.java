@@ -20,6 +20,8 @@ import org.bolabaden.outrider.apply.certificates.order.OrderStage;
 import org.bolabaden.outrider.apply.haproxy.EarlierRelease;
 import org.bolabaden.outrider.apply.haproxy.HaproxyFrontends;
 import org.bolabaden.outrider.apply.haproxy.HaproxyStage;
+import org.bolabaden.outrider.apply.haproxy.follow.FollowStage;
+import org.bolabaden.outrider.apply.haproxy.follow.HaproxySource;
 import org.bolabaden.outrider.config.distribution.editions.EditionStage;
 import org.bolabaden.outrider.config.registry.NodeSettings;
 import org.bolabaden.outrider.config.registry.Stage;
@@ -121,8 +123,7 @@ class SidecarWiring {
         checks = CheckStages.of(context, configuration, later);
         PrimaryStage primaries =
                 new PrimaryStage(sentinels, settings.stateDir(), checks.addresses(), planner::replan, events, clock);
-        ProxyStages proxies =
-                ProxyStages.of(context, configuration, checks.engine(), primaries, upgraded, otlp, this::stages);
+        ProxyStages proxies = ProxyStages.of(context, configuration, checks, primaries, upgraded, otlp, this::stages);
         CertificateStages certificates = CertificateStages.of(context, configuration, proxies.haproxy(), later);
         stages = new Stages(
                 version,
@@ -181,7 +182,7 @@ class SidecarWiring {
                 StageMetrics.sampled(stages, proxies.traefikMetrics(), certificates.orders(), published, meters));
         StageMetrics.register(stages, checks.engine(), meters);
         series = StageMetrics.series(stages, proxies.traefikMetrics());
-        running.addAll(inOrder(context, configuration.poller(), proxies.feedback(), certificates.orders()));
+        running.addAll(inOrder(context, configuration, proxies.feedback(), certificates.orders()));
         notifications.shareWith(new PeerLink(stages.peers()::fleet, stages.peers()::publishSoon));
         notifications.resume(stages.history().openCauses());
         running.addAll(List.of(new UncleanStop(settings.stateDir(), notifications::tell)));
@@ -244,10 +245,13 @@ class SidecarWiring {
 
     /** Returns all stages in the order in which they start. They stop in reverse, so each comes after those that it needs until it stops. */
     private List<Stage> inOrder(
-            StageContext context, TraefikPoller poller, HaproxyFeedback feedback, OrderStage orders) {
+            StageContext context, ConfigurationStages configuration, HaproxyFeedback feedback, OrderStage orders) {
+        TraefikPoller poller = configuration.poller();
         List<Stage> all = new ArrayList<>(List.of(new YoungHeap(), stages.proxyFiles()));
         stages.haproxy().ifPresent(all::add);
         all.addAll(List.of(stages.outputs(), checks.health(), stages.healthEvents(), stages.primaries(), feedback));
+        all.addAll(List.of(checks.standbys(), checks.followed()));
+        following(context, configuration.haproxy(), feedback).ifPresent(all::add);
         all.addAll(List.of(checks.recent(), checks.replicas(), checks.engine(), checks.watch(), checks.witnesses()));
         stages.haproxy().map(HaproxyStage::passiveChecks).ifPresent(all::add);
         all.addAll(List.of(stages.records(), poller, stages.traefikMetrics(), stages.outliers()));
@@ -260,6 +264,16 @@ class SidecarWiring {
         all.addAll(List.of(registryWatcher(), stages.history(), stages.verdict(), Chore.releasePages(context.vertx())));
         all.add(new PublicListener(context.readers(), stages.history(), context.events()));
         return all;
+    }
+
+    /** In a file of the built-in templates, HAProxy's checks know nothing that Outrider's do not. */
+    private Optional<Stage> following(StageContext context, HaproxySource source, HaproxyFeedback feedback) {
+        FollowStage.Followers followers = new FollowStage.Followers(
+                found -> running.followHaproxy(() -> feedback.adopt(found)), checks::reported);
+        return stages.haproxy()
+                .filter(_ -> context.settings().templates().stream()
+                        .noneMatch(one -> one.kind().startsWith("builtin:haproxy")))
+                .map(haproxy -> new FollowStage(source, haproxy, followers, context.events()));
     }
 
     private FrontDoorStage frontDoor(

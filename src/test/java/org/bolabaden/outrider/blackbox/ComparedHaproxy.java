@@ -65,7 +65,7 @@ final class ComparedHaproxy implements AutoCloseable {
         return answers;
     }
 
-    private static String visit(int port) {
+    static String visit(int port) {
         String answer = exchange(port, "GET / HTTP/1.0\r\nCookie: SERVER=two\r\n\r\n");
         return answer.matches("(?s)HTTP/1.. 200.*") ? answer.lines().toList().getLast() : FAILED;
     }

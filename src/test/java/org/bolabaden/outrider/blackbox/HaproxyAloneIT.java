@@ -21,8 +21,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * Two HAProxies have the same hand-written file, and Outrider runs beside one of them. Whenever both have settled, that
- * one serves whatever the other serves. The one exception is a kill beside HAProxy 2.6, for the servers of which the status has
+ * Three HAProxies have the same hand-written file. One runs alone, one has an Outrider whose services.yaml lists the servers, and one is
+ * followed by {@code --haproxy}. Whenever all have settled, each serves whatever the first serves. The one exception is a kill beside HAProxy 2.6, for the servers of which the status has
  * warned.
  *
  * <p>In each round Outrider starts, and is then killed or stopped. Servers die, fall sick and recover before and after
@@ -49,6 +49,8 @@ class HaproxyAloneIT {
             servers.start();
             try (ComparedHaproxy alone = new ComparedHaproxy(version, servers.file("haproxy.cfg"));
                     ComparedHaproxy ours = new ComparedHaproxy(version, servers.file("haproxy.cfg"));
+                    ComparedHaproxy followed = new ComparedHaproxy(version, servers.file("haproxy.cfg"));
+                    Sidecar follower = new Sidecar(Files.createDirectory(directory.resolve("follower")));
                     Sidecar sidecar = new Sidecar(Files.createDirectory(directory.resolve("outrider")))) {
                 sidecar.services(servers.file("services.yaml").replace("ITS_BIND_PORT", "" + ours.port("redis-role")))
                         .watcher("""
@@ -57,52 +59,30 @@ class HaproxyAloneIT {
                         health_checks: {interval: 1s}
                         """.formatted(
                                         ours.process().socket(), ours.process().masterSocket()));
-                Pair pair = new Pair(version, servers, alone, ours, sidecar, new ArrayList<>(), new HashSet<>());
+                follower.services(servers.file("entries.yaml")).watcher("health_checks: {interval: 1s}\n");
+                Trial trial = new Trial(
+                        version,
+                        servers,
+                        alone,
+                        List.of(
+                                new Side(ours, sidecar, List.of(), new HashSet<>()),
+                                new Side(
+                                        followed,
+                                        follower,
+                                        List.of("--haproxy", followed.process().socket()),
+                                        new HashSet<>())),
+                        new ArrayList<>());
                 Random random = new Random(SEED * 31 + version.name().hashCode());
                 for (int round = 0; round < ROUNDS; round++) {
-                    pair.round(random, round % 2 == 0);
+                    trial.round(random, round % 2 == 0);
                 }
-                System.out.println(version + ", seed " + SEED + ": " + pair.story());
+                System.out.println(version + ", seed " + SEED + ": " + trial.story());
             }
         }
     }
 
-    private record Pair(
-            HaproxyVersion version,
-            ComparedServers servers,
-            ComparedHaproxy alone,
-            ComparedHaproxy ours,
-            Sidecar sidecar,
-            List<String> story,
-            Set<String> excused) {
-        void round(Random random, boolean kill) throws Exception {
-            servers.reviveRedis();
-            sidecar.start();
-            excused.clear();
-            compare("Outrider starts");
-            await().atMost(Sidecar.PATIENCE).untilAsserted(this::assertNotes);
-            if (random.nextBoolean()) {
-                failOver();
-                servers.reviveRedis();
-            }
-            compare(servers.changeApplications(random));
-            if (kill || random.nextBoolean()) {
-                reload();
-            }
-            if (kill) {
-                excuseWhatTheStatusNames();
-                sidecar.kill();
-            } else {
-                assertThat(sidecar.stop()).isZero();
-            }
-            story.add(kill ? "Outrider is killed" : "Outrider stops");
-            story.add(servers.changeApplications(random));
-            failOver();
-            if (random.nextInt(4) == 0) {
-                reload();
-            }
-        }
-
+    /** A HAProxy with an Outrider beside it. */
+    private record Side(ComparedHaproxy ours, Sidecar sidecar, List<String> options, Set<String> excused) {
         /** Returns the services whose note in the status has these words. */
         private Set<String> noted(String words) {
             return sidecar.get("/api/v1/overview")
@@ -121,7 +101,7 @@ class HaproxyAloneIT {
                     .containsExactly("redis-backup");
         }
 
-        private void excuseWhatTheStatusNames() {
+        void excuseWhatTheStatusNames(HaproxyVersion version, List<String> story) {
             Set<String> allowed = version == HaproxyVersion.V2_6 ? BEYOND_CHECKS : Set.of();
             // The status is a second behind, so it has to stay the same for a while.
             await().atMost(Sidecar.PATIENCE)
@@ -134,6 +114,45 @@ class HaproxyAloneIT {
                     });
             story.add("the status warns of " + excused);
         }
+    }
+
+    private record Trial(
+            HaproxyVersion version,
+            ComparedServers servers,
+            ComparedHaproxy alone,
+            List<Side> sides,
+            List<String> story) {
+        void round(Random random, boolean kill) throws Exception {
+            servers.reviveRedis();
+            for (Side side : sides) {
+                side.sidecar().start(side.options().toArray(String[]::new));
+                side.excused().clear();
+            }
+            compare("Outrider starts");
+            await().atMost(Sidecar.PATIENCE).untilAsserted(sides.getFirst()::assertNotes);
+            if (random.nextBoolean()) {
+                failOver();
+                servers.reviveRedis();
+            }
+            compare(servers.changeApplications(random));
+            if (kill || random.nextBoolean()) {
+                reload();
+            }
+            for (Side side : sides) {
+                if (kill) {
+                    side.excuseWhatTheStatusNames(version, story);
+                    side.sidecar().kill();
+                } else {
+                    assertThat(side.sidecar().stop()).isZero();
+                }
+            }
+            story.add(kill ? "Outrider is killed" : "Outrider stops");
+            story.add(servers.changeApplications(random));
+            failOver();
+            if (random.nextInt(4) == 0) {
+                reload();
+            }
+        }
 
         private void failOver() {
             servers.failOver();
@@ -142,8 +161,10 @@ class HaproxyAloneIT {
 
         private void reload() throws Exception {
             alone.reload();
-            ours.reload();
-            excused.clear();
+            for (Side side : sides) {
+                side.ours().reload();
+                side.excused().clear();
+            }
             compare("reload");
         }
 
@@ -159,16 +180,24 @@ class HaproxyAloneIT {
 
         private void assertNoWorse() {
             Map<String, Set<String>> control = alone.answers();
-            Map<String, Set<String>> found = ours.answers();
+
             assertThat(control)
                     .as("HAProxy alone has settled")
                     .containsEntry("plain", servers.living())
                     .containsEntry("resolvers", servers.living())
                     .containsEntry("server-template", servers.living())
                     .containsEntry("redis-role", Set.of(ComparedHaproxy.WRITTEN));
+            sides.forEach(side -> assertNoWorse(side, control));
+        }
+
+        private void assertNoWorse(Side side, Map<String, Set<String>> control) {
+            Map<String, Set<String>> found = side.ours().answers();
+            Sidecar sidecar = side.sidecar();
             assertThat(control.keySet().stream()
-                            .filter(kind -> !excused.contains(kind) && isWorse(found.get(kind), control.get(kind)))
+                            .filter(kind -> !side.excused().contains(kind)
+                                    && isWorse(sidecar, found.get(kind), control.get(kind)))
                             .map(kind -> kind + ": " + found.get(kind) + ", alone " + control.get(kind)))
+                    .as("with the options %s", side.options())
                     .isEmpty();
             if (sidecar.isRunning()) {
                 assertThat(found.keySet())
@@ -179,7 +208,7 @@ class HaproxyAloneIT {
         }
 
         /** A running Outrider may choose among the applications. Without it, the very same ones must answer. */
-        private boolean isWorse(Set<String> found, Set<String> control) {
+        private boolean isWorse(Sidecar sidecar, Set<String> found, Set<String> control) {
             if (control.equals(Set.of(ComparedHaproxy.FAILED))) {
                 return false;
             }

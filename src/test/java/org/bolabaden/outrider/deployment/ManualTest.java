@@ -137,6 +137,9 @@ class ManualTest {
         }
         Files.writeString(directory.resolve("services.yaml"), "version: 1\n");
         Files.writeString(directory.resolve(file + ".yaml"), version + text);
+        if (text.startsWith("# services.yaml, with haproxy.follow")) {
+            Files.writeString(directory.resolve("watcher.yaml"), "haproxy: {follow: admin.sock}\n");
+        }
         if (text.startsWith("# Add to /etc/bolabaden/services.yaml")) {
             Files.writeString(directory.resolve("watcher.yaml"), "node: node1.example.org\ndiscovery: {}\n");
             Files.writeString(

@@ -125,7 +125,7 @@ public record ActualState(
     }
 
     /** Returns the servers of each backend that has any, in HAProxy's order. */
-    Map<String, List<ServerState>> byBackend() {
+    public Map<String, List<ServerState>> byBackend() {
         return servers.values().stream()
                 .collect(Collectors.groupingBy(server -> server.ref().backend()));
     }

@@ -68,17 +68,13 @@ final class BackendDifferences {
                 .service();
         listed.port().ifPresent(port -> otherPort(port, backend).ifPresent(all::add));
         otherBalance(listed, pool, backend).ifPresent(all::add);
-        all.addAll(unlisted(pool, backend));
+        if (!listed.isFollowed()) {
+            all.addAll(unlisted(pool, backend));
+        }
         for (Server server : pool.servers()) {
             compared.actual()
                     .server(server.ref())
-                    .ifPresent(state -> Stream.of(
-                                    otherPlace(server, state),
-                                    otherWeight(pool, server, state),
-                                    weakCheck(pool, state),
-                                    lastingDrain(state),
-                                    lastingWeight(state),
-                                    twin(state))
+                    .ifPresent(state -> ofServer(pool, server, state, listed.isFollowed())
                             .flatMap(Optional::stream)
                             .forEach(all::add));
         }
@@ -89,7 +85,9 @@ final class BackendDifferences {
                 CauseKind.HAPROXY_DIFFERS,
                 service,
                 Condition.WELL,
-                service + " differs from HAProxy's backend " + backend,
+                listed.isFollowed()
+                        ? "HAProxy's backend " + backend + " depends on Outrider"
+                        : service + " differs from HAProxy's backend " + backend,
                 "",
                 all.stream().limit(MOST_LINES).map(Difference::found).collect(Collectors.joining("\n"))
                         + (all.size() > MOST_LINES
@@ -99,6 +97,19 @@ final class BackendDifferences {
                 now,
                 Cause.About.ofService(service),
                 List.of()));
+    }
+
+    /** A followed server cannot differ. It is named only for what would go wrong without Outrider. */
+    private Stream<Optional<Difference>> ofServer(Pool pool, Server server, ServerState now, boolean followed) {
+        return followed
+                ? Stream.of(weakCheck(pool, now).filter(_ -> pool.exclusive() || !server.ready()), lastingDrain(now))
+                : Stream.of(
+                        otherPlace(server, now),
+                        otherWeight(pool, server, now),
+                        weakCheck(pool, now),
+                        lastingDrain(now),
+                        lastingWeight(now),
+                        twin(now));
     }
 
     /** The socket does not show where a frontend leads. So any frontend with the port will do, but another service's {@code listen}. */

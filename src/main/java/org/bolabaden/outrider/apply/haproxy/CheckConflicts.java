@@ -100,7 +100,7 @@ final class CheckConflicts {
         ServicePlan planned = against.isEmpty()
                 ? null
                 : plan.services().get(against.getFirst().backend().service());
-        if (planned == null) {
+        if (planned == null || planned.service().isFollowed()) {
             return;
         }
         Service service = planned.service();

@@ -100,6 +100,12 @@ record DesiredState(List<Pool> pools) {
                     Set.of(Caveat.AS_IF_UP));
         }
 
+        Server with(Caveat caveat) {
+            Set<Caveat> more = new HashSet<>(caveats);
+            more.add(caveat);
+            return new Server(ref, backend, admin, weight, address, port, initialWeight, backup, more);
+        }
+
         /** Returns a copy of this server with the given state, weight and address. */
         Server with(Admin state, Weight share, Optional<InetAddress> where) {
             return new Server(ref, backend, state, share, where, port, initialWeight, backup, caveats);
@@ -133,6 +139,7 @@ record DesiredState(List<Pool> pools) {
                 actual.backends(),
                 members);
         return new DesiredState(Stream.concat(translation.pools(plan), HopBackends.pools(plan, actual))
+                .filter(pool -> !pool.handWritten() || !pool.servers().isEmpty())
                 .map(pool -> LastServers.kept(pool, actual, members))
                 .toList());
     }
@@ -172,19 +179,26 @@ record DesiredState(List<Pool> pools) {
         private Pool pool(ServicePlan service, String backend) {
             boolean hasLocal = service.service().hasLocal() && !service.exclusive() && !service.isShared();
             String edge = DerivedBackends.edge(backend);
+            boolean followed = service.service().isFollowed();
             List<Server> servers = service.servers().stream()
+                    .filter(server -> !followed
+                            || binding.servers().containsKey(server.backend().id()))
                     .map(server -> server(server, ref(server.backend(), backend, edge), hasLocal))
                     .toList();
             List<ServerRef> leftOver = new ArrayList<>(surplus.getOrDefault(backend, List.of()));
             leftOver.addAll(surplus.getOrDefault(edge, List.of()));
             Map<ServerRef, Found> found = found(service);
             boolean ofUser = userFiles.servesAlone(members.getOrDefault(backend, List.of()));
-            if (ofUser) {
+            if (followed) {
+                leftOver.clear();
+            } else if (ofUser) {
                 leftOver.removeIf(userFiles::declares);
             }
             if (servers.isEmpty()
-                    || !(ofUser || UserWrittenBackends.is(found.values(), asksMoreThanOurs(service, backend)))) {
-                return new Pool(servers, leftOver, service.exclusive(), false);
+                    || !(followed
+                            || ofUser
+                            || UserWrittenBackends.is(found.values(), asksMoreThanOurs(service, backend)))) {
+                return new Pool(servers, leftOver, service.exclusive(), followed);
             }
             boolean unlisted = members.getOrDefault(backend, List.of()).stream()
                     .anyMatch(server ->
@@ -225,12 +239,20 @@ record DesiredState(List<Pool> pools) {
             }
             // If haproxy.cfg gives the server a host name and the registry an address, HAProxy keeps following the
             // name: the address may be outdated.
-            boolean followed = found.state().fqdn().isPresent()
+            boolean named = found.state().fqdn().isPresent()
                     && ServerMatcher.literal(found.plan().backend()).isPresent();
-            return server.with(
-                    server.admin(),
-                    exclusive ? primaryWeight(server, found.state()) : written.weight(found),
-                    followed ? Optional.empty() : server.address());
+            boolean slot = !server.is(Caveat.FOLLOWED)
+                    && found.state()
+                            .sharesName(members.getOrDefault(server.ref().backend(), List.of()));
+            boolean stays = named || slot || server.is(Caveat.FOLLOWED) || userFiles.mayResolve(found.state());
+            // A check of one address of a name says nothing of a slot that has another.
+            boolean checkedElsewhere =
+                    slot && !exclusive && !server.address().equals(found.state().address());
+            return (checkedElsewhere ? server.with(Caveat.LEFT_TO_HAPROXY) : server)
+                    .with(
+                            server.admin(),
+                            exclusive ? primaryWeight(server, found.state()) : written.weight(found),
+                            stays ? Optional.empty() : server.address());
         }
 
         /** With more than the file's weight, a former primary would get nearly all clients once Outrider is gone. */
@@ -286,7 +308,10 @@ record DesiredState(List<Pool> pools) {
             Backend backend = plan.backend();
             boolean toBackUp = hasLocal && !backend.local();
             boolean backup = actual.server(ref).isPresent() ? backups.test(ref) : toBackUp;
-            boolean waits = plan.admin() == Admin.READY && plan.role() == Role.FALLBACK && !backup;
+            boolean waits = plan.admin() == Admin.READY
+                    && plan.role() == Role.FALLBACK
+                    && !backup
+                    && backend.followed().isEmpty();
             Set<Caveat> caveats = new HashSet<>(plan.caveats());
             if (waits && !caveats.contains(Caveat.PASSED_OVER)) {
                 caveats.add(Caveat.UNPROVEN);

@@ -72,6 +72,9 @@ public final class HaproxyStage implements Stage, CauseSource {
                 listeners.meeting(),
                 sessionShutdown,
                 Ticker.SYSTEM);
+        if (settings.haproxy().observed()) {
+            applier.onlyObserve();
+        }
         unrendered = Steering.unrendered(settings.templates());
         passiveChecks = new PassiveChecks(runtime, applier, listeners.traffic(), events);
         sessions = new SessionCount(runtime, master, applier);
@@ -106,6 +109,14 @@ public final class HaproxyStage implements Stage, CauseSource {
     /** Returns HAProxy's state as last read, or empty if it does not answer. */
     public Optional<ActualState> actual() {
         return applier.actual();
+    }
+
+    /** Returns HAProxy's server for each backend, as the last plan was mapped. */
+    public Map<BackendId, ServerRef> servers() {
+        return applier.reading()
+                .statistics()
+                .map(read -> read.binding().servers())
+                .orElse(Map.of());
     }
 
     /** Returns true if HAProxy was asked and does not answer. */
@@ -195,7 +206,9 @@ public final class HaproxyStage implements Stage, CauseSource {
     /** Returns what differs between services.yaml and a hand-written haproxy.cfg. */
     private Stream<Cause> differences(Instant now) {
         return Stream.concat(
-                steering().causes(now),
+                Stream.concat(
+                        applier.withheld().map(changes -> changes.note(now)).stream(),
+                        steering().causes(now)),
                 applier.comparison().stream().flatMap(compared -> BackendDifferences.of(compared, now)));
     }
 

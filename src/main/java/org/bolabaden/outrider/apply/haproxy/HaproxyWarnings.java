@@ -37,7 +37,7 @@ final class HaproxyWarnings {
         reportedMissing.retain(missingSince.keySet());
         for (ServicePlan service : plan.services().values()) {
             ServiceName name = service.service().name();
-            if (mapping.backends().containsKey(name)) {
+            if (mapping.backends().containsKey(name) || service.service().isFollowed()) {
                 missingSince.remove(name);
                 reportedMissing.ends(name);
             } else if (service.service().section() == Section.TCP

@@ -66,6 +66,8 @@ final class HeldServers {
             changes.setDown(ref, !exclusive && server.is(Caveat.AS_IF_UP) && now.checkedDown());
         } else if (out && exclusive && change.admin() == Admin.DRAIN) {
             handBack.add(new Command.SetState(ref, Admin.READY));
+        } else if (server.is(Caveat.LEFT_TO_HAPROXY) && now.checkConfigured()) {
+            changes.setDown(ref, false);
         } else if (change.down()) {
             if (out && (now.checkEnabled() || now.agentEnabled())) {
                 renewal.add(new Command.HealthDown(ref));

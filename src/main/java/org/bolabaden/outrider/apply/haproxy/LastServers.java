@@ -26,7 +26,12 @@ final class LastServers {
      * @param members HAProxy's servers by their backends
      */
     static Pool kept(Pool pool, ActualState actual, Map<String, List<ServerState>> members) {
-        if (pool.exclusive() || pool.servers().stream().anyMatch(server -> serves(server, pool, actual))) {
+        // A followed backup server may be a page of apologies, which replaces no server that still answers.
+        boolean backupsCount = pool.servers().stream().noneMatch(server -> stillAnswers(server, actual));
+        if (pool.exclusive()
+                || pool.servers().stream()
+                        .filter(server -> backupsCount || !actual.backup(server.ref()))
+                        .anyMatch(server -> serves(server, pool, actual))) {
             return pool;
         }
         Set<ServerRef> ruled = new HashSet<>(pool.surplus());
@@ -40,6 +45,13 @@ final class LastServers {
                 .filter(server -> !pool.handWritten() || !actual.backup(server.ref()))
                 .anyMatch(server -> !ruled.contains(server.ref()) && server.serving());
         return othersServe ? pool : held(pool, actual);
+    }
+
+    private static boolean stillAnswers(Server server, ActualState actual) {
+        return server.is(Caveat.FOLLOWED)
+                && !actual.backup(server.ref())
+                && !server.is(Caveat.DRAINED)
+                && (server.is(Caveat.ANSWERS) || server.is(Caveat.HELD));
     }
 
     private static boolean serves(Server server, Pool pool, ActualState actual) {
@@ -67,7 +79,9 @@ final class LastServers {
     }
 
     private static boolean mayBeAlive(Server server, ServerState now) {
-        return now.checkEnabled() || (!now.checkConfigured() && server.is(Caveat.ANSWERS));
+        return now.checkEnabled()
+                || (!now.checkConfigured()
+                        && (server.is(Caveat.ANSWERS) || (server.is(Caveat.FOLLOWED) && !server.is(Caveat.UNCHECKED))));
     }
 
     private static Server kept(Server server, ServerState now, Pool pool) {

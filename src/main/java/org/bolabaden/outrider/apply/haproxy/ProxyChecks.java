@@ -8,7 +8,7 @@ import java.util.Set;
  * question, which may be whether the server is the primary. Earlier results are remembered, since a paused check shows
  * none. Confined to the applier's thread.
  */
-final class ProxyChecks {
+public final class ProxyChecks {
     private final Set<String> connecting = new HashSet<>();
     private final Set<String> asking = new HashSet<>();
 
@@ -27,7 +27,7 @@ final class ProxyChecks {
     }
 
     /** Returns the last check's result, without the asterisk that HAProxy adds while the next check runs. */
-    static String result(ProxyStats row) {
+    public static String result(ProxyStats row) {
         return row.checkStatus().replace("* ", "");
     }
 

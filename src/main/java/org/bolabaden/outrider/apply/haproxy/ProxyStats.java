@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 import org.bolabaden.outrider.support.observe.PrintableText;
 
@@ -18,7 +19,8 @@ import org.bolabaden.outrider.support.observe.PrintableText;
  * @param checkSaid the deciding check's last result, for operators; empty: not checked
  * @param algorithm the balancing algorithm, in a backend's row
  * @param backup whether it is a {@code backup} server
- * @param tracks whether the server follows the check of another server
+ * @param tracked the {@code backend/server} whose check the server follows; empty if none
+ * @param failure the details of the last check, if it has failed at layer 7
  * @param weight the effective weight; in a backend's row the sum
  * @param traffic the traffic counters
  */
@@ -30,7 +32,8 @@ public record ProxyStats(
         String checkSaid,
         String algorithm,
         boolean backup,
-        boolean tracks,
+        String tracked,
+        Optional<CheckFailure> failure,
         long weight,
         TrafficTotals traffic) {
     static final int BACKEND_ROW = 1;
@@ -71,7 +74,8 @@ public record ProxyStats(
                         said(row, printable),
                         row.text("algo"),
                         type == SERVER_ROW && row.number("bck") == 1,
-                        !row.text("tracked").isEmpty(),
+                        row.text("tracked"),
+                        CheckFailure.of(row),
                         row.number("weight"),
                         totals.computeIfAbsent(TrafficTotals.of(row), Function.identity())));
             }
@@ -104,5 +108,13 @@ public record ProxyStats(
     /** Returns the number of sessions that are open now. */
     long sessions() {
         return traffic.sessions();
+    }
+
+    boolean tracks() {
+        return !tracked.isEmpty();
+    }
+
+    public boolean isHttp() {
+        return traffic.http();
     }
 }

@@ -48,6 +48,7 @@ public final class RuntimeApplier implements Stage {
     private volatile long delivered;
     private volatile boolean stopped;
     private volatile boolean up;
+    private volatile Optional<WithheldCommands> withheld = Optional.empty();
 
     // Only the applier's thread uses the fields from here on.
     private final ReadingSchedule schedule;
@@ -151,7 +152,17 @@ public final class RuntimeApplier implements Stage {
     }
 
     Optional<SocketFault> socketFault() {
-        return access.fault();
+        return access.fault().filter(fault -> withheld.isEmpty() || fault.type() != SocketFault.Type.BELOW_ADMIN);
+    }
+
+    /** Makes the applier send no command, and say what it would have sent. Call it before the start. */
+    void onlyObserve() {
+        withheld = Optional.of(new WithheldCommands(events));
+    }
+
+    /** Returns what was not sent; empty unless the applier only observes. */
+    Optional<WithheldCommands> withheld() {
+        return withheld;
     }
 
     /** Returns true if this worker was proven to match a plan, even if newer plans exist. */
@@ -296,7 +307,7 @@ public final class RuntimeApplier implements Stage {
     private boolean apply() throws IOException {
         PendingPlan wanted = current;
         stateSync.delivered(delivered);
-        StateSync.Outcome outcome = wanted == null ? null : stateSync.converge(wanted.plan());
+        StateSync.Outcome outcome = wanted == null ? null : sync(wanted.plan());
         Optional<ActualState> now = stateSync.actual();
         now.map(ActualState::worker).ifPresent(this::notice);
         now.ifPresent(state -> reading.update(new HaproxyStats(state, stateSync.binding(), readAt)));
@@ -318,6 +329,10 @@ public final class RuntimeApplier implements Stage {
                     wanted.plan().sequence(), Duration.ofNanos(ticks.nanos() - wanted.causedAt()), outcome.commands());
         }
         return shown && outcome.commands() == 0 && !outcome.refused();
+    }
+
+    private StateSync.Outcome sync(Plan plan) throws IOException {
+        return withheld.isPresent() ? stateSync.observe(plan, withheld.get()) : stateSync.converge(plan);
     }
 
     /** Detects a new worker, which knows none of the commands that the previous worker got. */
@@ -353,7 +368,7 @@ public final class RuntimeApplier implements Stage {
         up = false;
         if (!stopped) {
             listener.down();
-            unreachable.begins(() -> Event.error("haproxy_down").reason(String.valueOf(why.getMessage())));
+            unreachable.begins(() -> Event.error("haproxy_down").reason(access.explain(why)));
         }
         stateSync.unanswered();
         reading.fellSilent(stateSync.binding());
@@ -365,7 +380,7 @@ public final class RuntimeApplier implements Stage {
     public void close() {
         stopped = true;
         worker.close();
-        if (up) {
+        if (up && withheld.isEmpty()) {
             up = false;
             try {
                 stateSync.handBack();

@@ -184,6 +184,19 @@ public final class RuntimeSocket {
         return replies;
     }
 
+    /** Asks whether HAProxy's master process listens at the address. */
+    boolean leadsToMaster() {
+        try {
+            return exchange instanceof SocketExchange.Connections
+                    && !new MasterSocket(address, DEFAULT_DEADLINE)
+                            .processes()
+                            .workers()
+                            .isEmpty();
+        } catch (IOException noMaster) {
+            return false;
+        }
+    }
+
     /** Returns the socket's file; empty for a TCP socket. */
     Optional<SocketPath> file() {
         return exchange.file();

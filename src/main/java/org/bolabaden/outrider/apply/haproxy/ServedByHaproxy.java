@@ -141,6 +141,10 @@ record ServedByHaproxy(
         if (actual.isEmpty()) {
             return out("unreachable", "HAProxy does not answer on its runtime socket");
         }
+        if (ref == null && service.isFollowed()) {
+            // The next plan follows the reload or the resolver that has removed the server.
+            return Optional.empty();
+        }
         if (backend == null) {
             return out("missing", "HAProxy has no backend for " + service.name());
         }
@@ -174,7 +178,7 @@ record ServedByHaproxy(
                 .orElse("");
         // If our check asks for less than HAProxy's, the reason includes what to write into services.yaml.
         String advice = Optional.of(state)
-                .filter(ServerState::checkedDown)
+                .filter(down -> down.checkedDown() && !service.isFollowed())
                 .flatMap(down -> CheckAdvice.toSee(service, server.backend().check(), down, row))
                 .map(text -> "; " + text)
                 .orElse("");

@@ -17,6 +17,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.BackendId;
+import org.bolabaden.outrider.config.registry.FollowedServer;
 import org.bolabaden.outrider.config.registry.HopNames;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.ServiceName;
@@ -88,6 +89,7 @@ final class ServerMatcher {
     }
 
     private ServerMapping bind() {
+        services.stream().filter(Service::isFollowed).forEach(this::bindFollowed);
         bindBackends(HopBackends::names);
         bindBackends(service -> Stream.of(service.name().value()));
         bindBackends(service ->
@@ -99,7 +101,7 @@ final class ServerMatcher {
             bindBackendsByAddress();
         }
         for (Service service : services) {
-            String backend = backends.get(service.name());
+            String backend = service.isFollowed() ? null : backends.get(service.name());
             if (backend != null && HopNames.isOne(backend)) {
                 bindServers(service.backends(), owner -> Stream.of(HopBackends.server(backend, owner)));
             } else if (backend != null) {
@@ -114,9 +116,24 @@ final class ServerMatcher {
         return new ServerMapping(backends, servers);
     }
 
+    /** A followed server that HAProxy has moved since is another one, for which the verdict does not hold. */
+    private void bindFollowed(Service service) {
+        for (Backend backend : service.backends()) {
+            FollowedServer server = backend.followed().orElseThrow();
+            actual.server(new ServerRef(server.backend(), server.name()))
+                    .filter(now -> now.unresolved() || now.address().equals(literal(backend)))
+                    .filter(now ->
+                            now.port() == 0 || now.port() == backend.address().port())
+                    .ifPresent(now -> servers.put(backend.id(), now.ref()));
+            if (present.containsKey(server.backend())) {
+                bind(service.name(), server.backend());
+            }
+        }
+    }
+
     private void bindBackends(Function<Service, Stream<String>> candidates) {
         for (Service service : services) {
-            if (!backends.containsKey(service.name())) {
+            if (!backends.containsKey(service.name()) && !service.isFollowed()) {
                 candidates
                         .apply(service)
                         .filter(name -> present.containsKey(name) && !claimed.contains(name))
@@ -133,13 +150,15 @@ final class ServerMatcher {
 
     private void bindBackendsByAddress() {
         Map<Place, Set<ServiceName>> owners = new HashMap<>();
-        services.forEach(service -> service.backends()
-                .forEach(backend -> Stream.concat(
-                                place(backend),
-                                Stream.of(new Place(
-                                        host(backend), backend.address().port())))
-                        .forEach(place -> owners.computeIfAbsent(place, at -> new HashSet<>())
-                                .add(service.name()))));
+        services.stream()
+                .filter(service -> !service.isFollowed())
+                .forEach(service -> service.backends()
+                        .forEach(backend -> Stream.concat(
+                                        place(backend),
+                                        Stream.of(new Place(
+                                                host(backend), backend.address().port())))
+                                .forEach(place -> owners.computeIfAbsent(place, at -> new HashSet<>())
+                                        .add(service.name()))));
         Map<ServiceName, Integer> sizes = new HashMap<>();
         services.forEach(service -> sizes.put(service.name(), service.backends().size()));
         bindOnlyCandidates(states -> onlyOwner(states, owners));
@@ -195,7 +214,7 @@ final class ServerMatcher {
         bindServers(
                 wanted,
                 backend -> Stream.ofNullable(previous.servers().get(backend.id()))
-                        .filter(before -> before.backend().equals(name)));
+                        .filter(before -> before.backend().equals(name) && !hasLeftSlot(backend, before)));
         if (wanted.stream().allMatch(backend -> servers.containsKey(backend.id()))) {
             // Nearly always all servers are matched by now, which saves indexing a pool of thousands.
             return;
@@ -231,6 +250,15 @@ final class ServerMatcher {
                         });
             }
         }
+    }
+
+    /** Returns true if HAProxy has filled the slot of a {@code server-template} with another address than the backend's. */
+    private boolean hasLeftSlot(Backend backend, ServerRef ref) {
+        return actual.server(ref)
+                .filter(now -> now.fqdn().isPresent() && now.address().isPresent())
+                .filter(now -> literal(backend).isPresent() && !literal(backend).equals(now.address()))
+                .filter(now -> now.sharesName(present.getOrDefault(ref.backend(), List.of())))
+                .isPresent();
     }
 
     private Stream<Place> place(Backend backend) {

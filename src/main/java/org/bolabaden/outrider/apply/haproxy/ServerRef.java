@@ -29,7 +29,7 @@ public record ServerRef(String backend, String server) {
         return name;
     }
 
-    static boolean isName(String name) {
+    public static boolean isName(String name) {
         for (int at = 0; at < name.length(); at++) {
             char c = name.charAt(at);
             boolean letterOrDigit = (c >= 'a' && c <= 'z') || (c >= '0' && c <= '9') || (c >= 'A' && c <= 'Z');

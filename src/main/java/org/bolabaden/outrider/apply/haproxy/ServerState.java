@@ -64,13 +64,23 @@ public record ServerState(
     }
 
     /** Returns true if the server is up but asked for no new sessions through {@code disable-on-404} ({@code NOLB}). */
-    boolean stopping() {
+    public boolean stopping() {
         return operational == STOPPING;
     }
 
     /** Returns true if the server is in maintenance, for whatever reason. */
-    boolean inMaintenance() {
+    public boolean inMaintenance() {
         return (adminBits & (FORCED_MAINT | INHERITED_MAINT | UNRESOLVED)) != 0;
+    }
+
+    /** Returns true if HAProxy's resolver has no address for the server. */
+    public boolean unresolved() {
+        return (adminBits & UNRESOLVED) != 0;
+    }
+
+    /** Returns true if a command or the file has put the server, or the one that it tracks, into maintenance. */
+    public boolean putIntoMaintenance() {
+        return (adminBits & (FORCED_MAINT | INHERITED_MAINT)) != 0;
     }
 
     /** Returns why the server is in maintenance, or an empty string if a command or its file put it there. */
@@ -81,7 +91,7 @@ public record ServerState(
     }
 
     /** Returns true if the server is drained, directly or through a server that it tracks. */
-    boolean draining() {
+    public boolean draining() {
         return (adminBits & (FORCED_DRAIN | INHERITED_DRAIN)) != 0;
     }
 
@@ -96,13 +106,20 @@ public record ServerState(
     }
 
     /** Returns true if haproxy.cfg declares the server as {@code disabled}. */
-    boolean disabledInFile() {
+    public boolean disabledInFile() {
         return (adminBits & DISABLED_IN_FILE) != 0;
     }
 
     /** Returns true if the server's check uses the port that its sessions go to. */
-    boolean checkedWhereItServes() {
+    public boolean checkedWhereItServes() {
         return checkPort == 0 || checkPort == port;
+    }
+
+    /** Returns true if another of these servers has the same host name and port, as the slots of a {@code server-template} do. */
+    boolean sharesName(List<ServerState> backend) {
+        return fqdn.isPresent()
+                && backend.stream()
+                        .anyMatch(other -> other.fqdn.equals(fqdn) && other.port == port && !other.ref.equals(ref));
     }
 
     boolean agentConfigured() {
@@ -113,11 +130,11 @@ public record ServerState(
         return (agentBits & 4) != 0;
     }
 
-    boolean checkConfigured() {
+    public boolean checkConfigured() {
         return (checkBits & 2) != 0;
     }
 
-    boolean checkEnabled() {
+    public boolean checkEnabled() {
         return (checkBits & 4) != 0;
     }
 

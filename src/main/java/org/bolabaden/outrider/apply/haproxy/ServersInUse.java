@@ -5,6 +5,7 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.BackendId;
 import org.bolabaden.outrider.config.registry.Service;
@@ -34,6 +35,13 @@ public record ServersInUse(Map<BackendId, InetAddress> serving) {
                 .forEach(backend ->
                         target(backend, mapping, actual).ifPresent(address -> serving.put(backend.id(), address)));
         return new ServersInUse(serving);
+    }
+
+    /** Returns the names of the backends in HAProxy that these services stand for. */
+    public static Set<String> backendsOf(ActualState actual, Collection<Service> services) {
+        return Set.copyOf(ServerMatcher.bind(services, ServerMatcher::literal, actual, ServerMapping.NONE)
+                .backends()
+                .values());
     }
 
     private static Optional<InetAddress> target(Backend backend, ServerMapping mapping, ActualState actual) {

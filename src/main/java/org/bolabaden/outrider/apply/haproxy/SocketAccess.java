@@ -1,6 +1,7 @@
 package org.bolabaden.outrider.apply.haproxy;
 
 import java.io.IOException;
+import java.net.SocketTimeoutException;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.Set;
@@ -50,9 +51,25 @@ public final class SocketAccess {
 
     void failed(IOException why) {
         askedWorker = NO_WORKER;
+        if (!met
+                && (why instanceof SocketTimeoutException || why instanceof UnreadableReplyException)
+                && socket.leadsToMaster()) {
+            fault = new SocketFault(
+                    SocketFault.Type.OF_MASTER,
+                    socket + " belongs to HAProxy's master process, which has no servers",
+                    "Give Outrider the address of the line 'stats socket ADDRESS mode 660 level admin' under 'global' in haproxy.cfg.");
+            return;
+        }
         // systemd removes the RuntimeDirectory of a HAProxy that has ended.
         boolean ended = met && socket.file().filter(SocketPath::lacksDirectory).isPresent();
         fault = !ended && why instanceof SocketFault.Found found ? found.fault() : null;
+    }
+
+    /** Returns the line for a failure that {@link #failed} has taken. */
+    String explain(IOException failure) {
+        return fault().filter(found -> found.type() == SocketFault.Type.OF_MASTER)
+                .map(found -> found.why() + ". " + found.next())
+                .orElse(String.valueOf(failure.getMessage()));
     }
 
     Optional<SocketFault> fault() {
@@ -76,6 +93,7 @@ public final class SocketAccess {
     private static String title(SocketFault fault) {
         String state =
                 switch (fault.type()) {
+                    case OF_MASTER -> "the master socket";
                     case MISSING -> "missing";
                     case CLOSED -> "closed to Outrider's user";
                     case BELOW_ADMIN -> "below level admin";

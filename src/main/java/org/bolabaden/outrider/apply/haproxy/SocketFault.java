@@ -13,6 +13,7 @@ record SocketFault(Type type, String why, String next) {
     enum Type {
         MISSING,
         CLOSED,
+        OF_MASTER,
         BELOW_ADMIN
     }
 

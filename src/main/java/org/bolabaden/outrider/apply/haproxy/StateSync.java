@@ -191,6 +191,16 @@ final class StateSync {
         return outcome;
     }
 
+    /** Compares HAProxy with the plan, and sends nothing. */
+    Outcome observe(Plan plan, WithheldCommands withheld) throws IOException {
+        ActualState found = actual != null ? actual : refresh();
+        DesiredState desired = desired(plan, found);
+        Comparison compared = new Comparison(plan, binding(), desired, found, Set.of(), Map.of());
+        withheld.take(todo(plan, desired, found), compared);
+        comparison = compared;
+        return new Outcome(0, true, false);
+    }
+
     /** Reads the backends again whose weights are moving, so that no command overwrites what an operator has set since the last reading. */
     private ActualState withPresentWeights(Plan plan, ActualState last) throws IOException {
         Set<String> backends = new LinkedHashSet<>(steered);

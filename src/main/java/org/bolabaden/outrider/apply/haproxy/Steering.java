@@ -45,7 +45,7 @@ public record Steering(Map<String, String> backends, List<Service> unsteered) {
                     unrendered.contains(service.section()) && service.route().isEmpty();
             if (backend != null && (bySocketAlone || handWritten.contains(name))) {
                 backends.put(name.value(), backend);
-            } else if (backend == null && bySocketAlone && isChecked(planned)) {
+            } else if (backend == null && bySocketAlone && !service.isFollowed() && isChecked(planned)) {
                 unsteered.add(service);
             }
         });

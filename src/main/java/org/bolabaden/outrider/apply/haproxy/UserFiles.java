@@ -40,4 +40,14 @@ record UserFiles(boolean everything, Map<String, ConfiguredServers> backends) {
     boolean servesAlone(List<ServerState> backend) {
         return backend.stream().anyMatch(server -> !server.disabledInFile() && declares(server.ref()));
     }
+
+    /** Returns true if HAProxy's resolvers may set the server's address. Only the server's own line can rule that out. */
+    boolean mayResolve(ServerState server) {
+        ConfiguredServers written = backends.get(server.ref().backend());
+        boolean fixed = written != null
+                && written.servers().stream()
+                        .anyMatch(line -> line.name().equals(server.ref().server())
+                                && !line.words().contains("resolvers"));
+        return has(server.ref().backend()) && (server.fqdn().isPresent() || server.unresolved()) && !fixed;
+    }
 }

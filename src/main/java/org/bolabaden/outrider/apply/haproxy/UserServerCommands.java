@@ -34,7 +34,7 @@ record UserServerCommands(ObservedLimits limits, boolean exclusive) {
             }
             return;
         }
-        if (now.markedDown() || (now.operational() == 0 && isHeld(now))) {
+        if ((now.markedDown() && !keepsOperatorsMark(server)) || (now.operational() == 0 && isHeld(now))) {
             resumeChecks(now, in);
             boolean passed = limits.onlyConnects().test(now) && !server.is(Caveat.AS_IF_UP);
             boolean needed = passes
@@ -50,6 +50,11 @@ record UserServerCommands(ObservedLimits limits, boolean exclusive) {
     /** Returns true if the file disables a possible primary, so that a reload gives it no writes before it is proven. */
     private boolean waitsForPromotion(ServerState now) {
         return exclusive && now.disabledInFile();
+    }
+
+    /** No earlier release has steered a followed server, so a mark that Outrider has no record of is the operator's. */
+    private boolean keepsOperatorsMark(Server server) {
+        return server.is(Caveat.FOLLOWED) && !exclusive;
     }
 
     private boolean isHeld(ServerState now) {
@@ -92,7 +97,9 @@ record UserServerCommands(ObservedLimits limits, boolean exclusive) {
         if (server.is(Caveat.UNCHECKED)) {
             return;
         }
-        resumeChecks(now, out);
+        if (!keepsOperatorsMark(server)) {
+            resumeChecks(now, out);
+        }
         if (server.admin() == Admin.DRAIN || server.is(Caveat.DRAINED) || needsDrain(now)) {
             if (now.admin() == Admin.READY) {
                 out.add(new SetState(now.ref(), Admin.DRAIN));
@@ -102,7 +109,9 @@ record UserServerCommands(ObservedLimits limits, boolean exclusive) {
                 out.add(new SetState(now.ref(), Admin.MAINT));
             }
         } else if (now.admin() == Admin.READY) {
-            hold(now, out);
+            if (!server.is(Caveat.LEFT_TO_HAPROXY)) {
+                hold(now, out);
+            }
         } else if (wouldOutlastUs(now)) {
             comeIn(now.ref(), out);
         }

@@ -89,6 +89,9 @@ final class UserWrittenBackends {
     /** Returns the weight that a server of this hand-written backend should have. */
     Weight weight(Found server) {
         ServerPlan plan = server.plan();
+        if (plan.backend().followed().isPresent() && plan.backend().weight().value() == 0) {
+            return new Weight(server.state().initialWeight());
+        }
         if (plan.weight().value() == 0) {
             return Weight.ZERO;
         }
@@ -131,8 +134,11 @@ final class UserWrittenBackends {
     }
 
     private boolean registryTells() {
-        return !same(server ->
-                server.plan().backend().weight().equals(first().plan().backend().weight()));
+        return first().plan().backend().followed().isEmpty()
+                && !same(server -> server.plan()
+                        .backend()
+                        .weight()
+                        .equals(first().plan().backend().weight()));
     }
 
     private boolean same(Predicate<Found> asTheFirst) {

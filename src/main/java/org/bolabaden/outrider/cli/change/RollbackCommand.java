@@ -8,6 +8,7 @@ import org.bolabaden.outrider.cli.client.SidecarClient;
 import org.bolabaden.outrider.cli.command.JsonCommand;
 import org.bolabaden.outrider.cli.offline.LoadedConfiguration;
 import org.bolabaden.outrider.cli.offline.OfflinePlan;
+import org.bolabaden.outrider.cli.offline.SidecarOptions;
 import org.bolabaden.outrider.cli.terminal.ProgressMessage;
 import org.bolabaden.outrider.cli.terminal.Terminal;
 import org.bolabaden.outrider.config.registry.NodeSettings;
@@ -44,7 +45,7 @@ public final class RollbackCommand extends JsonCommand {
     @Override
     public Integer call() throws Exception {
         Terminal terminal = terminal();
-        ConfigurationDirectory files = files();
+        ConfigurationDirectory files = SidecarOptions.addedTo(files());
         NodeSettings settings = files.settings();
         RegistryHistory history = new RegistryHistory(
                 files,

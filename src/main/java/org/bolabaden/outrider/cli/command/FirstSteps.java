@@ -16,6 +16,7 @@ public final class FirstSteps {
                       backends: ["127.0.0.1:8080"]
 
                 Then check it with 'outrider lint', and start with 'outrider run'. Or:
+                  outrider --haproxy PATH takes the services from the HAProxy at that runtime socket
                   outrider --config DIR   uses the files of another directory, as OUTRIDER_CONFIG does
                   outrider import FILE    prints a services.yaml for a haproxy.cfg or a Compose file
                   outrider demo           shows a failover on this machine, and needs no configuration

@@ -31,6 +31,7 @@ import org.bolabaden.outrider.cli.command.JsonCommand;
 import org.bolabaden.outrider.cli.command.KnownReleases;
 import org.bolabaden.outrider.cli.offline.HealthSource;
 import org.bolabaden.outrider.cli.offline.OfflinePlan;
+import org.bolabaden.outrider.cli.offline.SidecarOptions;
 import org.bolabaden.outrider.config.registry.DistributionSettings;
 import org.bolabaden.outrider.config.registry.NodeSettings;
 import org.bolabaden.outrider.config.registry.NodeSettings.Template;
@@ -72,7 +73,8 @@ public final class LintCommand extends JsonCommand {
     @Override
     public Integer call() throws Exception {
         Path where = given != null ? given : configOption();
-        ConfigurationDirectory files = LintTarget.of(where, configOption());
+        ConfigurationDirectory named = LintTarget.of(where, configOption());
+        ConfigurationDirectory files = where.equals(configOption()) ? SidecarOptions.addedTo(named) : named;
         List<Registry> read = new ArrayList<>();
         List<ConfigurationError> errors = new ArrayList<>(files.lint(read::add));
         if (errors.isEmpty()) {
@@ -215,7 +217,7 @@ public final class LintCommand extends JsonCommand {
     /** Only the running sidecar knows whether the socket is missing or closed to it. Every caller sees the same level. */
     private static List<String> socketWarnings(NodeSettings settings, Optional<ActualState> haproxy) {
         Optional<String> socket = settings.haproxy().socket();
-        if (socket.isEmpty()) {
+        if (socket.isEmpty() || settings.haproxy().observed()) {
             return List.of();
         }
         Optional<String> level = haproxy.flatMap(actual ->

@@ -2,6 +2,7 @@ package org.bolabaden.outrider.cli.everyday;
 
 import io.quarkus.runtime.Quarkus;
 import java.io.PrintStream;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -20,6 +21,7 @@ import org.bolabaden.outrider.sidecar.Launch;
 import org.bolabaden.outrider.support.observe.EventJson;
 import org.bolabaden.outrider.support.observe.RecordedEvent;
 import org.bolabaden.outrider.support.process.Signals;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -45,10 +47,19 @@ public final class RunCommand extends BaseCommand {
     @Option(names = "--json", description = "Log JSON lines on a terminal too, as in a pipe or a container")
     private boolean json;
 
+    @Option(
+            names = "--haproxy",
+            paramLabel = "SOCKET",
+            description = "Take the services from the HAProxy at this runtime socket; needs no file")
+    private @Nullable String haproxy;
+
+    @Option(names = "--observe", description = "Change nothing in HAProxy, and say what would be changed")
+    private boolean observe;
+
     @Override
     public Integer call() throws Exception {
         Signals signals = Signals.takeOver();
-        ConfigurationDirectory files = files();
+        ConfigurationDirectory files = UserStateDirectory.ifNeeded(withOptions(files()), System.getenv());
         NodeSettings settings = files.settings();
         if (files.isEmpty()
                 && new RegistryHistory(files, settings.stateDir(), event -> {})
@@ -62,6 +73,19 @@ public final class RunCommand extends BaseCommand {
         } finally {
             lock.close();
         }
+    }
+
+    private ConfigurationDirectory withOptions(ConfigurationDirectory files) {
+        ConfigurationDirectory observing = observe ? files.with("OUTRIDER_HAPROXY_OBSERVE", "true") : files;
+        if (haproxy == null) {
+            return observing;
+        }
+        if (haproxy.isBlank()) {
+            throw misused("--haproxy is empty, expected a runtime socket such as /run/haproxy/admin.sock");
+        }
+        // A path in a file is relative to that file, and one on the command line to the working directory.
+        boolean plainPath = !haproxy.contains(":") && !haproxy.contains("@");
+        return observing.following(plainPath ? Path.of(haproxy).toAbsolutePath().toString() : haproxy);
     }
 
     /**

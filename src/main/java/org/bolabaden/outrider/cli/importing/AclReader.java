@@ -13,8 +13,9 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.bolabaden.outrider.apply.haproxy.cfg.ProxySection;
+import org.bolabaden.outrider.apply.haproxy.cfg.ProxySection.Line;
 import org.bolabaden.outrider.cli.importing.Acl.Truth;
-import org.bolabaden.outrider.cli.importing.ProxySection.Line;
 import org.bolabaden.outrider.config.registry.AddressRange;
 import org.bolabaden.outrider.config.registry.HostPattern;
 

@@ -6,7 +6,10 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.bolabaden.outrider.cli.importing.ProxySection.Line;
+import org.bolabaden.outrider.apply.haproxy.cfg.HaproxyCheckKeys;
+import org.bolabaden.outrider.apply.haproxy.cfg.ProxySection;
+import org.bolabaden.outrider.apply.haproxy.cfg.ProxySection.Line;
+import org.bolabaden.outrider.apply.haproxy.cfg.UnreadLines;
 
 /** Converts the settings of a backend of haproxy.cfg into keys of services.yaml. Pure. */
 final class HaproxyKeys {

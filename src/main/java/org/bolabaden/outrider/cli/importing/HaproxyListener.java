@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.bolabaden.outrider.cli.importing.ProxySection.Line;
+import org.bolabaden.outrider.apply.haproxy.cfg.ProxySection.Line;
 
 /**
  * A port of a frontend of haproxy.cfg.

@@ -3,8 +3,10 @@ package org.bolabaden.outrider.cli.importing;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.bolabaden.outrider.apply.haproxy.cfg.ProxySection;
+import org.bolabaden.outrider.apply.haproxy.cfg.ProxySection.Line;
+import org.bolabaden.outrider.apply.haproxy.cfg.UnreadLines;
 import org.bolabaden.outrider.cli.importing.HaproxyRule.Action;
-import org.bolabaden.outrider.cli.importing.ProxySection.Line;
 
 /**
  * A frontend, backend or listen section with each line accounted for: a line is harmless, a rule, a bind or a setting,

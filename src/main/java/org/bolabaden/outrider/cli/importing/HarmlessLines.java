@@ -4,7 +4,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import org.bolabaden.outrider.cli.importing.ProxySection.Line;
+import org.bolabaden.outrider.apply.haproxy.cfg.ProxySection;
+import org.bolabaden.outrider.apply.haproxy.cfg.ProxySection.Line;
+import org.bolabaden.outrider.apply.haproxy.cfg.UnreadLines;
 
 /**
  * The lines of a haproxy.cfg that decide neither which clients get in nor which application answers. Every other line

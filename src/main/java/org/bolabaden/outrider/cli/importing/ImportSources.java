@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.bolabaden.outrider.apply.haproxy.cfg.ProxySection;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
 import org.bolabaden.outrider.config.registry.yaml.Mistakes;
 import org.bolabaden.outrider.config.registry.yaml.SourceFile;

@@ -2,7 +2,8 @@ package org.bolabaden.outrider.cli.importing;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
-import org.bolabaden.outrider.cli.importing.ProxySection.Line;
+import org.bolabaden.outrider.apply.haproxy.cfg.ProxySection;
+import org.bolabaden.outrider.apply.haproxy.cfg.ProxySection.Line;
 
 /**
  * A candidate service of the haproxy.cfg import: a host and a path, and what HAProxy does with their requests.

@@ -3,8 +3,8 @@ package org.bolabaden.outrider.cli.importing;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.bolabaden.outrider.apply.haproxy.cfg.ProxySection.Line;
 import org.bolabaden.outrider.cli.importing.HaproxyRule.Action;
-import org.bolabaden.outrider.cli.importing.ProxySection.Line;
 
 /**
  * What a haproxy.cfg does with a sample request, in the keys of services.yaml. Pure.

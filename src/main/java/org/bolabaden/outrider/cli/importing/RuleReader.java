@@ -7,11 +7,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import org.bolabaden.outrider.apply.haproxy.cfg.ProxySection;
+import org.bolabaden.outrider.apply.haproxy.cfg.ProxySection.Line;
+import org.bolabaden.outrider.apply.haproxy.cfg.UnreadLines;
 import org.bolabaden.outrider.cli.importing.Acl.Truth;
 import org.bolabaden.outrider.cli.importing.AclReader.Knowledge;
 import org.bolabaden.outrider.cli.importing.HaproxyRule.Action;
 import org.bolabaden.outrider.cli.importing.HaproxyRule.Stage;
-import org.bolabaden.outrider.cli.importing.ProxySection.Line;
 
 /** Takes the rules of a section of haproxy.cfg, and puts them in the order in which HAProxy runs them. Pure. */
 final class RuleReader {

@@ -9,10 +9,11 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.bolabaden.outrider.apply.haproxy.cfg.CheckDraft;
 import org.bolabaden.outrider.config.registry.Weight;
 
 /** A service for services.yaml while the import builds it from the user's files. */
-final class ServiceDraft implements Finding {
+final class ServiceDraft implements Finding, CheckDraft {
     /** An allow with this range alone lets no client in. */
     static final String NO_CLIENT = "0.0.0.0/32";
 
@@ -62,8 +63,14 @@ final class ServiceDraft implements Finding {
         return closed == other.closed && keys.equals(other.keys) && backends.equals(other.backends);
     }
 
-    static boolean maybeSecret(String header) {
-        return header.matches("(?i).*(auth|token|secret|key|cookie|password).*");
+    @Override
+    public void findPrimaryByRole() {
+        keys.put("primary", "role");
+    }
+
+    @Override
+    public void note(String text) {
+        notes.add(text);
     }
 
     @Override
@@ -87,7 +94,8 @@ final class ServiceDraft implements Finding {
         backends.add(one);
     }
 
-    ObjectNode mapping(String key) {
+    @Override
+    public ObjectNode mapping(String key) {
         return keys.withObjectProperty(key);
     }
 
@@ -97,7 +105,7 @@ final class ServiceDraft implements Finding {
 
     /** Sets a header. If its value may be a secret, only a note is added, so that the value is not printed. */
     void header(String key, String header, String value) {
-        if (!value.isEmpty() && maybeSecret(header)) {
+        if (!value.isEmpty() && CheckDraft.maybeSecret(header)) {
             notes.add("add " + header + " to " + key + ": its value may be a secret");
         } else {
             mapping(key).put(header, value);
@@ -111,7 +119,8 @@ final class ServiceDraft implements Finding {
         notes.add("nobody gets in until the users of " + list + " are in " + file);
     }
 
-    void lacks(String what) {
+    @Override
+    public void lacks(String what) {
         notes.add("left out: " + what);
     }
 
@@ -124,7 +133,8 @@ final class ServiceDraft implements Finding {
     /**
      * Makes the imported service refuse all clients, because the named setting may be a guard and cannot be converted.
      */
-    void close(String what) {
+    @Override
+    public void close(String what) {
         closed = true;
         notes.add("closed by allow until you have said this in its place: " + what);
     }

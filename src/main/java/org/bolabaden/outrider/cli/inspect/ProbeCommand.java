@@ -3,9 +3,12 @@ package org.bolabaden.outrider.cli.inspect;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import java.io.IOException;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.bolabaden.outrider.cli.command.JsonCommand;
 import org.bolabaden.outrider.cli.offline.LoadedConfiguration;
 import org.bolabaden.outrider.cli.offline.SingleCheck;
@@ -13,8 +16,10 @@ import org.bolabaden.outrider.cli.terminal.ProgressMessage;
 import org.bolabaden.outrider.cli.terminal.Terminal;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.Registry;
+import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.health.probe.FailureReason;
 import org.bolabaden.outrider.health.probe.ProbeResult;
+import org.bolabaden.outrider.health.standby.RoleChecks;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -41,18 +46,30 @@ public final class ProbeCommand extends JsonCommand {
             throw new IOException("no service or backend '" + target + "' in services.yaml; services: "
                     + registry.services().keySet());
         }
-        Map<Backend, ProbeResult> results = ProgressMessage.during(
+        Map<Backend, ProbeResult> results = new LinkedHashMap<>(ProgressMessage.during(
                 terminal(),
                 "checking",
-                () -> SingleCheck.check(configured, backends, terminal().err()));
+                () -> SingleCheck.check(configured, backends, terminal().err())));
+        results.replaceAll((backend, result) ->
+                isStandby(registry, backend, results) ? result.failing(FailureReason.STANDBY) : result);
         return tell(
                 json(results),
                 results.values().stream().allMatch(ProbeCommand::isFine),
                 terminal -> results.forEach((backend, result) -> print(terminal, backend, result)));
     }
 
+    private static boolean isStandby(Registry registry, Backend backend, Map<Backend, ProbeResult> results) {
+        Service service = registry.service(backend.id().service()).orElseThrow();
+        return RoleChecks.showsStandby(service, backend, Objects.requireNonNull(results.get(backend)))
+                && service.backends().stream()
+                        .flatMap(other -> Stream.ofNullable(results.get(other)))
+                        .anyMatch(ProbeResult::passed);
+    }
+
     private static boolean isFine(ProbeResult result) {
-        return result.passed() || result.failure().equals(Optional.of(FailureReason.PRIMARY_IN_READ_POOL));
+        return result.passed()
+                || result.failure().equals(Optional.of(FailureReason.STANDBY))
+                || result.failure().equals(Optional.of(FailureReason.PRIMARY_IN_READ_POOL));
     }
 
     private static void print(Terminal terminal, Backend backend, ProbeResult result) {

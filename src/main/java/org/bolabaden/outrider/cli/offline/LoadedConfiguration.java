@@ -1,6 +1,9 @@
 package org.bolabaden.outrider.cli.offline;
 
+import java.time.Instant;
 import java.util.function.Consumer;
+import org.bolabaden.outrider.apply.haproxy.follow.HaproxySource;
+import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.NodeSettings;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
@@ -21,11 +24,14 @@ public record LoadedConfiguration(NodeSettings settings, Registry registry) {
      * @param remark is told of that mistake
      * @throws ConfigurationException if watcher.yaml has a mistake, or services.yaml has one and no earlier version
      */
-    public static LoadedConfiguration load(ConfigurationDirectory files, Consumer<String> remark)
+    public static LoadedConfiguration load(ConfigurationDirectory given, Consumer<String> remark)
             throws ConfigurationException {
+        ConfigurationDirectory files = SidecarOptions.addedTo(given);
         NodeSettings settings = files.settings();
         try {
-            return new LoadedConfiguration(settings, files.registry(settings)).discovered();
+            return new LoadedConfiguration(settings, files.registry(settings))
+                    .followed()
+                    .discovered();
         } catch (ConfigurationException mistakes) {
             RegistryHistory history = new RegistryHistory(files, settings.stateDir(), event -> {});
             Registry last = history.pinned(settings)
@@ -34,7 +40,7 @@ public record LoadedConfiguration(NodeSettings settings, Registry registry) {
                     .orElseThrow(() -> mistakes)
                     .registry();
             remark.accept(lastGoodIsUsed(mistakes.errors().getFirst().toString()));
-            return new LoadedConfiguration(settings, last).discovered();
+            return new LoadedConfiguration(settings, last).followed().discovered();
         }
     }
 
@@ -42,6 +48,12 @@ public record LoadedConfiguration(NodeSettings settings, Registry registry) {
     public static String lastGoodIsUsed(String why) {
         return "warning: this answer is for the last good configuration, not for the files: "
                 + why.lines().findFirst().orElse("");
+    }
+
+    private LoadedConfiguration followed() {
+        Configuration written = new Configuration(settings, registry, Instant.now());
+        HaproxySource haproxy = new HaproxySource(() -> written);
+        return new LoadedConfiguration(settings, haproxy.running().registry());
     }
 
     /** Returns this configuration with the services added that the sidecar last discovered in container labels. */

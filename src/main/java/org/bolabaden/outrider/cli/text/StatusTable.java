@@ -136,8 +136,8 @@ public final class StatusTable {
                 : terminal.bad("does not answer");
     }
 
-    private static String steered(Map<String, String> backends, int most) {
-        return "Steered in HAProxy: "
+    private String steered(Map<String, String> backends, int most) {
+        return (status.haproxy().observed().orElse(false) ? "Observed" : "Steered") + " in HAProxy: "
                 + backends.entrySet().stream()
                         .limit(most)
                         .map(one -> one.getKey()

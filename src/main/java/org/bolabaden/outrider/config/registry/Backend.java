@@ -16,6 +16,7 @@ import org.bolabaden.outrider.support.names.Endpoint;
  * @param upstreamTls how its certificate is verified if it is reached by {@code https}
  * @param check its health check
  * @param wire the protocol that proxies and checks use with it
+ * @param followed its server, if the backend comes from a followed HAProxy
  */
 public record Backend(
         BackendId id,
@@ -26,7 +27,21 @@ public record Backend(
         Optional<URI> url,
         UpstreamTls upstreamTls,
         Check check,
-        WireProtocol wire) {
+        WireProtocol wire,
+        Optional<FollowedServer> followed) {
+    /** Creates a backend that does not come from HAProxy. */
+    public Backend(
+            BackendId id,
+            NodeName node,
+            Endpoint address,
+            boolean local,
+            Weight weight,
+            Optional<URI> url,
+            UpstreamTls upstreamTls,
+            Check check,
+            WireProtocol wire) {
+        this(id, node, address, local, weight, url, upstreamTls, check, wire, Optional.empty());
+    }
 
     /** Creates a backend without special protocol settings. It uses TLS only if its URL says so. */
     public Backend(
@@ -43,13 +58,23 @@ public record Backend(
 
     /** Returns this backend with another health check. */
     public Backend with(Check other) {
-        return new Backend(id, node, address, local, weight, url, upstreamTls, other, wire);
+        return new Backend(id, node, address, local, weight, url, upstreamTls, other, wire, followed);
     }
 
     /** Returns a copy of this backend that belongs to the given service and has the given check. */
     public Backend of(ServiceName service, Check other) {
         return new Backend(
                 new BackendId(service, id.endpoint()), node, address, local, weight, url, upstreamTls, other, wire);
+    }
+
+    /** Returns true if a followed HAProxy has the server as a {@code backup}. */
+    public boolean isBackup() {
+        return followed.filter(FollowedServer::backup).isPresent();
+    }
+
+    /** Returns true if the server is drained or in maintenance in a followed HAProxy. */
+    public boolean isPaused() {
+        return followed.filter(FollowedServer::paused).isPresent();
     }
 
     /** Returns whether connections to the backend use TLS from the first byte. */

@@ -52,6 +52,8 @@ public record NodeSettings(
         Optional<DiscoverySettings> discovery,
         Optional<StatusPageSettings> statusPage,
         Optional<CertificateSettings> certificates) {
+    public static final Path USUAL_STATE_DIR = Path.of("/var/lib/outrider");
+
     public NodeSettings {
         receivers = List.copyOf(receivers);
         templates = List.copyOf(templates);
@@ -208,6 +210,8 @@ public record NodeSettings(
      * @param proxies the CIDR ranges whose connections to http services begin with a PROXY protocol header
      * @param trustedProxies the CIDR ranges whose X-Forwarded-For and X-Real-Ip are passed on; if absent, those of
      *     every client are
+     * @param followed whether its backends become services
+     * @param observed whether Outrider only says what it would change
      */
     public record Haproxy(
             Optional<String> socket,
@@ -220,7 +224,9 @@ public record NodeSettings(
             Optional<String> log,
             Optional<Path> config,
             List<String> proxies,
-            Optional<List<String>> trustedProxies) {
+            Optional<List<String>> trustedProxies,
+            boolean followed,
+            boolean observed) {
         public static final Haproxy NONE = new Haproxy(
                 Optional.empty(),
                 Optional.empty(),
@@ -232,7 +238,9 @@ public record NodeSettings(
                 Optional.empty(),
                 Optional.empty(),
                 List.of(),
-                Optional.empty());
+                Optional.empty(),
+                false,
+                false);
 
         /** Returns these settings without {@code tcpBind}, whose change needs no restart. */
         public Haproxy withoutTcpBind() {
@@ -247,7 +255,9 @@ public record NodeSettings(
                     log,
                     config,
                     proxies,
-                    trustedProxies);
+                    trustedProxies,
+                    followed,
+                    observed);
         }
     }
 

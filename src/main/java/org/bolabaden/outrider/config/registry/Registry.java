@@ -16,6 +16,7 @@ import java.util.Optional;
  * @param allowShrink whether the file itself says that losing most of what it listed is meant
  * @param discovery the rules for services that are discovered in container labels
  * @param forwarding what this node's proxies need for discovered routes; it does not come from the files
+ * @param entries what the files add to the backends of a followed HAProxy, by the service's name in lower case
  */
 public record Registry(
         String version,
@@ -23,13 +24,25 @@ public record Registry(
         Map<ServiceName, Service> services,
         boolean allowShrink,
         DiscoveryRules discovery,
-        Forwarding forwarding) {
+        Forwarding forwarding,
+        Map<String, BackendEntry> entries) {
     /** The registry before the first file has been read. */
     public static final Registry EMPTY = new Registry("none", Map.of(), Map.of(), false);
 
     public Registry {
         nodes = Collections.unmodifiableMap(new LinkedHashMap<>(nodes));
         services = Collections.unmodifiableMap(new LinkedHashMap<>(services));
+    }
+
+    /** Creates a registry that adds nothing to a followed HAProxy. */
+    public Registry(
+            String version,
+            Map<NodeName, Node> nodes,
+            Map<ServiceName, Service> services,
+            boolean allowShrink,
+            DiscoveryRules discovery,
+            Forwarding forwarding) {
+        this(version, nodes, services, allowShrink, discovery, forwarding, Map.of());
     }
 
     /** Creates a registry with the default rules for discovery. */
@@ -44,12 +57,12 @@ public record Registry(
      * @param mark identifies the added services, and becomes part of the version
      */
     public Registry with(Map<ServiceName, Service> all, String mark) {
-        return new Registry(version + "+" + mark, nodes, all, allowShrink, discovery, forwarding);
+        return new Registry(version + "+" + mark, nodes, all, allowShrink, discovery, forwarding, entries);
     }
 
     /** Returns this registry with the forwarding settings that this node's proxies need for discovered routes. */
     public Registry with(Forwarding other) {
-        return new Registry(version, nodes, services, allowShrink, discovery, other);
+        return new Registry(version, nodes, services, allowShrink, discovery, other, entries);
     }
 
     /** Returns whether the registry has discovered services, which its files do not name. */

@@ -27,6 +27,7 @@ import java.util.stream.Stream;
  * @param copies how the backends share the clients, as far as containers' labels say
  * @param turn the copy that the fleet has chosen; empty for a pool, and where this node's checks choose
  * @param namesBalance whether services.yaml asks for the balance, and does not leave it at its default
+ * @param standbys whether the check chooses the backends by their role; empty if no file says so
  */
 public record Service(
         ServiceName name,
@@ -46,7 +47,8 @@ public record Service(
         Site site,
         Copies copies,
         Optional<Turn> turn,
-        boolean namesBalance) {
+        boolean namesBalance,
+        Optional<Boolean> standbys) {
 
     public Service {
         ownBinds = List.copyOf(ownBinds);
@@ -92,7 +94,8 @@ public record Service(
                 site,
                 route.map(DiscoveredRoute::copies).orElse(Copies.UNSAID),
                 Optional.empty(),
-                false);
+                false,
+                Optional.empty());
     }
 
     /** Creates a service for containers on several nodes, with nothing but their addresses. */
@@ -116,7 +119,43 @@ public record Service(
                 Site.PLAIN,
                 copies,
                 Optional.empty(),
-                false);
+                false,
+                Optional.empty());
+    }
+
+    /** Creates the service for a backend of a followed HAProxy. Its hosts and ports are haproxy.cfg's business. */
+    public static Service ofHaproxy(
+            ServiceName name,
+            Section section,
+            Balance balance,
+            List<Backend> backends,
+            BackendEntry entry,
+            Optional<Boolean> standbys) {
+        return new Service(
+                name,
+                section,
+                List.of(),
+                OptionalInt.empty(),
+                balance,
+                Optional.empty(),
+                entry.primary(),
+                List.of(),
+                entry.maintenance(),
+                backends,
+                Optional.empty(),
+                List.of(),
+                Optional.empty(),
+                Optional.empty(),
+                Site.PLAIN,
+                Copies.UNSAID,
+                Optional.empty(),
+                false,
+                standbys);
+    }
+
+    /** Returns true if the service comes from a followed HAProxy. */
+    public boolean isFollowed() {
+        return !backends.isEmpty() && backends.getFirst().followed().isPresent();
     }
 
     /** Creates a service whose traffic is forwarded unchanged. */
@@ -155,9 +194,10 @@ public record Service(
 
     /** Returns the host names and patterns that the service serves. A tcp service is matched by SNI. */
     public List<HostPattern> hosts() {
-        List<String> own = section == Section.HTTP && site.reach().hosts().isEmpty()
-                ? List.of(name.value())
-                : site.reach().hosts();
+        List<String> own =
+                section == Section.HTTP && !isFollowed() && site.reach().hosts().isEmpty()
+                        ? List.of(name.value())
+                        : site.reach().hosts();
         if (own.size() == 1 && aliases.isEmpty() && site.changes().redirects().isEmpty()) {
             return List.of(new HostPattern(own.getFirst()));
         }
@@ -194,7 +234,8 @@ public record Service(
                 site,
                 copies,
                 turn,
-                namesBalance);
+                namesBalance,
+                standbys);
     }
 
     /** Returns this service with another choice among its copies. */
@@ -217,7 +258,8 @@ public record Service(
                 site,
                 word,
                 chosen,
-                namesBalance);
+                namesBalance,
+                standbys);
     }
 
     /** Returns true if at most one backend may have sessions, so that those of all others are cut. */

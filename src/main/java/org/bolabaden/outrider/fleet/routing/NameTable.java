@@ -34,21 +34,23 @@ public record NameTable(List<WantedName> rows) {
 
     /** Returns what the services of services.yaml ask for. */
     static Stream<WantedName> written(Registry files) {
-        return files.services().values().stream().flatMap(service -> {
-            List<String> hosts = service.hosts().stream()
-                    .map(host -> host.text().toLowerCase(Locale.ROOT))
-                    .toList();
-            List<Integer> ports =
-                    service.port().isPresent() ? List.of(service.port().getAsInt()) : List.of(HTTP, HTTPS);
-            return (hosts.isEmpty() ? Stream.of("") : hosts.stream())
-                    .flatMap(host -> ports.stream()
-                            .map(port -> new WantedName(
-                                    host,
-                                    port,
-                                    WantedName.Source.SERVICES_YAML,
-                                    Optional.empty(),
-                                    service.name().value(),
-                                    Optional.empty())));
-        });
+        return files.services().values().stream()
+                .filter(service -> !service.isFollowed())
+                .flatMap(service -> {
+                    List<String> hosts = service.hosts().stream()
+                            .map(host -> host.text().toLowerCase(Locale.ROOT))
+                            .toList();
+                    List<Integer> ports =
+                            service.port().isPresent() ? List.of(service.port().getAsInt()) : List.of(HTTP, HTTPS);
+                    return (hosts.isEmpty() ? Stream.of("") : hosts.stream())
+                            .flatMap(host -> ports.stream()
+                                    .map(port -> new WantedName(
+                                            host,
+                                            port,
+                                            WantedName.Source.SERVICES_YAML,
+                                            Optional.empty(),
+                                            service.name().value(),
+                                            Optional.empty())));
+                });
     }
 }

@@ -188,6 +188,9 @@ public final class ContainerWatch implements ProbeListener, Stage {
 
     @Override
     public Optional<Duration> skip(Backend backend, boolean doubted) {
+        if (backend.followed().isPresent()) {
+            return judge.skip(backend, doubted);
+        }
         return EdgeWatcher.owns(backend) ? edges.skip(backend) : skipRequest(backend, doubted);
     }
 

@@ -107,9 +107,12 @@ public record TargetParser(Registry registry, Optional<DrainTarget.Kind> kind) {
         return registry.services().values().stream()
                 .filter(service -> service.isCalled(text.substring(0, slash)))
                 .flatMap(service -> service.backends().stream())
+                .filter(backend -> backend.id().endpoint().toString().equalsIgnoreCase(endpoint)
+                        || backend.id().serverName().equalsIgnoreCase(endpoint)
+                        || backend.followed()
+                                .filter(server -> server.name().equals(endpoint))
+                                .isPresent())
                 .map(Backend::id)
-                .filter(id -> id.endpoint().toString().equalsIgnoreCase(endpoint)
-                        || id.serverName().equalsIgnoreCase(endpoint))
                 .<DrainTarget>map(DrainTarget.OfBackend::new)
                 .toList();
     }

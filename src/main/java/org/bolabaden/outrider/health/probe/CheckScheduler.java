@@ -118,7 +118,7 @@ final class CheckScheduler {
 
     /** Skips a due check that Outrider chose itself, and returns true, if the listener already knows its outcome. */
     private boolean skipped(ScheduledCheck target, long now) {
-        if (!target.plan.isPatient()) {
+        if (!target.plan.isPatient() && target.plan.backend.followed().isEmpty()) {
             return false;
         }
         Optional<Duration> delay = reports.skip(target);

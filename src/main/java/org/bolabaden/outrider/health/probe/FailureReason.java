@@ -19,6 +19,15 @@ public record FailureReason(Kind kind, String detail) {
     /** A container of {@code docker compose run} has the site's labels, and another node's copy serves. */
     public static final FailureReason ONE_OFF = new FailureReason(Kind.ABSENT, "one_off");
 
+    /** The check chooses by role, and the backend has answered that it has another. */
+    public static final FailureReason STANDBY = new FailureReason(Kind.ABSENT, "standby");
+
+    /** The backend has given that answer to HAProxy's own check. */
+    public static final FailureReason STANDBY_IN_HAPROXY = new FailureReason(Kind.ABSENT, "standby_in_haproxy");
+
+    /** An operator has put the server of a followed HAProxy into maintenance. */
+    public static final FailureReason MAINTENANCE_IN_HAPROXY = new FailureReason(Kind.ABSENT, "maintenance");
+
     public FailureReason(Kind kind) {
         this(kind, "");
     }
@@ -76,6 +85,9 @@ public record FailureReason(Kind kind, String detail) {
 
         /** The name did not resolve; the detail says how. */
         public static final Kind DNS = new Kind("dns");
+
+        /** A followed HAProxy has taken the server out by itself. */
+        public static final Kind HAPROXY = new Kind("haproxy");
     }
 
     /**
@@ -89,6 +101,20 @@ public record FailureReason(Kind kind, String detail) {
     /** Returns true if the reason is no fault, but says that the service is absent at present. */
     public boolean isAbsence() {
         return kind.equals(Kind.ABSENT);
+    }
+
+    public boolean isStandby() {
+        return equals(STANDBY) || equals(STANDBY_IN_HAPROXY);
+    }
+
+    /** Returns true if the reason only repeats what HAProxy has found, so that HAProxy needs no command for it. */
+    public boolean isFromHaproxy() {
+        return kind.equals(Kind.HAPROXY) || equals(STANDBY_IN_HAPROXY) || equals(MAINTENANCE_IN_HAPROXY);
+    }
+
+    /** Returns true if the check got no connection. */
+    public boolean isOfConnecting() {
+        return kind.equals(Kind.REFUSED) || kind.equals(Kind.CONNECT_TIMEOUT) || kind.equals(Kind.UNREACHABLE);
     }
 
     /** Returns true if the backend answered over HTTP, but not as expected. */

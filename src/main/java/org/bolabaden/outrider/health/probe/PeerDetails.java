@@ -16,7 +16,7 @@ public record PeerDetails(Optional<Instant> certificateExpiry, Optional<String> 
     public static final PeerDetails NOTHING = new PeerDetails(Optional.empty(), Optional.empty(), false);
 
     /** The details of a check whose datagram got no answer. */
-    static final PeerDetails SILENCE = new PeerDetails(Optional.empty(), Optional.empty(), true);
+    public static final PeerDetails SILENCE = new PeerDetails(Optional.empty(), Optional.empty(), true);
 
     /** Returns the details of a check that saw the peer's certificate. */
     static PeerDetails certificate(Optional<Instant> expiry) {

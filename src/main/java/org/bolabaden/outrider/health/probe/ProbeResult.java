@@ -44,6 +44,11 @@ public record ProbeResult(
                 && failure.map(FailureReason::kind).filter(SILENT::contains).isEmpty();
     }
 
+    /** Returns this result as a failure for that reason. */
+    public ProbeResult failing(FailureReason why) {
+        return new ProbeResult(at, timings, Optional.of(why), address, status, observed);
+    }
+
     public boolean passed() {
         return failure.isEmpty();
     }

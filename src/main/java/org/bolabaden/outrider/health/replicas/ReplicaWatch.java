@@ -100,6 +100,9 @@ public final class ReplicaWatch implements Stage, CauseSource {
         if (member == null) {
             return;
         }
+        if (result.failure().filter(FailureReason::isStandby).isPresent()) {
+            member.role = Role.UNKNOWN;
+        }
         if (!result.passed()) {
             member.hasFailed = true;
         } else if (member.isDue(result.at())) {

@@ -36,7 +36,7 @@ public record BackendVerdict(
         UP,
         /** The backend's checks pass, but it flapped too often to be trusted yet. It serves only if no other is up. */
         HELD,
-        /** The backend's node has no container for it now, or it is the primary in a read pool. That is not a fault. */
+        /** The backend's node has no container for it now, it is a standby, or it is the primary in a read pool. That is not a fault. */
         ABSENT,
         /** The backend must not serve. */
         DOWN
@@ -62,6 +62,17 @@ public record BackendVerdict(
     public boolean isForbidden() {
         return status == Status.DOWN
                 && evidence.lastFailure().filter(FailureReason::isForbidden).isPresent();
+    }
+
+    public boolean standsBy() {
+        return status == Status.ABSENT
+                && evidence.lastFailure().filter(FailureReason::isStandby).isPresent();
+    }
+
+    /** Returns true if the backend is out only because HAProxy says so. */
+    public boolean repeatsHaproxy() {
+        return !alive()
+                && evidence.lastFailure().filter(FailureReason::isFromHaproxy).isPresent();
     }
 
     /** Returns true if the backend is down although it answers its check. */

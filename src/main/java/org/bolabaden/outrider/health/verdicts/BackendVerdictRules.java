@@ -27,10 +27,20 @@ record BackendVerdictRules(
                     + " give the node an address in nodes:, or see registry_may in watcher.yaml";
 
     private static final Map<FailureReason, String> ABSENCES = Map.of(
-            FailureReason.PRIMARY_IN_READ_POOL, "it is the primary, and this service is for its replicas",
-            FailureReason.STOPPING, "its container is being stopped",
-            FailureReason.STARTING, "its container is starting",
-            FailureReason.ONE_OFF, "a container of 'docker compose run' has its labels, and would get visitors");
+            FailureReason.PRIMARY_IN_READ_POOL,
+            "it is the primary, and this service is for its replicas",
+            FailureReason.STANDBY,
+            "it is a standby: it answers, and the check asks for another role",
+            FailureReason.STANDBY_IN_HAPROXY,
+            "it is a standby: it answers, and HAProxy's check asks for another role",
+            FailureReason.MAINTENANCE_IN_HAPROXY,
+            "it is in maintenance in HAProxy",
+            FailureReason.STOPPING,
+            "its container is being stopped",
+            FailureReason.STARTING,
+            "its container is starting",
+            FailureReason.ONE_OFF,
+            "a container of 'docker compose run' has its labels, and would get visitors");
 
     BackendVerdict at(Instant now) {
         BackendVerdict was = before.verdict();

@@ -1,10 +1,8 @@
 package org.bolabaden.outrider.health.verdicts;
 
 import java.util.Optional;
-import java.util.Set;
 import org.bolabaden.outrider.config.registry.Check;
 import org.bolabaden.outrider.health.probe.FailureReason;
-import org.bolabaden.outrider.health.probe.FailureReason.Kind;
 import org.bolabaden.outrider.health.probe.ProbeResult;
 
 /**
@@ -21,13 +19,11 @@ record FailureWeight(boolean proven, Optional<Check> check) {
      */
     static final FailureWeight FULL = new FailureWeight(true, Optional.empty());
 
-    private static final Set<Kind> NO_CONNECTION = Set.of(Kind.REFUSED, Kind.CONNECT_TIMEOUT, Kind.UNREACHABLE);
-
     /** Returns true if the backend may still be serving in spite of this failure. */
     boolean excuses(ProbeResult result) {
         return !proven
                 && result.failure()
-                        .filter(failure -> asksElsewhere() || !NO_CONNECTION.contains(failure.kind()))
+                        .filter(failure -> !failure.isFromHaproxy() && (asksElsewhere() || !failure.isOfConnecting()))
                         .isPresent();
     }
 

@@ -11,6 +11,7 @@ import java.util.function.Predicate;
 import org.bolabaden.outrider.apply.haproxy.ActualState;
 import org.bolabaden.outrider.apply.render.OutputStatus;
 import org.bolabaden.outrider.config.distribution.DistributionStatus;
+import org.bolabaden.outrider.config.registry.NodeSettings;
 import org.bolabaden.outrider.fleet.peers.Peer;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict;
 import org.bolabaden.outrider.health.verdicts.Isolation;
@@ -81,13 +82,17 @@ public final class StatusJson {
      *
      * @param configured whether Outrider drives an HAProxy at all
      * @param steered the backend of each service that Outrider steers in a hand-written haproxy.cfg; empty if there is none
+     * @param followed the socket of the HAProxy whose backends become services; empty if none is followed
+     * @param observed true if Outrider changes nothing in HAProxy; empty otherwise
      */
     public record HaproxyStatus(
             boolean configured,
             boolean up,
             Optional<Long> pid,
             Optional<String> version,
-            Optional<Map<String, String>> steered) {}
+            Optional<Map<String, String>> steered,
+            Optional<String> followed,
+            Optional<Boolean> observed) {}
 
     /**
      * The state of a file that Outrider renders for a proxy.
@@ -197,11 +202,14 @@ public final class StatusJson {
 
     static HaproxyStatus haproxy(Stages stages) {
         Optional<ActualState> actual = stages.actual();
+        NodeSettings.Haproxy settings = stages.settings().haproxy();
         return new HaproxyStatus(
-                stages.settings().haproxy().socket().isPresent(),
+                settings.socket().isPresent(),
                 actual.isPresent(),
                 actual.map(running -> running.worker().pid()),
                 actual.map(running -> running.worker().version()),
-                stages.haproxy().map(stage -> stage.steering().backends()).filter(steered -> !steered.isEmpty()));
+                stages.haproxy().map(stage -> stage.steering().backends()).filter(steered -> !steered.isEmpty()),
+                settings.socket().filter(_ -> settings.followed()),
+                settings.observed() ? Optional.of(true) : Optional.empty());
     }
 }

@@ -5,6 +5,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.apply.haproxy.HaproxyFrontends;
+import org.bolabaden.outrider.config.registry.Backend;
+import org.bolabaden.outrider.config.registry.FollowedServer;
 import org.bolabaden.outrider.config.registry.HostPattern;
 import org.bolabaden.outrider.config.registry.NodeSettings;
 import org.bolabaden.outrider.config.registry.Proxy;
@@ -26,6 +28,10 @@ record HaproxyWays(NodeSettings settings, HaproxyFrontends.Reading haproxy) {
             // The clients reach the local server itself, which has the port.
             return Stream.of(Way.spared(Facts.HAPROXY, visited.name(), ""));
         }
+        if (service.isFollowed() && !bearsVisits(service)) {
+            // A request would have to guess the host, and a bare connection would reach a database.
+            return Stream.of(Way.spared(Facts.HAPROXY, visited.name(), ""));
+        }
         if (backend == null) {
             return Stream.empty();
         }
@@ -36,12 +42,23 @@ record HaproxyWays(NodeSettings settings, HaproxyFrontends.Reading haproxy) {
         }
         String host = service.section() == Section.TCP
                 ? ""
-                : HostPattern.sample(service.hosts().getFirst().text());
+                : service.isFollowed()
+                        ? service.backends().getFirst().check().askedHost().orElse(visited.name())
+                        : HostPattern.sample(service.hosts().getFirst().text());
         return Stream.of(handWritten(visited, host, backend)
                 .countedAs(backend)
                 .dependingOn(haproxy.worker())
                 .with(Way.Trait.HAND_WRITTEN, true)
                 .with(Way.Trait.UNSURE, true));
+    }
+
+    /** Returns true if services.yaml tells that the followed backend has a page to ask for, or is a Redis. */
+    private static boolean bearsVisits(Service service) {
+        Backend first = service.backends().getFirst();
+        boolean told = first.followed()
+                .filter(server -> server.checking() == FollowedServer.Checking.AS_WRITTEN)
+                .isPresent();
+        return told && (service.section() == Section.HTTP || service.primary().isPresent());
     }
 
     private boolean isRendered(Service service) {

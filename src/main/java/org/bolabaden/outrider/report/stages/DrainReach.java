@@ -35,6 +35,9 @@ record DrainReach(Stages stages) {
                 .toList();
         boolean cutOff = stages.settings().templates().isEmpty()
                 && stages.haproxy().filter(HaproxyStage::takesNoCommands).isPresent();
+        if (stages.settings().haproxy().observed()) {
+            warnings.accept("Outrider only observes HAProxy, so no client moves here.");
+        }
         if (unsteered.isEmpty() && !cutOff) {
             return;
         }

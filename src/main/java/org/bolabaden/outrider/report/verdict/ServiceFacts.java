@@ -52,12 +52,22 @@ record ServiceFacts(NodeState state) {
                 service.name().value(),
                 site,
                 one.servers().stream()
+                        .filter(server -> isExpected(server.backend())
+                                || (deadProxy.isPresent() ? server.serving() : served.serving(server)))
                         .map(server -> backend(server, deadProxy.isPresent() ? Proxies.Served.AS_PLANNED : served))
-                        .filter(backend -> backend.status() != BackendVerdict.Status.ABSENT || backend.serving())
                         .toList(),
                 service.dependsOn().stream().map(ServiceName::value).toList(),
                 one.panic(),
                 deadProxy);
+    }
+
+    /** An absent container is no backend. A standby is one, and so is a server in maintenance. */
+    private boolean isExpected(Backend backend) {
+        BackendHealth known = state.health().get(backend.id());
+        return known == null
+                || known.verdict().status() != BackendVerdict.Status.ABSENT
+                || known.verdict().standsBy()
+                || backend.isPaused();
     }
 
     private Facts.OfService passed(PassedService passed) {
@@ -92,7 +102,7 @@ record ServiceFacts(NodeState state) {
                 out.isPresent() ? BackendVerdict.Status.DOWN : verdict.status(),
                 served.serving(server),
                 failure.filter(why -> NO_HOST.contains(why.kind())).isPresent(),
-                state.planned().reason(backend).isPresent(),
+                state.planned().reason(backend).isPresent() || backend.isPaused(),
                 out.isPresent() ? state.now() : state.downSince().getOrDefault(backend.id(), verdict.since()),
                 out.map(Proxies.Out::reason).orElse(verdict.up() ? server.reason() : verdict.reason()),
                 failure.map(_ -> state.findings().checks().get(backend.id())));

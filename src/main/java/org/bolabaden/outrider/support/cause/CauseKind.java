@@ -148,6 +148,8 @@ public enum CauseKind implements Worded {
     NOT_STEERED,
     /** HAProxy has other servers than the registry. */
     HAPROXY_DIFFERS,
+    /** Outrider changes nothing in HAProxy, and says what it would have changed. */
+    OBSERVING,
     /** Traefik's routers cannot be read. */
     DISCOVERY(Trait.DEGRADES),
     /** This node's public DNS records are not right. */

@@ -61,6 +61,7 @@ public final class EventNames {
             "front_door_recovered",
             "haproxy_applier_fault",
             "haproxy_backend_missing",
+            "haproxy_change_withheld",
             "haproxy_check_agrees",
             "haproxy_check_disagrees",
             "haproxy_command_failed",

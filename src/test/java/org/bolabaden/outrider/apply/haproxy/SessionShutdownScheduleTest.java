@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.bolabaden.outrider.apply.haproxy.SessionShutdownSchedule.Look;
 import org.bolabaden.outrider.apply.haproxy.SessionShutdownSchedule.Report;
@@ -63,7 +64,8 @@ class SessionShutdownScheduleTest {
 
     private static ActualState withASessionAt(ServerRef server) {
         TrafficTotals one = new TrafficTotals(false, 1, 1, 1, 0, 0, 0, 0, 0, 0, 0, 0, 0);
-        ProxyStats row = new ProxyStats(server.backend(), server.server(), false, "", "", "", false, false, 1, one);
+        ProxyStats row = new ProxyStats(
+                server.backend(), server.server(), false, "", "", "", false, "", Optional.empty(), 1, one);
         return new ActualState(new WorkerInfo(7, "3.2.0", 1), Map.of(), Map.of(server, row), Map.of());
     }
 

@@ -127,7 +127,7 @@ class TheSidecarAlone {
                 "config/haproxy.cfg",
                 "(?s)listen web.*",
                 "listen shop\n bind :80\n mode http\n server one 10.8.0.1:3000 check\n");
-        edit("config/services.yaml", "(?s)http:.*", "http: {shop: {backends: ['10.8.0.1:3000']}}\n");
+        edit("config/services.yaml", "(?s)http:.*", "");
         edit("config/watcher.yaml", "127.0.0.1", host.address());
 
         host.sh(inFolder(commands));

@@ -37,7 +37,7 @@ import org.bolabaden.outrider.support.files.DirectoryListing;
  */
 public final class ConfigurationDirectory {
     private final Path directory;
-    private final EnvironmentOverlay environment;
+    private final Map<String, String> environment;
     // The single file that is being checked, which takes the place of the usual file of its kind.
     private final Map<FileKind, Path> given;
     private volatile Set<Path> registryPaths = Set.of();
@@ -55,7 +55,7 @@ public final class ConfigurationDirectory {
 
     private ConfigurationDirectory(Path directory, Map<String, String> environment, Map<FileKind, Path> given) {
         this.directory = directory;
-        this.environment = new EnvironmentOverlay(Map.copyOf(environment));
+        this.environment = Map.copyOf(environment);
         this.given = given;
     }
 
@@ -73,6 +73,18 @@ public final class ConfigurationDirectory {
         }
         return new ConfigurationDirectory(
                 file.toAbsolutePath().resolveSibling("").normalize(), with, Map.of(kind, file));
+    }
+
+    /** Returns the same files with one more variable, which overrides its key of watcher.yaml. */
+    public ConfigurationDirectory with(String variable, String value) {
+        Map<String, String> more = new HashMap<>(environment);
+        more.put(variable, value);
+        return new ConfigurationDirectory(directory, more, given);
+    }
+
+    /** Returns the same files with {@code haproxy.follow} set to that socket. */
+    public ConfigurationDirectory following(String socket) {
+        return with("OUTRIDER_HAPROXY_FOLLOW", socket);
     }
 
     /**
@@ -225,6 +237,7 @@ public final class ConfigurationDirectory {
         return Files.notExists(watcherFile())
                 && Files.notExists(distributionFile())
                 && !Files.isRegularFile(directory)
+                && !settings(new Mistakes()).haproxy().followed()
                 && Files.notExists(settings(new Mistakes()).source(), LinkOption.NOFOLLOW_LINKS);
     }
 
@@ -248,7 +261,9 @@ public final class ConfigurationDirectory {
                         .orElse(nothing);
         TemplateOutputs.check(written, directory, mistakes);
         return WatcherSchema.FORM
-                .decode(environment.over(written, WatcherSchema.FORM), new DecodeContext(mistakes, ownFile()))
+                .decode(
+                        new EnvironmentOverlay(environment).over(written, WatcherSchema.FORM),
+                        new DecodeContext(mistakes, ownFile()))
                 .or(() -> WatcherSchema.FORM.decode(nothing, new DecodeContext(new Mistakes(), ownFile())))
                 .orElseThrow(() -> new IllegalStateException("an empty watcher.yaml means the defaults"));
     }

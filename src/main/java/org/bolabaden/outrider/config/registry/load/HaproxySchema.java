@@ -36,6 +36,12 @@ final class HaproxySchema {
 
     private static final Key<String> SOCKET =
             Key.optional("socket", SOCKET_FORM, "HAProxy's runtime socket. Without it Outrider steers no HAProxy.");
+    private static final Key<String> FOLLOW = Key.optional(
+            "follow",
+            SOCKET_FORM,
+            "HAProxy's runtime socket, in place of socket. Each backend of that HAProxy becomes a service, as with run --haproxy.");
+    private static final Key<Boolean> OBSERVE = Scalars.flag(
+            "observe", false, "Change nothing in HAProxy, and say what would be changed, as with run --observe.");
     private static final Key<String> MASTER_SOCKET =
             Key.optional("master_socket", SOCKET_FORM, "The socket of HAProxy's master process (haproxy -W -S).");
     private static final Key<String> HTTP_BIND = Key.optional(
@@ -71,7 +77,7 @@ final class HaproxySchema {
     private static final Key<Path> CONFIG = Key.optional(
             "config",
             FilePaths.PLAIN_FORM,
-            "The haproxy.cfg that HAProxy runs with, or its directory. Needed to add servers at run time if HAProxy"
+            "The haproxy.cfg that HAProxy runs with, or its directory. Needed to add servers and to make its checks if HAProxy"
                     + " runs in another container.");
 
     private static final Key<List<String>> TRUSTED_PROXIES = Key.optional(
@@ -84,6 +90,8 @@ final class HaproxySchema {
             "a mapping such as {socket: /run/haproxy/admin.sock}",
             List.of(
                     SOCKET,
+                    FOLLOW,
+                    OBSERVE,
                     MASTER_SOCKET,
                     HTTP_BIND,
                     HTTPS_BIND,
@@ -95,7 +103,7 @@ final class HaproxySchema {
                     SiteSchema.ACCEPT_PROXY,
                     TRUSTED_PROXIES),
             fields -> new Haproxy(
-                    fields.get(SOCKET),
+                    fields.get(FOLLOW).or(() -> fields.get(SOCKET)),
                     fields.get(MASTER_SOCKET),
                     fields.value(HTTP_BIND),
                     fields.value(HTTPS_BIND),
@@ -105,7 +113,9 @@ final class HaproxySchema {
                     fields.get(LOG),
                     fields.get(CONFIG),
                     fields.list(SiteSchema.ACCEPT_PROXY),
-                    fields.get(TRUSTED_PROXIES)));
+                    fields.get(TRUSTED_PROXIES),
+                    fields.get(FOLLOW).isPresent(),
+                    fields.value(OBSERVE)));
 
     private HaproxySchema() {}
 

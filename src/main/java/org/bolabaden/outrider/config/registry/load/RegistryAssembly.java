@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import org.bolabaden.outrider.config.registry.Backend;
+import org.bolabaden.outrider.config.registry.BackendEntry;
 import org.bolabaden.outrider.config.registry.BackendId;
 import org.bolabaden.outrider.config.registry.Check;
 import org.bolabaden.outrider.config.registry.Copies;
@@ -125,7 +126,8 @@ final class RegistryAssembly {
         Map<ServiceName, Service> built = new LinkedHashMap<>();
         for (Section section : Section.values()) {
             services.stream()
-                    .filter(service -> service.section() == section && !LabelledHosts.has(service))
+                    .filter(service ->
+                            service.section() == section && service.keys().has(ServiceSchema.BACKENDS))
                     .takeWhile(_ -> !checkMemory.isExhausted())
                     .forEach(service -> build(service, lookup, built)
                             .map(made ->
@@ -145,7 +147,21 @@ final class RegistryAssembly {
                 built,
                 allowShrink,
                 new DiscoveryRules(discovered.names(), discovered.harmless(), schedule, hosts(lookup)),
-                Forwarding.NONE);
+                Forwarding.NONE,
+                entries(lookup));
+    }
+
+    boolean followsHaproxy() {
+        return settings.haproxy().followed();
+    }
+
+    private Map<String, BackendEntry> entries(NodeLookup lookup) {
+        BackendEntries entries = new BackendEntries(followsHaproxy(), mistakes);
+        services.stream()
+                .filter(entries::accepts)
+                .takeWhile(_ -> !checkMemory.isExhausted())
+                .forEach(service -> entries.add(service, check(service, lookup), lookup));
+        return entries.all();
     }
 
     /** Returns the settings of the hosts whose backends come from container labels. */
@@ -153,7 +169,7 @@ final class RegistryAssembly {
         LabelledHosts hosts =
                 new LabelledHosts(discovers || settings.discovery().isPresent(), nodes.keySet(), lookup, mistakes);
         services.stream()
-                .filter(LabelledHosts::has)
+                .filter(service -> LabelledHosts.has(service) && !followsHaproxy())
                 .takeWhile(_ -> !checkMemory.isExhausted())
                 .forEach(service -> hosts.add(
                         service, service.keys().located(ServiceSchema.CHECK).map(own -> check(service, lookup))));
@@ -213,7 +229,8 @@ final class RegistryAssembly {
                 SiteSchema.of(keys, lookup),
                 Copies.UNSAID,
                 Optional.empty(),
-                keys.has(ServiceSchema.BALANCE));
+                keys.has(ServiceSchema.BALANCE),
+                keys.get(ServiceSchema.STANDBYS));
     }
 
     private Check check(RawService service, NodeLookup lookup) {

@@ -1,7 +1,9 @@
 package org.bolabaden.outrider.config.registry.load;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -103,7 +105,7 @@ public final class RegistryLoader {
     private void read(Path file, MappingSchema<RawRegistry> form, List<Path> chain) {
         watched.add(file);
         Optional<SourceFile> source =
-                assembly.isTooLarge() || isTooLarge() ? Optional.empty() : SourceFile.read(file, mistakes);
+                assembly.isTooLarge() || isTooLarge() ? Optional.empty() : open(file, chain.isEmpty());
         if (source.isEmpty()) {
             return;
         }
@@ -124,6 +126,13 @@ public final class RegistryLoader {
             assembly.add(content);
             content.keys().list(RegistrySchema.INCLUDE).forEach(include -> include(file, include, deeper));
         });
+    }
+
+    /** A followed HAProxy brings the services, so services.yaml need not exist. */
+    private Optional<SourceFile> open(Path file, boolean first) {
+        return first && assembly.followsHaproxy() && Files.notExists(file, LinkOption.NOFOLLOW_LINKS)
+                ? Optional.of(SourceFile.of(file, "version: 1\n".getBytes(StandardCharsets.UTF_8)))
+                : SourceFile.read(file, mistakes);
     }
 
     private boolean isTooLarge() {

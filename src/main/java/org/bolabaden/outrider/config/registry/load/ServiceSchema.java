@@ -38,8 +38,10 @@ final class ServiceSchema {
                     .located(),
             1,
             "a list of at least one backend");
-    static final Key<List<Located<RawBackend>>> BACKENDS =
-            Key.required("backends", SOME_BACKENDS, "Where the service runs. Backends on this node serve first.");
+    static final Key<List<Located<RawBackend>>> BACKENDS = Key.optional(
+            "backends",
+            SOME_BACKENDS,
+            "Where the service runs. Backends on this node serve first. Required, except with haproxy.follow.");
     private static final Key<List<Located<RawBackend>>> HTTP_BACKENDS = Key.optional(
             "backends",
             SOME_BACKENDS,
@@ -70,14 +72,21 @@ final class ServiceSchema {
             "middlewares",
             new ListSchema<>(TraefikSchema.MIDDLEWARE, 0, "a list of middlewares"),
             "Traefik middlewares that each request passes first, such as a login: [auth@file]. []: none is needed.");
-    static final Key<Integer> PORT = Key.required("port", Scalars.PORT, "The port that HAProxy binds on every node.");
+    static final Key<Integer> PORT =
+            Key.optional("port", Scalars.PORT, "The port that HAProxy binds on every node. Required with backends.");
+    static final Key<Boolean> IGNORE =
+            Scalars.flag("ignore", false, "With haproxy.follow: leave HAProxy's backend of this name alone.");
+    static final Key<Boolean> STANDBYS = Key.optional(
+            "standbys",
+            IGNORE.form(),
+            "The check chooses by role, so a backend that answers it with no is a [standby](services.md#standbys). Default: as the check suggests.");
 
     static final Key<List<Located<ServiceName>>> DEPENDS_ON = Key.optional(
             "depends_on",
             new ListSchema<>(TCP_NAME.map(ServiceName::new).located(), 0, "a list of services"),
             "Services that this one needs. While one of them is down, warnings about this one are muted.");
 
-    static final Schema<Values> HTTP = MappingSchema.<Values>checked(
+    static final MappingSchema<Values> HTTP = MappingSchema.<Values>checked(
                     "a mapping with backends",
                     with(SiteSchema.OF_HTTP, HTTP_BACKENDS, ALIASES, CACHE, MIDDLEWARES, NODES),
                     ServiceSchema::http)
@@ -94,7 +103,7 @@ final class ServiceSchema {
                             "accept_proxy",
                             "holds for all http services of a node, expected it under haproxy in watcher.yaml, or proxyProtocol at Traefik's entry point"));
 
-    static final Schema<Values> TCP = MappingSchema.<Values>checked(
+    static final MappingSchema<Values> TCP = MappingSchema.<Values>checked(
                     "a mapping with port and backends",
                     with(
                             SiteSchema.OF_TCP,
@@ -104,6 +113,10 @@ final class ServiceSchema {
                             PrimarySchema.PRIMARY,
                             PrimarySchema.READ_POOL),
                     fields -> {
+                        if (fields.has(BACKENDS) && !fields.has(PORT)) {
+                            fields.error(
+                                    "'port' is missing, expected " + PORT.form().expected());
+                        }
                         PrimarySchema.verify(fields);
                         return Optional.of(fields);
                     })
@@ -122,7 +135,15 @@ final class ServiceSchema {
     private static List<Key<?>> with(List<Key<?>> site, Key<?> backends, Key<?>... own) {
         return Stream.<List<Key<?>>>of(
                         List.of(own),
-                        List.of(BALANCE, CHECK, WireSchema.TLS, DEPENDS_ON, MaintenanceSchema.KEY, backends),
+                        List.of(
+                                BALANCE,
+                                CHECK,
+                                STANDBYS,
+                                IGNORE,
+                                WireSchema.TLS,
+                                DEPENDS_ON,
+                                MaintenanceSchema.KEY,
+                                backends),
                         site)
                 .flatMap(List::stream)
                 .toList();

@@ -19,6 +19,7 @@ import org.bolabaden.outrider.config.registry.NodeSettings.Traefik;
 import org.bolabaden.outrider.config.registry.Receiver;
 import org.bolabaden.outrider.config.registry.RegistryRights;
 import org.bolabaden.outrider.config.registry.StatusPageSettings;
+import org.bolabaden.outrider.config.registry.yaml.Fields;
 import org.bolabaden.outrider.config.registry.yaml.Key;
 import org.bolabaden.outrider.config.registry.yaml.ListSchema;
 import org.bolabaden.outrider.config.registry.yaml.MappingSchema;
@@ -41,7 +42,7 @@ final class WatcherSchema {
             Key.optional("traefik", TraefikSchema.FORM, "The Traefik on this node.");
     private static final Key<Path> STATE_DIR = FilePaths.key(
                     "state_dir", "Where Outrider keeps what must survive a restart.")
-            .byDefault(Path.of("/var/lib/outrider"));
+            .byDefault(NodeSettings.USUAL_STATE_DIR);
     private static final Key<Api> API =
             Key.optional("api", ApiSchema.FORM, "The HTTP interface: status page, API and metrics.");
     private static final Key<Peers> PEERS =
@@ -98,7 +99,7 @@ final class WatcherSchema {
                     fields.get(SOURCE).orElseGet(() -> fields.where().file().resolve(fields.value(SOURCE))),
                     fields.list(TEMPLATES),
                     fields.get(HEALTH_CHECKS).orElse(HealthChecks.DEFAULT),
-                    fields.get(HAPROXY).orElse(Haproxy.NONE),
+                    haproxy(fields),
                     fields.get(TRAEFIK).orElse(Traefik.DEFAULT),
                     fields.get(API).orElse(Api.DEFAULT),
                     fields.get(PEERS).orElse(Peers.DEFAULT),
@@ -113,4 +114,25 @@ final class WatcherSchema {
                     fields.get(CERTIFICATES)));
 
     private WatcherSchema() {}
+
+    /** Following and observing are for a haproxy.cfg that its owner writes, so they exclude whatever writes for a proxy. */
+    private static Haproxy haproxy(Fields fields) {
+        Haproxy haproxy = fields.get(HAPROXY).orElse(Haproxy.NONE);
+        if (haproxy.observed() && haproxy.socket().isEmpty()) {
+            fields.error(
+                    HAPROXY,
+                    "there is no HAProxy to observe, expected --haproxy SOCKET, haproxy.follow or haproxy.socket");
+        }
+        if (haproxy.observed() || haproxy.followed()) {
+            String clash = "does not go with "
+                    + (haproxy.observed() ? "--observe or haproxy.observe" : "--haproxy or haproxy.follow")
+                    + ", expected one of the two";
+            if (!fields.list(TEMPLATES).isEmpty()) {
+                fields.error(TEMPLATES, clash);
+            }
+            fields.error(DISCOVERY, clash);
+            fields.error(CERTIFICATES, clash);
+        }
+        return haproxy;
+    }
 }

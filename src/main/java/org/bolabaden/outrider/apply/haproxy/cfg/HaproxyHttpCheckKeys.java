@@ -1,16 +1,16 @@
-package org.bolabaden.outrider.cli.importing;
+package org.bolabaden.outrider.apply.haproxy.cfg;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.cli.importing.ProxySection.Line;
+import org.bolabaden.outrider.apply.haproxy.cfg.ProxySection.Line;
 
 /**
  * Converts {@code option httpchk} and its {@code http-check} lines, if they are one request and one expectation. Pure.
  */
-record HaproxyHttpCheckKeys(ServiceDraft draft) {
+record HaproxyHttpCheckKeys(CheckDraft draft) {
     void say(Line option, List<Line> steps, boolean http) {
         if (!http) {
             check().put("type", "http");
@@ -84,8 +84,8 @@ record HaproxyHttpCheckKeys(ServiceDraft draft) {
         }
         if (name.equalsIgnoreCase("host")) {
             check().put("host", value);
-        } else if (ServiceDraft.maybeSecret(name)) {
-            draft.notes.add("add " + name + " to check.headers: its value may be a secret");
+        } else if (CheckDraft.maybeSecret(name)) {
+            draft.note("add " + name + " to check.headers: its value may be a secret");
         } else if (!name.equalsIgnoreCase("connection")) {
             check().withObjectProperty("headers").put(name, value);
         }

@@ -1,4 +1,4 @@
-package org.bolabaden.outrider.cli.importing;
+package org.bolabaden.outrider.apply.haproxy.cfg;
 
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -14,33 +14,33 @@ import org.bolabaden.outrider.apply.haproxy.UserSections;
  *
  * @param lines its lines, preceded by those of its {@code defaults}
  */
-record ProxySection(String kind, String name, int number, List<Line> lines) {
+public record ProxySection(String kind, String name, int number, List<Line> lines) {
     private static final Pattern HAS_DEFAULTS = Pattern.compile("frontend|backend|listen");
     private static final Pattern TWO_WORDS = Pattern.compile("no|option|timeout|stats|stick|(http|tcp)-.*");
     private static final Pattern ESCAPED = Pattern.compile("\\\\(x\\p{XDigit}{2}|t)");
 
     /** One line of a haproxy.cfg as words, without quotes and comment. */
-    record Line(int number, List<String> words) {
-        String word(int at) {
+    public record Line(int number, List<String> words) {
+        public String word(int at) {
             return at >= 0 && at < words.size() ? words.get(at) : "";
         }
 
-        String text() {
+        public String text() {
             return String.join(" ", words);
         }
 
         /** Returns the word that follows that one in the line; empty if there is none. */
-        String after(String word) {
+        public String after(String word) {
             return words.contains(word) ? word(words.indexOf(word) + 1) : "";
         }
 
         /** Returns the line's words from {@code if} or {@code unless} on; none if it has no condition. */
-        List<String> condition() {
+        public List<String> condition() {
             return words.subList(action().words.size(), words.size());
         }
 
         /** The line without its condition. */
-        Line action() {
+        public Line action() {
             return new Line(
                     number,
                     words.stream()
@@ -60,7 +60,7 @@ record ProxySection(String kind, String name, int number, List<Line> lines) {
      * Splits a file into sections. Unless it is the first file, the defaults of an earlier file hold until it has its
      * own.
      */
-    static List<ProxySection> of(String text, boolean first) {
+    public static List<ProxySection> of(String text, boolean first) {
         List<ProxySection> sections = new ArrayList<>(List.of(new ProxySection("global", "", 1, new ArrayList<>())));
         Map<String, List<Line>> defaults = new HashMap<>(first ? Map.of("", List.of()) : Map.of());
         int number = 0;
@@ -108,27 +108,27 @@ record ProxySection(String kind, String name, int number, List<Line> lines) {
     }
 
     /** The lines with that first word. */
-    List<Line> all(String word) {
+    public List<Line> all(String word) {
         return lines.stream().filter(line -> line.word(0).equals(word)).toList();
     }
 
-    boolean isInherited(Line line) {
+    public boolean isInherited(Line line) {
         return line.number < number;
     }
 
-    boolean isFrontend() {
+    public boolean isFrontend() {
         return kind.equals("frontend") || kind.equals("listen");
     }
 
-    boolean isBackend() {
+    public boolean isBackend() {
         return kind.equals("backend") || kind.equals("listen");
     }
 
-    boolean isHttp() {
+    public boolean isHttp() {
         return !all("mode").isEmpty() && all("mode").getLast().word(1).equals("http");
     }
 
-    boolean isDisabled() {
+    public boolean isDisabled() {
         return lines.stream()
                 .map(Line::text)
                 .filter(text -> text.equals("disabled") || text.equals("enabled"))

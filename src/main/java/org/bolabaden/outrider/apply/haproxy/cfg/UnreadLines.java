@@ -1,4 +1,4 @@
-package org.bolabaden.outrider.cli.importing;
+package org.bolabaden.outrider.apply.haproxy.cfg;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -6,16 +6,16 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import org.bolabaden.outrider.cli.importing.ProxySection.Line;
+import org.bolabaden.outrider.apply.haproxy.cfg.ProxySection.Line;
 
 /**
  * The lines of a haproxy.cfg section that the import has not handled yet. If any is left in the end, the section's
  * services refuse all clients.
  */
-final class UnreadLines {
+public final class UnreadLines {
     private final List<Line> left;
 
-    UnreadLines(ProxySection section) {
+    public UnreadLines(ProxySection section) {
         left = new ArrayList<>(section.lines());
     }
 
@@ -23,7 +23,7 @@ final class UnreadLines {
      * Returns the haproxy.cfg lines that fully match the pattern, and marks them as handled. The caller must convert
      * each, mention it in a comment, or know that it is harmless.
      */
-    List<Line> take(Pattern form) {
+    public List<Line> take(Pattern form) {
         Map<Boolean, List<Line>> parts = left.stream()
                 .collect(Collectors.partitioningBy(
                         line -> form.matcher(line.text()).matches()));
@@ -32,18 +32,18 @@ final class UnreadLines {
         return parts.getOrDefault(true, List.of());
     }
 
-    List<Line> take(String form) {
+    public List<Line> take(String form) {
         return take(Pattern.compile(form, Pattern.DOTALL));
     }
 
     /**
      * Marks all haproxy.cfg lines of a setting as handled, and returns the last, which is the one that HAProxy uses.
      */
-    Optional<Line> takeLast(String form) {
+    public Optional<Line> takeLast(String form) {
         return take(form).stream().reduce((first, later) -> later);
     }
 
-    List<Line> rest() {
+    public List<Line> rest() {
         return List.copyOf(left);
     }
 }

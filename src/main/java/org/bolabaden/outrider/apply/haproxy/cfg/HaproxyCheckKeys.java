@@ -1,4 +1,4 @@
-package org.bolabaden.outrider.cli.importing;
+package org.bolabaden.outrider.apply.haproxy.cfg;
 
 import java.util.List;
 import java.util.Locale;
@@ -6,13 +6,13 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.cli.importing.ProxySection.Line;
+import org.bolabaden.outrider.apply.haproxy.cfg.ProxySection.Line;
 
 /**
  * Converts the health check of a backend of haproxy.cfg. A check may choose which server gets the traffic, as that for
  * a primary does, so a check that is not understood makes the imported service refuse all clients. Pure.
  */
-record HaproxyCheckKeys(ServiceDraft draft) {
+public record HaproxyCheckKeys(CheckDraft draft) {
     private static final String OPTION =
             "option (httpchk|tcp-check|redis-check|(mysql|pgsql|ldap|spop)-check|smtpchk|ssl-hello-chk)( .*)?";
     private static final Pattern OF_REDIS = Pattern.compile(
@@ -23,7 +23,7 @@ record HaproxyCheckKeys(ServiceDraft draft) {
      * Converts the health check lines of a haproxy.cfg section, and marks them as handled. The last check option wins,
      * and the section's own {@code http-check} or {@code tcp-check} lines replace those of its defaults.
      */
-    static void take(ProxySection section, UnreadLines lines, boolean http, ServiceDraft draft) {
+    public static void take(ProxySection section, UnreadLines lines, boolean http, CheckDraft draft) {
         HaproxyCheckKeys check = new HaproxyCheckKeys(draft);
         List<Line> httpSteps = own(section, lines.take("http-check .+"));
         List<Line> tcpSteps = own(section, lines.take("tcp-check .+"));
@@ -64,12 +64,12 @@ record HaproxyCheckKeys(ServiceDraft draft) {
         }
         draft.mapping("check").put("type", "redis");
         if (script.contains("role:master")) {
-            draft.keys.put("primary", "role");
+            draft.findPrimaryByRole();
         } else if (script.contains("role:slave")) {
             draft.mapping("check").put("role", "replica");
         }
         if (script.contains("send auth ")) {
-            draft.notes.add("the check fails until Redis' password is in a file that check.password_file names");
+            draft.note("the check fails until Redis' password is in a file that check.password_file names");
         }
     }
 }

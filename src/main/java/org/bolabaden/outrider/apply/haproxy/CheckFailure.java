@@ -1,0 +1,24 @@
+package org.bolabaden.outrider.apply.haproxy;
+
+import java.util.Optional;
+import org.bolabaden.outrider.health.standby.RoleChecks;
+
+/**
+ * What HAProxy tells of a check that has failed at layer 7. Its text is not kept, since it may repeat a server's answer.
+ *
+ * @param code the server's status code; 0 if there is none
+ * @param inScript whether a step of {@code tcp-check} has failed
+ * @param expectedRole whether that step expected a role, as in {@code expect string role:master}
+ */
+public record CheckFailure(int code, boolean inScript, boolean expectedRole) {
+    static Optional<CheckFailure> of(TableRow row) {
+        String status = row.text("check_status");
+        if (!status.contains("L7") || status.contains("OK")) {
+            return Optional.empty();
+        }
+        String text = row.text("last_chk");
+        boolean inScript = text.contains("tcp-check") || text.contains("TCPCHK");
+        return Optional.of(
+                new CheckFailure((int) row.number("check_code"), inScript, inScript && RoleChecks.namesRole(text)));
+    }
+}

@@ -1,0 +1,151 @@
+package org.bolabaden.outrider.apply.haproxy.follow;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.bolabaden.outrider.apply.haproxy.ActualState;
+import org.bolabaden.outrider.apply.haproxy.ServerRef;
+import org.bolabaden.outrider.apply.haproxy.ServerState;
+import org.bolabaden.outrider.apply.haproxy.ServersInUse;
+import org.bolabaden.outrider.config.registry.BackendEntry;
+import org.bolabaden.outrider.config.registry.BackendId;
+import org.bolabaden.outrider.config.registry.Check;
+import org.bolabaden.outrider.config.registry.NodeLookup;
+import org.bolabaden.outrider.config.registry.Registry;
+import org.bolabaden.outrider.config.registry.Service;
+import org.bolabaden.outrider.config.registry.ServiceName;
+import org.bolabaden.outrider.support.cause.Cause;
+import org.bolabaden.outrider.support.cause.CauseKind;
+import org.bolabaden.outrider.support.cause.Condition;
+
+/**
+ * The registry of the user's files, with a service for each further backend of HAProxy. Pure.
+ *
+ * @param unmatched the entries of services.yaml whose names no backend has
+ * @param leftOut the servers that get clients, and that no backend of the registry stands for
+ */
+record FollowedServices(Registry registry, List<String> unmatched, List<ServerRef> leftOut) {
+    private static final int LONGEST_NAME = 240;
+    private static final int MOST_NAMED = 5;
+
+    static FollowedServices none(Registry written) {
+        return new FollowedServices(written, List.of(), List.of());
+    }
+
+    static FollowedServices of(
+            Registry written, Check.Schedule schedule, ActualState actual, Map<String, FileCheck> checks) {
+        Map<String, List<ServerState>> backends = new TreeMap<>(actual.byBackend());
+        backends.keySet()
+                .removeAll(ServersInUse.backendsOf(actual, written.services().values()));
+        Map<ServiceName, Service> all = new LinkedHashMap<>(written.services());
+        Set<String> names = all.keySet().stream()
+                .map(name -> NodeLookup.lower(name.value()))
+                .collect(Collectors.toCollection(HashSet::new));
+        Set<ServerRef> leftOut = new LinkedHashSet<>();
+        backends.forEach((backend, servers) -> {
+            ServiceName name = claimName(backend, names);
+            BackendEntry entry = written.entries().getOrDefault(NodeLookup.lower(name.value()), BackendEntry.NONE);
+            if (!entry.ignored()) {
+                servers.stream()
+                        .filter(ServerState::serving)
+                        .map(ServerState::ref)
+                        .forEach(leftOut::add);
+                new FollowedBackend(name, servers, actual, entry, Optional.ofNullable(checks.get(backend)), schedule)
+                        .service()
+                        .ifPresent(service -> all.put(name, service));
+            }
+        });
+        actual.backendStats().keySet().forEach(backend -> names.add(NodeLookup.lower(backend)));
+        Registry registry = written.with(all, "haproxy");
+        servers(registry).values().forEach(leftOut::remove);
+        return new FollowedServices(
+                registry,
+                written.entries().keySet().stream()
+                        .filter(name -> !names.contains(name))
+                        .sorted()
+                        .toList(),
+                leftOut.stream()
+                        .sorted(Comparator.comparing(ServerRef::toString))
+                        .toList());
+    }
+
+    /** HAProxy's names may also have colons, begin with any sign, and differ only in case. */
+    private static ServiceName claimName(String backend, Set<String> taken) {
+        String plain = backend.substring(0, Math.min(backend.length(), LONGEST_NAME))
+                .replace(':', '-')
+                .replaceFirst("^[._-]", "backend$0");
+        String name = plain;
+        for (int number = 2; !taken.add(NodeLookup.lower(name)); number++) {
+            name = plain + "-" + number;
+        }
+        return new ServiceName(name);
+    }
+
+    /** Returns HAProxy's server for each followed backend. */
+    static Map<BackendId, ServerRef> servers(Registry registry) {
+        Map<BackendId, ServerRef> servers = new HashMap<>();
+        registry.backends()
+                .forEach(backend -> backend.followed()
+                        .ifPresent(
+                                server -> servers.put(backend.id(), new ServerRef(server.backend(), server.name()))));
+        return servers;
+    }
+
+    /** An entry whose backend was there and is gone still asks for the service, so that is an outage. */
+    private static Cause ofEntry(String name, Map<String, String> seen, Instant now) {
+        String why = "No backend of HAProxy has that name.";
+        String service = seen.get(name);
+        return service == null
+                ? Cause.ofConfiguration(
+                        CauseKind.NOT_STEERED,
+                        name,
+                        "the entry " + name + " of services.yaml has no effect",
+                        why,
+                        "Give the entry the name of its backend in haproxy.cfg, or remove it.",
+                        now)
+                : Cause.ofOutage(
+                        CauseKind.NOT_STEERED,
+                        service,
+                        service + " is gone from HAProxy",
+                        why,
+                        "Put its backend back into haproxy.cfg, or remove its entry from services.yaml.",
+                        now,
+                        List.of(service));
+    }
+
+    /**
+     * Returns the faults and notes for the status.
+     *
+     * @param seen the service that each entry has had so far
+     */
+    List<Cause> causes(Map<String, String> seen, Instant now) {
+        List<Cause> causes = new ArrayList<>();
+        unmatched.forEach(name -> causes.add(ofEntry(name, seen, now)));
+        if (!leftOut.isEmpty()) {
+            String named =
+                    leftOut.stream().limit(MOST_NAMED).map(ServerRef::toString).collect(Collectors.joining(", "));
+            causes.add(new Cause(
+                    CauseKind.HAPROXY_DIFFERS,
+                    "",
+                    Condition.WELL,
+                    "some servers are left to HAProxy",
+                    named + (leftOut.size() > MOST_NAMED ? " and " + (leftOut.size() - MOST_NAMED) + " more" : ""),
+                    "Outrider checks and drains only a server that has an IP address and a port of its own.",
+                    "",
+                    now,
+                    Cause.About.CONFIGURATION,
+                    List.of()));
+        }
+        return causes;
+    }
+}

@@ -1,0 +1,97 @@
+package org.bolabaden.outrider.apply.haproxy.follow;
+
+import java.io.IOException;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+import org.bolabaden.outrider.apply.haproxy.ActualState;
+import org.bolabaden.outrider.apply.haproxy.ConfigurationFiles;
+import org.bolabaden.outrider.apply.haproxy.RuntimeSocket;
+import org.bolabaden.outrider.config.registry.Configuration;
+import org.bolabaden.outrider.config.registry.NodeLookup;
+import org.bolabaden.outrider.config.registry.NodeSettings;
+import org.bolabaden.outrider.config.registry.Registry;
+import org.bolabaden.outrider.support.cause.Cause;
+import org.bolabaden.outrider.support.cause.CauseSource;
+
+/** Adds the backends of a followed HAProxy to the user's configuration. While HAProxy is silent, its last services stay. Thread-safe. */
+public final class HaproxySource implements CauseSource {
+    private final Supplier<Configuration> written;
+    private final boolean follows;
+    private final ConfigurationFiles files;
+    private final Map<String, String> seen = new ConcurrentHashMap<>();
+    private Optional<ActualState> actual = Optional.empty();
+    private Map<String, FileCheck> checks = Map.of();
+    private List<Object> madeOf = List.of();
+    private volatile FollowedServices services;
+
+    /** Asks a followed HAProxy once, so that the first configuration has its services. */
+    public HaproxySource(Supplier<Configuration> written) {
+        NodeSettings.Haproxy settings = written.get().settings().haproxy();
+        this.written = written;
+        this.follows = settings.followed();
+        this.files = new ConfigurationFiles(settings.config(), List.of());
+        this.services = FollowedServices.none(written.get().registry());
+        settings.socket().filter(_ -> follows).flatMap(HaproxySource::ask).ifPresent(this::take);
+    }
+
+    private static Optional<ActualState> ask(String socket) {
+        try {
+            return Optional.of(ActualState.read(new RuntimeSocket(socket)));
+        } catch (IOException notThere) {
+            // The applier says why, and keeps trying.
+            return Optional.empty();
+        }
+    }
+
+    /** Returns the user's configuration with HAProxy's services. */
+    public synchronized Configuration running() {
+        Configuration user = written.get();
+        if (actual.isEmpty()) {
+            return user;
+        }
+        ActualState now = actual.get();
+        List<Object> inputs = List.of(user, now.servers(), now.serverStats().keySet(), checks);
+        if (!inputs.equals(madeOf)) {
+            madeOf = inputs;
+            services = FollowedServices.of(
+                    user.registry(), user.settings().healthChecks().schedule(), now, checks);
+            services.registry()
+                    .services()
+                    .keySet()
+                    .forEach(name -> seen.put(NodeLookup.lower(name.value()), name.value()));
+            seen.keySet().retainAll(user.registry().entries().keySet());
+        }
+        return new Configuration(user.settings(), services.registry(), user.at());
+    }
+
+    /** Takes a reading, and returns true if the services have changed. HAProxy's files are read once for each worker. */
+    synchronized boolean take(ActualState now) {
+        if (!follows) {
+            return false;
+        }
+        Registry before = services.registry();
+        // In a container, a HAProxy that has started anew gives its worker the same pid again.
+        if (actual.map(ActualState::worker)
+                .filter(last -> last.pid() == now.worker().pid()
+                        && last.uptimeSeconds() <= now.worker().uptimeSeconds() + 1)
+                .isEmpty()) {
+            checks = FileCheck.byBackend(files.text(now.worker()));
+            madeOf = List.of();
+        }
+        actual = Optional.of(now);
+        return !running().registry().equals(before);
+    }
+
+    synchronized Optional<ActualState> lastReading() {
+        return actual;
+    }
+
+    @Override
+    public List<Cause> causes(Instant now) {
+        return services.causes(seen, now);
+    }
+}

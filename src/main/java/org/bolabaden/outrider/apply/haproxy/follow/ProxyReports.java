@@ -1,0 +1,89 @@
+package org.bolabaden.outrider.apply.haproxy.follow;
+
+import java.util.Optional;
+import java.util.function.Predicate;
+import org.bolabaden.outrider.apply.haproxy.ActualState;
+import org.bolabaden.outrider.apply.haproxy.CheckFailure;
+import org.bolabaden.outrider.apply.haproxy.ProxyChecks;
+import org.bolabaden.outrider.apply.haproxy.ProxyStats;
+import org.bolabaden.outrider.apply.haproxy.ServerRef;
+import org.bolabaden.outrider.apply.haproxy.ServerState;
+import org.bolabaden.outrider.health.followed.ProxyReport;
+import org.bolabaden.outrider.health.standby.RoleChecks;
+
+/** Translates what HAProxy's socket shows of a server into a {@link ProxyReport}. Pure. */
+record ProxyReports(ActualState actual) {
+    Optional<ProxyReport> of(ServerRef ref) {
+        return actual.server(ref).map(this::of);
+    }
+
+    private ProxyReport of(ServerState server) {
+        ServerState checked = checked(server);
+        ProxyStats row = actual.serverStats().get(checked.ref());
+        if (row == null || !checked.checkEnabled()) {
+            return new ProxyReport(state(server), ProxyReport.Answer.UNCHECKED, ProxyReport.Question.HEALTH, "");
+        }
+        ProxyReport.Answer answer = server.inMaintenance() ? ProxyReport.Answer.PENDING : answer(row);
+        return new ProxyReport(
+                state(server),
+                answer,
+                question(checked, row),
+                answer.fails() ? row.checkSaid().replace("* ", "") : "");
+    }
+
+    /** Returns the server whose check counts for this one: the one that it tracks, or itself. */
+    private ServerState checked(ServerState server) {
+        ProxyStats row = actual.serverStats().get(server.ref());
+        String[] names = (row == null ? "" : row.tracked()).split("/", -1);
+        return names.length == 2 && ServerRef.isName(names[0]) && ServerRef.isName(names[1])
+                ? actual.server(new ServerRef(names[0], names[1])).orElse(server)
+                : server;
+    }
+
+    private static ProxyReport.State state(ServerState server) {
+        if (server.putIntoMaintenance()) {
+            return ProxyReport.State.MAINTENANCE;
+        }
+        if (server.unresolved() || server.address().isEmpty()) {
+            return ProxyReport.State.UNRESOLVED;
+        }
+        return server.operational() == 0 ? ProxyReport.State.DOWN : ProxyReport.State.UP;
+    }
+
+    private static ProxyReport.Answer answer(ProxyStats row) {
+        return switch (ProxyChecks.result(row)) {
+            case "", "INI", "UNK" -> ProxyReport.Answer.PENDING;
+            case "L4OK", "L6OK", "L7OK", "L7OKC", "PROCOK" -> ProxyReport.Answer.PASSED;
+            case "L4CON", "L4TOUT" -> ProxyReport.Answer.NO_CONNECTION;
+            case "L7STS", "L7RSP" -> declinedIf(row, failure -> RoleChecks.mayDeclineWith(failure.code()));
+            // HAProxy waits for the text of "expect string" until its timeout, however soon a replica has answered.
+            case "L7TOUT" -> declinedIf(row, CheckFailure::expectedRole);
+            case "PROCERR" -> ProxyReport.Answer.DECLINED;
+            default -> ProxyReport.Answer.FAILED;
+        };
+    }
+
+    private static ProxyReport.Answer declinedIf(ProxyStats row, Predicate<CheckFailure> test) {
+        return row.failure().filter(test).isPresent() ? ProxyReport.Answer.DECLINED : ProxyReport.Answer.FAILED;
+    }
+
+    private static ProxyReport.Question question(ServerState server, ProxyStats row) {
+        if (row.failure()
+                .filter(failure -> failure.expectedRole()
+                        || (server.port() == RoleChecks.VAULT_PORT && RoleChecks.isOfVaultStandby(failure.code())))
+                .isPresent()) {
+            return ProxyReport.Question.ROLE;
+        }
+        if (row.isHttp()) {
+            return ProxyReport.Question.HEALTH;
+        }
+        if (server.checkedWhereItServes()) {
+            return row.failure().filter(CheckFailure::inScript).isPresent()
+                    ? ProxyReport.Question.PERHAPS_ROLE
+                    : ProxyReport.Question.HEALTH;
+        }
+        return server.checkPort() == RoleChecks.PATRONI_PORT
+                ? ProxyReport.Question.PATRONI
+                : ProxyReport.Question.PERHAPS_ROLE;
+    }
+}

@@ -1,0 +1,19 @@
+package org.bolabaden.outrider.config.registry;
+
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * An entry of services.yaml without {@code backends}, which adds to the backend of that name in a followed HAProxy.
+ *
+ * @param ignored whether Outrider leaves the backend alone
+ */
+public record BackendEntry(
+        boolean ignored,
+        Optional<Check> check,
+        Optional<PrimarySource> primary,
+        Optional<Boolean> standbys,
+        List<MaintenanceWindow> maintenance) {
+    public static final BackendEntry NONE =
+            new BackendEntry(false, Optional.empty(), Optional.empty(), Optional.empty(), List.of());
+}

@@ -1,0 +1,51 @@
+package org.bolabaden.outrider.health.followed;
+
+/**
+ * What HAProxy says of one server.
+ *
+ * @param said the last result of HAProxy's check, for operators; empty unless it failed
+ */
+public record ProxyReport(State state, Answer answer, Question question, String said) {
+    /** Whether HAProxy uses the server. */
+    public enum State {
+        UP,
+        DOWN,
+        MAINTENANCE,
+        UNRESOLVED
+    }
+
+    /** How HAProxy's last check ended. */
+    public enum Answer {
+        /** HAProxy has no check for the server. */
+        UNCHECKED,
+        PENDING,
+        PASSED,
+        /** The server answered, but not as the check expects. */
+        DECLINED,
+        NO_CONNECTION,
+        FAILED;
+
+        public boolean fails() {
+            return this == DECLINED || this == NO_CONNECTION || this == FAILED;
+        }
+    }
+
+    /** What the socket reveals of the purpose of HAProxy's check. */
+    public enum Question {
+        HEALTH,
+        /** A TCP server is asked at a second port or by a script. */
+        PERHAPS_ROLE,
+        ROLE,
+        /** The check asks Patroni for the role, so the server is a PostgreSQL. */
+        PATRONI
+    }
+
+    /** Returns true if HAProxy's own check keeps the server out. A server that only Outrider holds down passes that check. */
+    public boolean isCheckedDown() {
+        return state == State.DOWN && answer.fails();
+    }
+
+    public boolean declines() {
+        return state == State.DOWN && answer == Answer.DECLINED;
+    }
+}

@@ -1,0 +1,90 @@
+package org.bolabaden.outrider.blackbox;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.bolabaden.outrider.blackbox.FollowedFarm.awaitStatuses;
+import static org.bolabaden.outrider.blackbox.FollowedFarm.awaitVerdict;
+import static org.bolabaden.outrider.blackbox.FollowedFarm.type;
+
+import java.net.InetAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.bolabaden.outrider.apply.haproxy.HaproxyVersion;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What the owner of a HAProxy has designed stands, in whichever way Outrider is started beside it. */
+class OwnersHaproxyIT {
+    @TempDir
+    Path directory;
+
+    @Test
+    void anObserverSaysWhatItWouldDoAndNeedsNeitherLevelAdminNorTheFile() throws Exception {
+        try (FollowedFarm farm = new FollowedFarm(directory, HaproxyVersion.V2_6)) {
+            Sidecar withRights = farm.sidecar("admin").start("--haproxy", farm.haproxy.socket(), "--observe");
+            Sidecar without = farm.sidecar("user")
+                    .environment("OUTRIDER_HAPROXY_FOLLOW", farm.userSocket())
+                    .environment(
+                            "OUTRIDER_HAPROXY_CONFIG",
+                            Files.createFile(directory.resolve("empty.cfg")).toString())
+                    .start("--observe");
+            awaitStatuses(without, "orders", "up", "absent", "absent");
+            awaitVerdict(without, "All is well");
+
+            farm.web.getFirst().close();
+            for (Sidecar sidecar : List.of(withRights, without)) {
+                sidecar.awaitEvent(
+                        "haproxy_change_withheld",
+                        event -> event.path("service").asText().equals("Web_Farm"));
+                awaitVerdict(sidecar, "Outrider would have taken Web_Farm/one out");
+            }
+            withRights.drain("ssh/one");
+            awaitVerdict(withRights, "set server ssh/one state drain");
+            assertThat(type(without, "status").out())
+                    .contains("Observed in HAProxy", "would have taken Web_Farm/one out");
+            assertThat(withRights.stop()).isZero();
+            assertThat(farm.haproxy.server("Web_Farm", "one").serving()).isTrue();
+            assertThat(farm.haproxy.server("ssh", "one").serving()).isTrue();
+        }
+    }
+
+    @Test
+    void writtenServicesKeepTheirStandbysAndTheSlotsOfATemplate() throws Exception {
+        try (FollowedFarm farm = new FollowedFarm(directory, HaproxyVersion.V3_2)) {
+            int port = farm.web.getFirst().port();
+            // HAProxy's name server and this machine give the name different addresses, as they do when a name has
+            // several.
+            farm.names.add("app.example.org A 127.0.0.2");
+            farm.haproxy.configure(farm.file().replace("apps.example.org", "app.example.org"));
+            farm.haproxy.reload();
+            Sidecar sidecar = farm.sidecar("written");
+            Files.createDirectory(sidecar.directory());
+            sidecar.watcher("haproxy: {socket: %s}%n".formatted(farm.haproxy.socket()))
+                    .services("""
+        nodes: {app.example.org: {address: localhost}}
+        http:
+          slots: {backends: ["app.example.org:%d"]}
+        tcp:
+          orders: {port: 5000, check: {type: http, port: %d, path: /primary}, backends: %s}
+        """.formatted(port, farm.patroni.getFirst().port(), farm.databases))
+                    .start();
+            awaitStatuses(sidecar, "orders", "up", "absent", "absent");
+            awaitVerdict(sidecar, "All checks pass");
+
+            farm.web.get(1).close();
+            awaitVerdict(sidecar, "HAProxy itself has taken slots/app1 out");
+            assertThat(farm.haproxy.server("slots", "app1").address()).contains(InetAddress.ofLiteral("127.0.0.2"));
+        }
+    }
+
+    @Test
+    void theMastersSocketGetsOneLine() throws Exception {
+        try (FollowedFarm farm = new FollowedFarm(directory, HaproxyVersion.V3_4)) {
+            Sidecar sidecar = farm.sidecar("master").start("--haproxy", farm.haproxy.masterSocket());
+            awaitVerdict(sidecar, "belongs to HAProxy's master process");
+            assertThat(sidecar.events())
+                    .filteredOn(event -> event.path("level").asText().equalsIgnoreCase("error"))
+                    .hasSize(1);
+        }
+    }
+}
