@@ -37,7 +37,7 @@ public record CopyAnswer(Outcome outcome, String words) {
                 switch (answer.kind()) {
                     case ANSWERED -> answer.status() == 404 && question.found() ? Outcome.FAILS : Outcome.SERVES;
                     case REFUSED -> Outcome.FAILS;
-                    case FAILED, UNCLEAR, SILENT -> question.worked() ? Outcome.FAILS : Outcome.UNKNOWN;
+                    case FAILED, UNCLEAR, SILENT, CLOSED -> question.worked() ? Outcome.FAILS : Outcome.UNKNOWN;
                     case NOT_SENT, UNREACHABLE -> Outcome.UNKNOWN;
                 };
         return new CopyAnswer(outcome, visit + " " + answer.words());

@@ -44,7 +44,7 @@ record Failure(OwnVisit visit, VisitAnswer answer, boolean real, int count, Inst
         if (real) {
             return served > 0 || hasLasted(LONG_OUTAGE) ? SLOWLY : AT_FIRST.after(count);
         }
-        if (answer.hadNoConnection() || (answer.kind() == VisitAnswer.Kind.SILENT && count < 3)) {
+        if (answer.hadNoConnection() || (answer.kind() != VisitAnswer.Kind.UNCLEAR && count < 3)) {
             return WHILE_UNCONNECTED.after(count);
         }
         return count == 1 ? SLOWLY : SELDOM.after(2 * count - 3);

@@ -30,8 +30,10 @@ record VisitAnswer(Kind kind, int status, String words, List<OwnVisit> followed)
         FAILED,
         /** The application has refused this request, and may serve others. */
         UNCLEAR,
-        /** The connection was taken, and no answer came. */
+        /** The connection was taken, and no answer came in time. */
         SILENT,
+        /** The connection was taken and closed, as by a server that expects another protocol. */
+        CLOSED,
         REFUSED,
         UNREACHABLE
     }

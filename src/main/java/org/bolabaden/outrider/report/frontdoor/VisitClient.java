@@ -119,7 +119,7 @@ final class VisitClient {
             return why.contains("certificate_required") || why.contains("bad_certificate")
                     ? Reply.without(Kind.ANSWERED, "is asked for a client certificate")
                     : Reply.without(
-                            Kind.SILENT,
+                            Kind.CLOSED,
                             broken instanceof SSLException
                                     ? "fails in the TLS handshake"
                                     : "is closed without an answer");

@@ -3,7 +3,6 @@ package org.bolabaden.outrider.report.frontdoor;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.Check;
@@ -13,6 +12,7 @@ import org.bolabaden.outrider.config.registry.HostPattern;
 import org.bolabaden.outrider.config.registry.RouteGuard;
 import org.bolabaden.outrider.config.registry.Section;
 import org.bolabaden.outrider.config.registry.Service;
+import org.bolabaden.outrider.fleet.traefik.model.Rule;
 import org.bolabaden.outrider.plan.ServerPlan;
 import org.bolabaden.outrider.plan.ServicePlan;
 import org.bolabaden.outrider.report.verdict.ServiceHosts;
@@ -79,19 +79,16 @@ record VisitedService(Service service, List<Backend> serving, String path, Optio
                 && serving.stream().anyMatch(backend -> pageOf(backend.check()).isEmpty());
     }
 
-    /**
-     * Returns the application of a service in services.yaml.
-     *
-     * @param repeats whether this node is the one that asks its backend at rest
-     */
-    Application written(Predicate<Backend> repeats) {
-        if (service.section() != Section.HTTP || serving.isEmpty()) {
-            return Application.UNKNOWN;
-        }
-        Backend first = serving.getFirst();
-        boolean open = !service.site().isGuarded() && service.middlewares().isEmpty();
+    /** Returns the application of a service in services.yaml. Its own check says what it is asked at rest. */
+    Application written() {
         return new Application(
-                open && !hasWrittenPage() && repeats.test(first) ? name() : "", List.of(), List.of(), frontPage(first));
+                "",
+                List.of(),
+                List.of(),
+                serving.stream()
+                        .findFirst()
+                        .filter(_ -> service.section() == Section.HTTP)
+                        .flatMap(this::frontPage));
     }
 
     private Optional<OwnVisit> frontPage(Backend backend) {
@@ -145,6 +142,7 @@ record VisitedService(Service service, List<Backend> serving, String path, Optio
         OwnVisit request = visit.following(hasWrittenPage() ? Optional.empty() : scope);
         Optional<OwnVisit> frontPage = service.route()
                 .filter(route -> !route.path().equals(path) && route.guard() == RouteGuard.NONE)
+                .filter(route -> !Rule.readOrGuess(route.rule()).isExactPath(route.host(), route.path()))
                 .map(route -> visit.following(scope).at(route.path()));
         return way.asking(request)
                 .endingAt(new Application("", List.of(), List.of(), frontPage))

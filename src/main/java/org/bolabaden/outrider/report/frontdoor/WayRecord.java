@@ -360,6 +360,7 @@ final class WayRecord {
         boolean met = visitors.keepFailing(SOME, now);
         boolean unmet = (round == Round.REST && !met) || visitors.wereServedAfter(failing.first());
         if (shown.result() == Result.FAILED
+                || worked.wasDown()
                 || failing.hasLasted(unmet ? LASTING_UNMET : LASTING)
                 || (met && failing.answer().kind() == Kind.SILENT)) {
             worked.down(true);

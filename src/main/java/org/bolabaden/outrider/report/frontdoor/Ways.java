@@ -4,11 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import org.bolabaden.outrider.apply.haproxy.HaproxyFrontends;
-import org.bolabaden.outrider.config.registry.Backend;
-import org.bolabaden.outrider.config.registry.Configuration;
-import org.bolabaden.outrider.config.registry.NodeName;
 import org.bolabaden.outrider.config.registry.NodeSettings;
 import org.bolabaden.outrider.config.registry.Proxy;
 import org.bolabaden.outrider.config.registry.Section;
@@ -54,7 +50,7 @@ final class Ways {
                 ways.add(unseen(visited.name(), byTraefik, settings, haproxy.isPresent()));
             }
             if (service.route().isEmpty()) {
-                Application application = visited.written(backend -> isAskedHere(backend, update.running()));
+                Application application = visited.written();
                 ways.replaceAll(way -> way.endingAt(application));
             }
             all.addAll(ways);
@@ -64,14 +60,6 @@ final class Ways {
         return settings.healthChecks().frontDoor().isPresent()
                 ? all
                 : all.stream().map(Ways::switchedOff).toList();
-    }
-
-    /** A backend on a host that is no node is left to the first node. */
-    private static boolean isAskedHere(Backend backend, Configuration running) {
-        Set<NodeName> nodes = running.registry().nodes().keySet();
-        NodeName self = running.registry().nameOf(running.settings().node());
-        return backend.local()
-                || (!nodes.contains(backend.node()) && nodes.stream().allMatch(node -> node.compareTo(self) >= 0));
     }
 
     private static Way unseen(String name, boolean byTraefik, NodeSettings settings, boolean haproxyAnswers) {

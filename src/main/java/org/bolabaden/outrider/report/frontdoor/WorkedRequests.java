@@ -39,6 +39,10 @@ final class WorkedRequests {
         wasDown = down;
     }
 
+    boolean wasDown() {
+        return wasDown;
+    }
+
     void forget() {
         pages.clear();
         atProxy = Optional.empty();
@@ -88,7 +92,7 @@ final class WorkedRequests {
                                 || visit.isDirect()
                                 || !answer.followed().isEmpty());
             case REFUSED -> worked || way.is(Trait.DIRECT);
-            case SILENT, UNREACHABLE -> worked;
+            case SILENT, CLOSED, UNREACHABLE -> worked;
             case UNCLEAR ->
                 worked && (answer.status() != NOT_FOUND || !way.is(Trait.HAND_WRITTEN) || counted.served() == 0);
             case ANSWERED, NOT_SENT -> false;

@@ -81,7 +81,7 @@ final class NodeJudge {
                                         causes.stream(),
                                         NotReadyCauses.ofServices(facts, words, conditions, causes).stream())
                                 .sorted(WORST_FIRST),
-                        unverified.notes(facts.now()).stream())
+                        unverified.notes(name -> conditions.get(name) != Condition.TROUBLE, facts.now()).stream())
                 .toList();
         Verdict verdict = new Verdict(
                 top.condition(),

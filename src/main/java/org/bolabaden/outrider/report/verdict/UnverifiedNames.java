@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.report.verdict.WayEvidence.Result;
 import org.bolabaden.outrider.support.cause.Cause;
@@ -36,9 +37,9 @@ record UnverifiedNames(List<WayEvidence> lacking, VerdictWords words) {
     }
 
     /** Returns one note for all names that the same line would verify. */
-    List<Cause> notes(Instant now) {
+    List<Cause> notes(Predicate<String> withoutFault, Instant now) {
         return lacking.stream()
-                .filter(way -> way.result() == Result.UNVERIFIED)
+                .filter(way -> way.result() == Result.UNVERIFIED && withoutFault.test(way.name()))
                 .collect(Collectors.groupingBy(WayEvidence::account, LinkedHashMap::new, Collectors.toList()))
                 .values()
                 .stream()

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Containers for which no check is written are watched without requests, and their faults are found all the same. */
+/** Containers for which no check is written get one request a minute at most, and their faults are found all the same. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class QuietFleetIT {
     private static final int COUNTED = 9401;
@@ -146,7 +146,7 @@ class QuietFleetIT {
 
     @Test
     @Order(1)
-    void anIdleFleetMakesNoRequestOfApplicationsAndLeavesNoLineInAccessLogs() {
+    void theChecksOfAnIdleFleetMakeNoRequestAndLeaveNoLineInAccessLogs() {
         eventually(() -> {
             List<Long> before = activity();
             awaitRoundsOfChecks();

@@ -19,6 +19,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.fleet.peers.NodeReportJson;
+import org.bolabaden.outrider.support.cause.CauseKind;
 import org.bolabaden.outrider.support.json.JsonRecord;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
@@ -91,6 +92,10 @@ class OpenApiTypesTest {
                     place + "[]",
                     schema.path(type.isMapLikeType() ? "additionalProperties" : "items"),
                     type.getContentType());
+        } else if (type.hasRawClass(CauseKind.class)) {
+            assertThat(schema.has("enum"))
+                    .as("each release may add kinds of cause")
+                    .isFalse();
         } else if (type.isEnumType()) {
             assertThat(schema.path("enum"))
                     .as(place)
