@@ -61,3 +61,13 @@ EXPOSE 5432
 STOPSIGNAL SIGINT
 ENTRYPOINT ["docker-entrypoint.sh"]
 CMD ["postgres"]
+
+# A real application on PostgreSQL, and websocketd for a chat beside it.
+FROM docker.io/library/debian:bookworm-slim AS mediawiki
+RUN apt-get update \
+    && DEBIAN_FRONTEND=noninteractive apt-get install -y --no-install-recommends mediawiki php-cli php-pgsql php-apcu websocketd \
+    && rm -rf /var/lib/apt/lists/*
+ENV PHP_CLI_SERVER_WORKERS=3
+WORKDIR /var/lib/mediawiki
+STOPSIGNAL SIGINT
+CMD ["php", "-d", "apc.enable_cli=1", "-S", "0.0.0.0:80"]

@@ -60,7 +60,7 @@ build_images() { # DIRECTORY
     fi
     make_context "$context"
     online "$builder"
-    for image in haproxy traefik redis prometheus nginx postgres eclipse-temurin; do
+    for image in haproxy traefik redis prometheus nginx postgres mediawiki eclipse-temurin; do
         quietly inside "$builder" docker build --target $image -t "stand-in/$image" "$context"
     done
     name_images "$builder"

@@ -35,6 +35,7 @@ public enum ManualSection {
     RESTORE("docs/hosts.md", "Restore a node", "sh sh"),
     REMOVE_A_NODE("docs/hosts.md", "Remove a node", "sh"),
     NEW_ADDRESS("docs/hosts.md", "Give a node a new address", "sh sh"),
+    PHONE("docs/status.md", "Get a message on your phone", "yaml sh text"),
     WRONG_LABEL("docs/troubleshooting.md", "A container is not served", "yaml console"),
     REDIS_FUNCTIONS("docs/troubleshooting.md", "Redis takes no writes", "sh"),
     NO_MAJORITY("docs/troubleshooting.md", "No majority of the Sentinels", "sh"),

@@ -15,10 +15,10 @@ import org.bolabaden.outrider.fleet.docker.UnreadyContainer;
 import org.bolabaden.outrider.report.api.ServiceJson;
 
 /**
- * Waits until the new container of a redeployment answers: the sidecar's checks pass, and so does Docker's health check
- * if the container has one.
+ * Waits until the new container of a redeployment answers: the sidecar's checks pass, so does Docker's health check
+ * if the container has one, and its page works.
  */
-record AnswerWait(SidecarClient sidecar, RedeployTarget target, ReplacedContainers containers) {
+record AnswerWait(SidecarClient sidecar, RedeployTarget target, ReplacedContainers containers, PageTrial page) {
     private static final Duration POLL = Duration.ofMillis(250);
     /** Two checks must pass, because the first may have reached the old container while it was stopping. */
     private static final int PROOFS = 2;
@@ -31,7 +31,8 @@ record AnswerWait(SidecarClient sidecar, RedeployTarget target, ReplacedContaine
         Map<String, Set<Instant>> passed = new TreeMap<>();
         for (WaitLimit left = limit; !left.isOver(); ) {
             Optional<UnreadyContainer> unready = containers.unready();
-            if (passes(passed, begin) && unready.isEmpty()) {
+            boolean checked = passes(passed, begin);
+            if (unready.isEmpty() && page.passes() && checked) {
                 return Optional.empty();
             }
             Thread.sleep(POLL);
@@ -93,7 +94,11 @@ record AnswerWait(SidecarClient sidecar, RedeployTarget target, ReplacedContaine
 
     /** Returns why the new container is not healthy, according to Docker or to the last checks. */
     String trouble() {
-        return containers.unready().map(UnreadyContainer::toString).orElseGet(this::failedChecks);
+        return containers
+                .unready()
+                .map(UnreadyContainer::toString)
+                .or(page::fault)
+                .orElseGet(this::failedChecks);
     }
 
     private String failedChecks() {
@@ -103,6 +108,9 @@ record AnswerWait(SidecarClient sidecar, RedeployTarget target, ReplacedContaine
                 .flatMap(check -> check.reason().stream())
                 .distinct()
                 .collect(Collectors.joining(", "));
-        return backends.isEmpty() ? "this node does not have it any more" : faults;
+        if (backends.isEmpty()) {
+            return "this node does not have it any more";
+        }
+        return faults.isEmpty() ? "it has not passed two checks yet; give --timeout more time" : faults;
     }
 }

@@ -28,6 +28,9 @@ import org.bolabaden.outrider.support.time.Deadline;
 final class Redeployment {
     /** The drain expires after this time, so that the container gets clients again even if this program is killed. */
     private static final String LONGEST_DRAIN = "30m";
+
+    /** The reason of the drain that keeps a broken release out. The next redeployment takes it over. */
+    private static final String BROKEN = "its release failed in a redeploy";
     /**
      * The time for a drain to reach Traefik: Outrider writes the file at most every 2 s, and Traefik loads it at most
      * every 2 s.
@@ -48,6 +51,7 @@ final class Redeployment {
     private final Manner options;
     private final String name;
     private final List<String> drained = new ArrayList<>();
+    private final List<String> brokenBefore = new ArrayList<>();
     private boolean begun;
 
     /**
@@ -101,7 +105,9 @@ final class Redeployment {
         List<String> alone = target.alone();
         for (ServiceJson.Backend backend : target.backends()) {
             String one = RedeployTarget.id(backend);
-            if (before.containsKey(one)) {
+            if (before.containsKey(one) && before.get(one).reason().equals(Optional.of(BROKEN))) {
+                brokenBefore.add(one);
+            } else if (before.containsKey(one)) {
                 terminal.say(one + " is drained already, and stays so");
             } else if (!alone.contains(backend.service())) {
                 drain(one);
@@ -168,6 +174,8 @@ final class Redeployment {
 
     private int replace(List<String> command, String typed) throws Exception {
         RedeployVisitors visitors = RedeployVisitors.fromNow(sidecar, target);
+        AnswerWait answer = new AnswerWait(sidecar, target, containers, new PageTrial(sidecar, target));
+        Optional<String> goodImage = containers.image().filter(_ -> brokenBefore.isEmpty());
         terminal.say("$ " + typed);
         Process process = new ProcessBuilder(command).inheritIO().start();
         begun = true;
@@ -175,16 +183,36 @@ final class Redeployment {
         if (exit != 0) {
             terminal.say(terminal.bad("the command failed with exit code " + exit));
         }
-        AnswerWait answer = new AnswerWait(sidecar, target, containers);
+
         Optional<Duration> failedAfter = ProgressMessage.during(
                 terminal, "waiting until " + name + " answers", () -> answer.failsAfter(options.limit()));
+        drained.addAll(brokenBefore);
         if (failedAfter.isEmpty()) {
             undrain();
             terminal.say(terminal.good(name + " answers" + (drained.isEmpty() ? "" : ", and is back")));
             return haveFailed(visitors) && exit == 0 ? BaseCommand.UNHEALTHY : exit;
         }
-        printStillDrained(name + " does not answer after " + failedAfter.get().toSeconds() + " s: " + answer.trouble());
+        terminal.say(terminal.bad(
+                name + " does not answer after " + failedAfter.get().toSeconds() + " s: " + answer.trouble()));
+        keepOut();
+        terminal.say("to go back, undo your change"
+                + goodImage.map(image -> " (the image was " + image + ")").orElse("") + ", and repeat this command");
         return exit == 0 ? BaseCommand.UNHEALTHY : exit;
+    }
+
+    /** Takes the end off the drains, since a broken release is no better in half an hour. */
+    private void keepOut() throws IOException {
+        if (drained.isEmpty()) {
+            return;
+        }
+        try {
+            for (String one : drained) {
+                sidecar.put(path(one), JsonNodeFactory.instance.objectNode().put("reason", BROKEN));
+            }
+            terminal.say("it stays out on this node; to let it in as it is: " + undrainCommands());
+        } catch (SidecarClient.RefusedException refused) {
+            printStillDrained(String.valueOf(refused.getMessage()));
+        }
     }
 
     /** The new container's first visitors count too. */
@@ -232,7 +260,11 @@ final class Redeployment {
         terminal.say(terminal.bad(why));
         if (!drained.isEmpty()) {
             terminal.say("it stays out on this node, for " + LONGEST_DRAIN + " at the most; when it is well: "
-                    + drained.stream().map(one -> "outrider undrain " + one).collect(Collectors.joining("; ")));
+                    + undrainCommands());
         }
+    }
+
+    private String undrainCommands() {
+        return drained.stream().map(one -> "outrider undrain " + one).collect(Collectors.joining("; "));
     }
 }

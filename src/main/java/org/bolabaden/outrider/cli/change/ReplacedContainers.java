@@ -56,6 +56,21 @@ record ReplacedContainers(Optional<DockerApi> docker, RedeployTarget target, Lis
         }
     }
 
+    /** Returns the image that runs now. After a pull has taken its tag, Docker names it by its id. */
+    Optional<String> image() {
+        try {
+            return docker.isEmpty()
+                    ? Optional.empty()
+                    : docker.get().containers().stream()
+                            .filter(this::includes)
+                            .map(Container::image)
+                            .filter(name -> !name.isEmpty())
+                            .findFirst();
+        } catch (IOException silent) {
+            return Optional.empty();
+        }
+    }
+
     boolean includes(Container container) {
         if (words.contains(container.place())) {
             return true;

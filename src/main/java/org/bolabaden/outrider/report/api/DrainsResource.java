@@ -90,7 +90,9 @@ public class DrainsResource {
             @Nullable String body) {
         guard.require(request);
         DrainRequest options = parseRequest(Optional.ofNullable(body).orElse(""));
-        DrainTarget found = find(target, kind, Drains.NONE);
+        // A backend whose container has gone can still have its drain changed.
+        DrainTarget found =
+                find(target, kind, "backend".equals(kind) ? stages.drains().inForce() : Drains.NONE);
         try {
             List<String> warnings = new ArrayList<>();
             return DrainsJson.drain(operator.drain(found, options, warnings::add), stages, stages.busy())

@@ -109,6 +109,7 @@ class ReadAccess {
                         ? path.startsWith("/api/v1/drains/")
                                 || path.startsWith("/api/v1/primaries/")
                                 || path.startsWith("/api/v1/gone/")
+                                || path.startsWith("/api/v1/copies/")
                                 || path.equals("/api/v1/certificates/renewals")
                                 || path.equals("/api/v1/reload")
                         : path.equals(PeersResource.LOCAL) || path.startsWith(Seal.PATH) || path.equals(Seal.REGISTRY));

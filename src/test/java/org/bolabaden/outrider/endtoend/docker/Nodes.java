@@ -72,6 +72,13 @@ final class Nodes implements Cluster, AutoCloseable {
         return nodes.getLast();
     }
 
+    /** Sets up a fleet of two, without Redis. */
+    List<DockerHost> two() throws IOException {
+        first();
+        add(another());
+        return List.copyOf(nodes);
+    }
+
     List<DockerHost> three() throws IOException {
         if (nodes.size() < COUNT) {
             grow();
@@ -130,6 +137,10 @@ final class Nodes implements Cluster, AutoCloseable {
     /** Starts the manual's container there. */
     void serveTheSite(DockerHost host) {
         host.sh("docker run -d --name www --restart unless-stopped -p " + host.address() + ":8080:80 nginx:1.29");
+    }
+
+    DockerHosts hosts() {
+        return hosts;
     }
 
     Reader reader() {

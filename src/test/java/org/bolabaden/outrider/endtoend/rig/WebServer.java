@@ -30,7 +30,7 @@ public final class WebServer implements AutoCloseable {
     private final Optional<SSLSocketFactory> tls;
     private final Set<Socket> connections = ConcurrentHashMap.newKeySet();
 
-    WebServer(NamespaceSockets sockets, int port, Handler handler) throws IOException {
+    public WebServer(NamespaceSockets sockets, int port, Handler handler) throws IOException {
         this(sockets, new InetSocketAddress(port), handler);
     }
 

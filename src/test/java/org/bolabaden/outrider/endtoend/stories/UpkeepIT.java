@@ -1,15 +1,21 @@
 package org.bolabaden.outrider.endtoend.stories;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.contentOf;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import org.bolabaden.outrider.blackbox.Pki;
 import org.bolabaden.outrider.endtoend.rig.Answer;
 import org.bolabaden.outrider.endtoend.rig.Commands;
 import org.bolabaden.outrider.endtoend.rig.Fleet;
 import org.bolabaden.outrider.endtoend.rig.FleetNode;
+import org.bolabaden.outrider.endtoend.rig.HttpMessage;
 import org.bolabaden.outrider.endtoend.rig.Reports;
 import org.bolabaden.outrider.endtoend.rig.Sites;
 import org.bolabaden.outrider.endtoend.rig.Source;
@@ -20,9 +26,9 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Sites are drained by their names. All containers run on alder, and the commands are typed on birch. */
+/** Sites on alder are closed and updated, and visitors at both nodes get what the commands say. */
 @GuardsOrWrites
-class MaintenanceIT {
+class UpkeepIT {
     private static final String MESSAGE = "Zurück um 14:00 <b>& 'bald'</b> {{.X}} %[src] $HOME #1";
     private static final String SHOWN = "Zur&#252;ck um 14:00 &lt;b&gt;&amp; 'bald'&lt;/b&gt; {{.X}} %[src] $HOME #1";
 
@@ -147,5 +153,61 @@ class MaintenanceIT {
     void aNodeHasNoPage() {
         assertThat(birch.outrider().run("drain", "alder", "--message", "Soon").text())
                 .contains("leave out --message");
+    }
+
+    @Test
+    void aBrokenReleaseStaysOutUntilAGoodOneIsRedeployed() {
+        Path release = alder.write("release", "200");
+        alder.serve(
+                9302, (_, _) -> HttpMessage.answer(Integer.parseInt(contentOf(release.toFile())), Map.of(), "alder"));
+        birch.serve(9302, (_, _) -> HttpMessage.answer(200, Map.of(), "birch"));
+        fleet.nodes()
+                .forEach(node -> node.docker()
+                        .run(
+                                "shop",
+                                "traefik.http.routers.shop.rule=Host(`shop.example.org`)",
+                                "traefik.http.services.shop.loadbalancer.server.port=9302"));
+        Visit shop = Visit.of(Sites.url("shop"));
+        Reports.eventually(() -> assertThat(alder.outrider()
+                        .json("/api/v1/services/shop.example.org")
+                        .path("backends"))
+                .filteredOn(backend -> backend.path("up").asBoolean())
+                .hasSize(2));
+        awaitOpen(Sites.url("shop"));
+
+        Pki.Programs.Ended broken = redeployShop("6s", "500");
+
+        assertThat(broken.text()).contains("500", "stays out", "to go back").doesNotContain("is back");
+        assertThat(broken.exit()).isOne();
+        assertThat(answers(shop)).extracting(Answer::body).containsOnly("birch");
+        assertThat(alder.outrider().get("/api/v1/drains").body())
+                .contains("its release failed")
+                .doesNotContain("until");
+
+        assertThat(redeployShop("2m", "200").text()).contains("answers, and is back");
+        Reports.eventually(
+                () -> assertThat(answers(shop)).extracting(Answer::body).containsExactly("alder", "birch"));
+    }
+
+    /** The command waits in Outrider's container, while the test changes the application's status code. */
+    private static Pki.Programs.Ended redeployShop(String timeout, String status) {
+        String signal = "/var/lib/outrider/replace";
+        Path asked = alder.installed().pathOf("outrider", signal);
+        CompletableFuture<Pki.Programs.Ended> command = CompletableFuture.supplyAsync(() -> alder.outrider()
+                .run(
+                        "redeploy",
+                        "--timeout",
+                        timeout,
+                        "shop.example.org",
+                        "--",
+                        "sh",
+                        "-c",
+                        "touch $0; while [ -e $0 ]; do sleep 0.1; done",
+                        signal));
+        Reports.eventually(
+                () -> assertThat(Files.exists(asked) || command.isDone()).isTrue());
+        alder.write("release", status);
+        asked.toFile().delete();
+        return command.join();
     }
 }

@@ -1,0 +1,51 @@
+package org.bolabaden.outrider.report.api;
+
+import io.quarkus.runtime.annotations.RegisterForReflection;
+import io.smallrye.common.annotation.Blocking;
+import io.vertx.core.http.HttpServerRequest;
+import jakarta.ws.rs.Consumes;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.MediaType;
+import org.bolabaden.outrider.report.frontdoor.CopyAnswer;
+import org.bolabaden.outrider.report.stages.Stages;
+import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.tags.Tag;
+
+/** The API route by which {@code outrider redeploy} tries a new container before any visitor does. */
+@Path("/api/v1/copies")
+@Produces(MediaType.APPLICATION_JSON)
+@Tag(name = "Copies Resource")
+public class CopiesResource {
+    private final Stages stages;
+    private final WriteAccess guard;
+
+    /**
+     * What this node's copy has answered.
+     *
+     * @param outcome {@code serves}, {@code fails} or {@code unknown}
+     * @param text the request and its status code, or why there is none
+     */
+    @RegisterForReflection
+    public record CopyTrial(String outcome, String text) {}
+
+    CopiesResource(Stages stages, WriteAccess guard) {
+        this.stages = stages;
+        this.guard = guard;
+    }
+
+    /** Sends Outrider's own request to this node's containers of the service, also while they are drained. */
+    @POST
+    @Path("/{service}/trials")
+    @Consumes(MediaType.WILDCARD)
+    @Blocking
+    @Operation(summary = "Asks this node's copy of a service for its page")
+    public CopyTrial trial(@Context HttpServerRequest request, @PathParam("service") String service) {
+        guard.require(request);
+        CopyAnswer answer = stages.frontDoor().askOwnCopy(service);
+        return new CopyTrial(answer.outcome().word(), answer.words());
+    }
+}

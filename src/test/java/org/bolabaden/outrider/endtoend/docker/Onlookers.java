@@ -1,0 +1,87 @@
+package org.bolabaden.outrider.endtoend.docker;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.locks.LockSupport;
+import org.bolabaden.outrider.endtoend.rig.Answer;
+import org.bolabaden.outrider.endtoend.rig.Connection;
+import org.bolabaden.outrider.endtoend.rig.HttpMessage;
+import org.bolabaden.outrider.endtoend.rig.NamespaceSockets;
+import org.bolabaden.outrider.endtoend.rig.OpenSessions;
+import org.bolabaden.outrider.endtoend.rig.Visit;
+import org.bolabaden.outrider.endtoend.rig.Visitor;
+import org.bolabaden.outrider.endtoend.rig.WebServer;
+
+/** Those outside the Docker hosts who know nothing of Outrider: a visitor who keeps asking for one page, and the owner's phone. */
+final class Onlookers implements AutoCloseable {
+    private static final String ADDRESS = "10.99.0.99";
+    static final String TOPIC = "http://" + ADDRESS + ":8090/our-secret-topic";
+
+    private final NamespaceSockets sockets;
+    private final WebServer phone;
+    private final Visitor visitor;
+    private final Visit page;
+    private final List<String> messages = new CopyOnWriteArrayList<>();
+    private final List<Answer> answers = new ArrayList<>();
+    private List<DockerHost> inDns = List.of();
+    private volatile boolean closed;
+
+    Onlookers(DockerHosts hosts, String url) throws IOException {
+        page = Visit.of(url);
+        sockets = new NamespaceSockets(hosts.network().file(DockerHosts.VISITOR));
+        visitor = new Visitor(sockets, ADDRESS);
+        phone = new WebServer(sockets, 8090, (request, _) -> {
+            messages.add(request.body());
+            return HttpMessage.answer(
+                    200, Map.of("Content-Type", "application/json"), "{\"id\":\"a1\",\"event\":\"message\"}");
+        });
+        Thread.ofPlatform().daemon().start(() -> {
+            while (!closed) {
+                visit();
+                LockSupport.parkNanos(Duration.ofSeconds(1).toNanos());
+            }
+        });
+    }
+
+    private synchronized void visit() {
+        inDns.forEach(node -> answers.add(visitor.askAt(node.address(), page)));
+    }
+
+    synchronized void visitAt(DockerHost... nodes) {
+        inDns = List.of(nodes);
+    }
+
+    /** Asks once more, and returns all answers since the last call. */
+    synchronized List<Answer> takeAnswers() {
+        visit();
+        List<Answer> taken = List.copyOf(answers);
+        answers.clear();
+        return taken;
+    }
+
+    Connection openWebSocket(DockerHost node, String url) throws IOException {
+        Visit upgrade = OpenSessions.upgrade(url).with("Sec-WebSocket-Version", "13");
+        Connection connection = visitor.connect(node.address(), upgrade);
+        assertThat(connection.exchange(upgrade).status()).isEqualTo(101);
+        return connection;
+    }
+
+    List<String> messages() {
+        return messages;
+    }
+
+    @Override
+    public synchronized void close() {
+        closed = true;
+        inDns = List.of();
+        phone.close();
+        visitor.close();
+        sockets.close();
+    }
+}
