@@ -19,20 +19,28 @@ const OF_BACKEND = {
   held: { sign: "◐", word: "flapping", kind: "warn", trouble: 1 },
   heldServes: { sign: "◐", word: "flapping, serves", kind: "warn", trouble: 1 },
   drained: { sign: "▽", word: "drained", kind: "info", trouble: 1 },
+  failing: { sign: "✕", word: "fails requests", kind: "bad", trouble: 2 },
+  unreached: { sign: "○", word: "not reached", kind: "idle", trouble: 0 },
   out: { sign: "✕", word: "out", kind: "bad", trouble: 2 },
   down: { sign: "✕", word: "down", kind: "bad", trouble: 2 },
   downServes: { sign: "!", word: "down, serves", kind: "bad", trouble: 2 },
 };
 
-/** Marks the backends on nodes of unknown condition, as when this node is cut off. Returns the page. */
+/** Marks the backends on nodes of unknown condition, as when this node is cut off, and those of services that are down. Returns the page. */
 export function markUnseen(page) {
-  for (const service of page.services) for (const cell of service.backends) cell.unseen = page.node_conditions[cell.node] === "unknown";
+  for (const service of page.services) {
+    for (const cell of service.backends) {
+      cell.unseen = page.node_conditions[cell.node] === "unknown";
+      cell.unreached = service.condition === "down";
+    }
+  }
   return page;
 }
 
 export function condition(cell) {
   if (cell.unseen) return CONDITIONS.unknown;
   if (cell.planned && cell.status === "down") return OF_BACKEND.stopped;
+  if (cell.failing && cell.status === "up" && !cell.planned) return OF_BACKEND.failing;
   if (cell.state === "drain") return OF_BACKEND.drained;
   if (cell.out && cell.status === "up") return OF_BACKEND.out;
   switch (cell.status) {
@@ -45,7 +53,7 @@ export function condition(cell) {
     case "unverified":
       return OF_BACKEND.checking;
     default:
-      if (cell.serving) return OF_BACKEND.serves;
+      if (cell.serving) return cell.unreached ? OF_BACKEND.unreached : OF_BACKEND.serves;
       return cell.state === "ready" && cell.fallback ? OF_BACKEND.standby : OF_BACKEND.unused;
   }
 }
@@ -62,5 +70,5 @@ const FAULTS = { connect_timeout: "no connection", response_timeout: "no answer"
 /** Turns a failed check's reason into words. An unknown reason is returned unchanged. */
 export const fault = (reason) => FAULTS[reason] ?? reason.replace(/^status:/, "answered ");
 
-/** Returns true if Outrider's checks see the backend up and the proxy has not taken it out. */
-export const isUp = (cell) => cell.status === "up" && !cell.out;
+/** Returns true if Outrider's checks see the backend up, and neither the proxy nor its requests say otherwise. */
+export const isUp = (cell) => cell.status === "up" && !cell.out && !cell.failing;

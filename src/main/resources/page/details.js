@@ -1,6 +1,7 @@
 // The sheet that explains a backend, a service or a node: why, since when, what its checks saw, and what can be done.
 import { asked, remember } from "./address.js";
 import { condition, CONDITIONS, fault, markUnseen } from "./condition.js";
+import { containers } from "./containers.js";
 import { el, facts } from "./dom.js";
 import { offer } from "./drains.js";
 import { line } from "./events.js";
@@ -113,12 +114,15 @@ function ofBackend(row, backend) {
     el("p", { class: "state", "data-kind": now.kind }, `${now.sign} ${now.word}`, isPassed(backend) ? "" : backend.state === "ready" ? `, weight ${backend.weight}` : `, ${backend.state} in HAProxy`),
     facts(
       backend.out && ["The proxy", backend.out.reason],
+      backend.failing && ["Requests", local(backend.failing)],
+      backend.response_ms && ["Latency", `${milliseconds(backend.response_ms)} for the latest requests through this node`],
       ["Why", local(backend.plan_reason)],
       ["Health", `${backend.status.replace("held", "flapping")}: ${local(backend.reason)}`],
       backend.since && ["Since", time(backend.since, true)],
       ["Node", backend.local ? `${backend.node} (this node)` : backend.node],
       ["Reached at", backend.url ?? backend.address],
       backend.muted && ["Events muted", local(backend.muted)]),
+    ...containers([backend]),
     ...(isPassed(backend) ? [] : [el("h3", {}, "Checks"), course(cell), checks(backend), evidence(backend.evidence, backend.flap_penalty)]),
   ];
 }
@@ -176,8 +180,9 @@ function ofService(known, row, service) {
       const now = condition(cellOf(row, backend));
       return el("li", {}, el("span", { "data-kind": now.kind }, `${now.sign} ${now.word} `),
         el("button", { type: "button", class: "link", onclick: () => open(known, { service: service.name, backend: backend.backend }) }, backend.backend),
-        ` on ${backend.node}: ${local(backend.out?.reason ?? backend.plan_reason)}`);
+        ` on ${backend.node}: ${local(backend.out?.reason ?? backend.failing ?? backend.plan_reason)}`);
     })),
+    ...containers(service.backends),
   ];
 }
 

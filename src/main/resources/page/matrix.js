@@ -1,6 +1,7 @@
 // The matrix: services by nodes, a line each. Where the nodes do not fit side by side, a service in trouble has its backends below it.
 import { asked, remember } from "./address.js";
 import { condition, CONDITIONS, fault as inWords, trouble } from "./condition.js";
+import { images, inFull } from "./containers.js";
 import { attribute, el, patch, text } from "./dom.js";
 import { grid } from "./keys.js";
 import { short } from "./names.js";
@@ -97,17 +98,23 @@ function updateRow(row, { service, level }, columns) {
 }
 
 // A row without cells for its nodes says here which of them serve. Equal weights are left out, to fit a phone.
-function updateRate(place, { traffic, backends }, columns, places) {
+function updateRate(place, service, columns, places) {
+  const { traffic, backends } = service;
   const [rate, failed, where] = place.children;
   const serving = places.length > 0 ? [] : backends.filter((cell) => cell.serving && !cell.unseen);
   text(rate, traffic ? `${traffic.requests}/min` : columns ? "–" : "");
   text(failed, traffic?.errors > 0 ? `${traffic.errors} failed` : "");
   const even = serving.length > 1 && serving.every((cell) => cell.weight === serving[0].weight);
-  text(where, serving.map((cell) => [short(cell.node), figures(cell, !even)].filter(Boolean).join(": ")).join(", "));
+  text(where, serving.map((cell) => [short(cell.node), figures(service, cell, !even)].filter(Boolean).join(": ")).join(", "));
 }
 
-function figures({ status, median_micros: micros, weight, unseen }, withWeight) {
-  return unseen ? "" : [status === "up" && micros > 0 && milliseconds(micros / 1000), withWeight && `weight\u00a0${weight}`].filter(Boolean).join(" · ");
+function figures(service, cell, withWeight) {
+  return cell.unseen ? "" : [cell.status === "up" && latency(service, cell), withWeight && `weight\u00a0${cell.weight}`].filter(Boolean).join(" · ");
+}
+
+// The check of a container behind Traefik mostly asks only a port or its node, so its time is left out.
+function latency({ discovered }, { response_micros: response, median_micros: check }) {
+  return response ? milliseconds(response / 1000) : !discovered && check > 0 && `check ${milliseconds(check / 1000)}`;
 }
 
 function remarks({ port, condition: is, panic, muted, primary }) {
@@ -119,16 +126,18 @@ function remarks({ port, condition: is, panic, muted, primary }) {
 
 const makeCell = (service, { backend }) =>
   el("button", { type: "button", class: "cell", tabindex: "-1", "aria-haspopup": "dialog", onclick: () => open({ service, backend }) },
-    el("small", {}), el("span", {}), el("small", {}));
+    el("small", {}), el("span", {}), el("small", {}), el("small", { class: "image" }));
 
 function updateCell(button, service, cell, place) {
   const now = condition(cell);
   const fault = (now.kind === "bad" || now.kind === "warn") && (cell.out ?? (cell.fault && inWords(cell.fault)));
-  const [where, what, why] = button.children;
+  const [where, what, why, image] = button.children;
   text(where, place);
   text(what, `${now.sign} ${now.word}`);
-  const detail = fault || figures(cell, cell.serving);
+  const detail = fault || figures(service, cell, cell.serving);
   text(why, detail);
+  text(image, images(cell));
+  attribute(button, "title", inFull(cell) || null);
   const changed = button.dataset.condition !== undefined && button.dataset.condition !== now.word;
   attribute(button, "data-kind", now.kind);
   attribute(button, "data-condition", now.word);
@@ -160,7 +169,7 @@ function matches(service, words) {
   const about = `${service.name} ${service.section} ${service.port ?? ""}`.toLowerCase();
   const places = service.backends.length > 0 ? service.backends : [null];
   return places.some((cell) => {
-    const all = cell ? `${about} ${cell.node} ${cell.backend} ${cell.status} ${cell.state} ${condition(cell).word}`.toLowerCase() : about;
+    const all = cell ? `${about} ${cell.node} ${cell.backend} ${cell.status} ${cell.state} ${condition(cell).word} ${inFull(cell)}`.toLowerCase() : about;
     return words.every((word) => all.includes(word));
   });
 }

@@ -54,17 +54,25 @@ function make({ about }) {
   const title = about.node || about.service
     ? el("button", { type: "button", class: "link", "aria-haspopup": "dialog", onclick: () => open(about) })
     : el("a", { href: "#files", class: "link" });
-  return el("li", {}, el("p", { class: "what" }, title, " ", el("small"), " ", el("span")), el("p"));
+  const fold = el("button", { type: "button", class: "fold", "aria-expanded": "false", onclick: () => toggle(fold) });
+  return el("li", { class: "cause" }, el("p", { class: "what" }, title, " ", el("small"), " ", el("span")), el("p"), fold);
+}
+
+// On a phone the style sheet shows only this button, as one line, until it is pressed.
+function toggle(fold) {
+  attribute(fold, "aria-expanded", `${fold.parentElement.classList.toggle("opened")}`);
 }
 
 function update(item, cause, traffic) {
-  const [what, next] = item.children;
+  const [what, next, fold] = item.children;
   const [title, since, why] = what.children;
   const { sign, kind } = CONDITIONS[cause.condition];
   const errors = cause.down.reduce((sum, name) => sum + (traffic.get(name)?.errors ?? 0), 0);
   const others = cause.down.filter((name) => name !== cause.about.service);
   attribute(title, "data-kind", kind);
   text(title, `${sign} ${cause.title}${cause.effect && `: ${cause.effect}`}`);
+  attribute(fold, "data-kind", kind);
+  text(fold, `${sign} ${cause.title}`);
   text(since, [
     `since ${clock(cause.since)}`,
     others.length > 0 && `down: ${others.slice(0, LISTED).join(", ")}${others.length > LISTED ? ", …" : ""}`,

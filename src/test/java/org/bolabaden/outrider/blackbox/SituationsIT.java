@@ -140,6 +140,8 @@ class SituationsIT {
         hosts(3);
         PageReader reader = start(site("www", 1, 2) + site("shop", 3), "")
                 .findsOnTop("unknown", "All checks pass; 2 sites are not verified");
+        await().atMost(Sidecar.PATIENCE)
+                .until(() -> api("uptime").at("/services/shop.example.org").has("day"));
 
         hosts.get(2).kill();
 
@@ -201,7 +203,7 @@ class SituationsIT {
         assertThat(reader.page().locator("#troubles li").count()).isOne();
         reader.reads("#incidents", "node2 is down");
         reader.page().getByLabel("Filter").fill("forum");
-        reader.page().locator("#troubles button").press("Enter");
+        reader.page().locator("#troubles .link").press("Enter");
         reader.reads("#details", "0 of 11 up");
 
         PageReader colleague = PageReader.at(
@@ -238,16 +240,15 @@ class SituationsIT {
             new Client(haproxy.port(SITES.get(i))).ask(48 / (i + 1));
         }
         String shop = "#matrix tr:has-text('shop.example.org')";
-        reader.reads(shop, "24/min").picture("page-phone", ColorScheme.LIGHT, Chromium.PHONE);
+        reader.reads(shop, "24/min");
 
         secondNodeDies();
 
         reader.reads("#incidents", "node2 is down")
                 .reads(shop + " [aria-label*='on node2']", "refused")
-                .reads(shop + " [aria-label*='on node3']", " ms · weight ")
-                .picture("page-light", ColorScheme.LIGHT, Chromium.DESK);
+                .reads(shop + " [aria-label*='on node3']", " ms · weight ");
         reader.page().locator("#nodes li[title^=node2] button").click();
-        reader.reads("#details", "0 of 3 up").picture("page-dark", ColorScheme.DARK, Chromium.DESK);
+        reader.reads("#details", "0 of 3 up");
     }
 
     @Test

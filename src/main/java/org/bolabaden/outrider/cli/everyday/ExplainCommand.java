@@ -33,6 +33,7 @@ import org.bolabaden.outrider.health.verdicts.Isolation;
 import org.bolabaden.outrider.health.verdicts.Thresholds;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.plan.Proxies;
+import org.bolabaden.outrider.report.api.CopyDetails;
 import org.bolabaden.outrider.report.api.NameJson;
 import org.bolabaden.outrider.report.api.ServiceJson;
 import org.bolabaden.outrider.report.api.StatusJson;
@@ -113,7 +114,8 @@ public final class ExplainCommand extends JsonCommand {
                 Proxies.Served.AS_PLANNED,
                 Optional.empty(),
                 Optional.empty(),
-                Optional.empty());
+                Optional.empty(),
+                CopyDetails.Source.NOTHING);
     }
 
     private static void print(Terminal terminal, ServiceJson.Service service) {
@@ -132,7 +134,7 @@ public final class ExplainCommand extends JsonCommand {
                             backend.node(),
                             backend.planReason() + muted(service, backend));
             out.println(
-                    backend.serving()
+                    backend.serving() && backend.failing().isEmpty()
                             ? terminal.good(line)
                             : StatusJson.isAbsent(backend) ? terminal.faint(line) : line);
             backend.out().ifPresent(proxy -> out.println(terminal.bad("    but: " + proxy.reason())));

@@ -50,7 +50,9 @@ public final class StatusTable {
     }
 
     private static boolean isTrouble(Backend backend) {
-        return !backend.up() && !StatusJson.isAbsent(backend) && backend.muted().isEmpty();
+        return (!backend.up() || isFailing(backend))
+                && !StatusJson.isAbsent(backend)
+                && backend.muted().isEmpty();
     }
 
     public void print(Terminal terminal) {
@@ -83,7 +85,7 @@ public final class StatusTable {
     }
 
     public void printHeadings(Terminal terminal) {
-        terminal.say(terminal.faint(row.formatted(HEADING, "HEALTH", "STATE", "WEIGHT", "CHECK", "FOR", "WHY")));
+        terminal.say(terminal.faint(row.formatted(HEADING, "HEALTH", "STATE", "WEIGHT", "LATENCY", "FOR", "WHY")));
     }
 
     /** Prints the overall verdict, the state of the node, and at most the given number of causes. */
@@ -162,16 +164,39 @@ public final class StatusTable {
             boolean unseen = status.isolation().isPresent() && !backend.local();
             String line = row.formatted(
                     name(service, backend),
-                    unseen ? "unknown" : backend.out().isPresent() ? "out" : health(backend),
+                    unseen
+                            ? "unknown"
+                            : backend.out().isPresent() ? "out" : isFailing(backend) ? "failing" : health(backend),
                     backend.state(),
                     backend.weight(),
-                    backend.lastCheck()
-                            .map(check -> "%.1f ms".formatted(check.totalMs()))
+                    latency(service, backend)
+                            .map(millis -> "%.1f ms".formatted(millis))
                             .orElse("-"),
                     since(backend),
                     reason(backend));
             terminal.say(unseen ? line : coloured(terminal, backend, line));
+            printContainers(terminal, backend);
         });
+    }
+
+    /** Prints a line for each container of the backend, with the command for its log. */
+    private static void printContainers(Terminal terminal, Backend backend) {
+        backend.containers()
+                .orElse(List.of())
+                .forEach(one -> terminal.say(terminal.faint("      %s (%s) on %s: %s"
+                        .formatted(one.name(), one.image().orElse("not running"), backend.node(), one.logs()))));
+    }
+
+    private static boolean isFailing(Backend backend) {
+        return backend.up() && backend.failing().isPresent();
+    }
+
+    /** The check of a container behind Traefik mostly asks only a port or its node, so its time does not stand in for the responses'. */
+    private static Optional<Double> latency(Service service, Backend backend) {
+        return backend.responseMs()
+                .or(() -> backend.lastCheck()
+                        .filter(_ -> service.discovered().isEmpty())
+                        .map(check -> check.totalMs()));
     }
 
     private static String name(Service service, Backend backend) {
@@ -215,7 +240,8 @@ public final class StatusTable {
     private static String reason(Backend backend) {
         return backend.out()
                 .map(proxy -> proxy.reason() + "; by our own checks it is " + health(backend))
-                .orElseGet(() -> backend.reason() + special(backend));
+                .orElseGet(
+                        () -> backend.failing().filter(_ -> backend.up()).orElse(backend.reason()) + special(backend));
     }
 
     /** Returns the plan's reason if the backend's state or weight differs from what its verdict alone would give. */

@@ -21,8 +21,9 @@ import org.bolabaden.outrider.health.drain.DrainTarget;
  *
  * @param ledger the ledger, with the notes marked whose outage has ended
  * @param served the services that a running container serves
+ * @param own the offers of this node, gone or not
  */
-public record GoneDecision(GoneLedger ledger, GoneNames names, Set<ServiceName> served) {
+public record GoneDecision(GoneLedger ledger, GoneNames names, Set<ServiceName> served, List<FleetCopy> own) {
 
     private static final int LONGEST_NAME = 253;
 
@@ -80,7 +81,12 @@ public record GoneDecision(GoneLedger ledger, GoneNames names, Set<ServiceName> 
                 .sorted(Comparator.comparing(GoneName::service).thenComparing(GoneName::copy))
                 .toList();
         return new GoneDecision(
-                settled, new GoneNames(all, fleet.dead().keySet(), fleet.unanswered()), served.services());
+                settled,
+                new GoneNames(all, fleet.dead().keySet(), fleet.unanswered()),
+                served.services(),
+                fleet.offered().stream()
+                        .filter(copy -> copy.node().equals(fleet.self()))
+                        .toList());
     }
 
     private static Map<String, Lost> lost(Input fleet, Map<String, FleetCopy> offers, GoneLedger ledger, Instant now) {

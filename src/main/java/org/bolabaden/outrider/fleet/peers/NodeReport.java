@@ -16,6 +16,7 @@ import org.bolabaden.outrider.fleet.docker.PublishedService;
 import org.bolabaden.outrider.fleet.gone.GoneReport;
 import org.bolabaden.outrider.fleet.holder.HolderReport;
 import org.bolabaden.outrider.fleet.routing.AgeReport;
+import org.bolabaden.outrider.fleet.routing.ServiceContainers;
 import org.bolabaden.outrider.health.drain.DrainId;
 import org.bolabaden.outrider.health.drain.LocalDrains;
 import org.bolabaden.outrider.health.drain.RemainingSessions;
@@ -50,6 +51,8 @@ import org.bolabaden.outrider.support.cause.NameFault;
  * @param interfaces the addresses of all its interfaces, against which an edit of its entry is checked; earlier releases tell none
  * @param holders the holders that it has stored; empty from a release that keeps none
  * @param receivers what it has delivered to the receivers that people read; earlier releases tell none
+ * @param runs the containers behind its copies; earlier releases tell none
+ * @param ejected the services whose copy it has taken out for failed requests. Its peers only show that
  */
 public record NodeReport(
         NodeName node,
@@ -74,7 +77,9 @@ public record NodeReport(
         List<String> addresses,
         Set<String> interfaces,
         Optional<HolderReport> holders,
-        List<ReceiverReport> receivers) {
+        List<ReceiverReport> receivers,
+        ServiceContainers runs,
+        Set<String> ejected) {
     public NodeReport {
         containers = List.copyOf(containers);
         notUp = Map.copyOf(notUp);
@@ -120,7 +125,9 @@ public record NodeReport(
                 List.of(),
                 Set.of(),
                 Optional.empty(),
-                List.of());
+                List.of(),
+                ServiceContainers.NONE,
+                Set.of());
     }
 
     /**
@@ -149,6 +156,16 @@ public record NodeReport(
     /** Returns a copy with these faults of names. */
     public NodeReport withFaults(List<NameFault> found) {
         return NodeReportCopy.of(this, copy -> copy.faults = found);
+    }
+
+    /** Returns a copy with these containers behind the node's copies. */
+    public NodeReport running(ServiceContainers own) {
+        return NodeReportCopy.of(this, copy -> copy.runs = own);
+    }
+
+    /** Returns a copy in which the node has ejected its copies of these services. */
+    public NodeReport withEjected(Set<String> services) {
+        return NodeReportCopy.of(this, copy -> copy.ejected = services);
     }
 
     /** Returns a copy with these holders. */

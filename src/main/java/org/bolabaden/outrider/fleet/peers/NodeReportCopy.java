@@ -14,6 +14,7 @@ import org.bolabaden.outrider.fleet.docker.PublishedService;
 import org.bolabaden.outrider.fleet.gone.GoneReport;
 import org.bolabaden.outrider.fleet.holder.HolderReport;
 import org.bolabaden.outrider.fleet.routing.AgeReport;
+import org.bolabaden.outrider.fleet.routing.ServiceContainers;
 import org.bolabaden.outrider.health.drain.DrainId;
 import org.bolabaden.outrider.health.drain.LocalDrains;
 import org.bolabaden.outrider.health.drain.RemainingSessions;
@@ -39,6 +40,8 @@ final class NodeReportCopy {
     List<String> addresses;
     Set<String> interfaces;
     Optional<HolderReport> holders;
+    ServiceContainers runs;
+    Set<String> ejected;
     List<ReceiverReport> receivers;
 
     private NodeReportCopy(NodeReport original) {
@@ -59,6 +62,8 @@ final class NodeReportCopy {
         addresses = original.addresses();
         interfaces = original.interfaces();
         holders = original.holders();
+        runs = original.runs();
+        ejected = original.ejected();
         receivers = original.receivers();
     }
 
@@ -89,6 +94,8 @@ final class NodeReportCopy {
                 copy.addresses,
                 copy.interfaces,
                 copy.holders,
-                copy.receivers);
+                copy.receivers,
+                copy.runs,
+                copy.ejected);
     }
 }

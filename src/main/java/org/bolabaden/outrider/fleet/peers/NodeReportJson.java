@@ -25,11 +25,13 @@ import org.bolabaden.outrider.config.registry.KnownNodes;
 import org.bolabaden.outrider.config.registry.NodeName;
 import org.bolabaden.outrider.fleet.certificates.CertificateReportJson;
 import org.bolabaden.outrider.fleet.discovery.offers.OffersJson;
+import org.bolabaden.outrider.fleet.docker.CopyContainer;
 import org.bolabaden.outrider.fleet.docker.PublishedServicesJson;
 import org.bolabaden.outrider.fleet.gone.GoneReport;
 import org.bolabaden.outrider.fleet.gone.GoneReportJson;
 import org.bolabaden.outrider.fleet.routing.AgeReportJson;
 import org.bolabaden.outrider.fleet.routing.HolderReportJson;
+import org.bolabaden.outrider.fleet.routing.ServiceContainers;
 import org.bolabaden.outrider.health.drain.Drain;
 import org.bolabaden.outrider.health.drain.DrainClock;
 import org.bolabaden.outrider.health.drain.DrainId;
@@ -80,14 +82,17 @@ public record NodeReportJson(
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> addresses,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> interfaces,
         Optional<HolderReportJson> holders,
-        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<ReceiverReportJson> receivers)
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<ReceiverReportJson> receivers,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Runs> runs,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> ejected)
         implements JsonRecord {
     // The longest list that a report may have. No healthy fleet comes near it.
     private static final int MOST = 20_000;
     private static final List<String> BOUNDED =
-            List.of("/backends/not_up", "/drains", "/undrained", "/in_force", "/vouched");
+            List.of("/backends/not_up", "/drains", "/undrained", "/in_force", "/vouched", "/ejected");
     // A node with more faults tells its peers the first ones, and shows all of them itself.
     private static final int MOST_FAULTS = 200;
+    private static final int MOST_CONTAINERS = 2_000;
     private static final int MOST_ADDRESSES = 16;
     private static final int MOST_INTERFACES = 1_000;
     private static final int LONGEST_TEXT = 500;
@@ -127,6 +132,27 @@ public record NodeReportJson(
         Optional<NameFault> toFault() {
             return Worded.of(VisitorStep.values(), step)
                     .map(known -> new NameFault(host, service, new StepFault(known, kind, title, why, next, outage)));
+        }
+    }
+
+    record Runs(String service, String container, Optional<String> image) implements SkippableRecord {
+        static List<Runs> of(ServiceContainers own) {
+            return new TreeMap<>(own.byService())
+                    .entrySet().stream()
+                            .flatMap(service -> service.getValue().stream()
+                                    .map(one -> new Runs(service.getKey(), one.name(), one.image())))
+                            .limit(MOST_CONTAINERS)
+                            .toList();
+        }
+
+        static ServiceContainers toContainers(List<Runs> all) {
+            return new ServiceContainers(all.stream()
+                    .limit(MOST_CONTAINERS)
+                    .collect(Collectors.groupingBy(
+                            Runs::service,
+                            Collectors.flatMapping(
+                                    one -> CopyContainer.of(one.container, one.image.orElse("")).stream(),
+                                    Collectors.toList()))));
         }
     }
 
@@ -176,7 +202,9 @@ public record NodeReportJson(
                 view.addresses().stream().limit(MOST_ADDRESSES).toList(),
                 view.interfaces().stream().sorted().toList(),
                 view.holders().map(HolderReportJson::of),
-                view.receivers().stream().map(ReceiverReportJson::of).toList());
+                view.receivers().stream().map(ReceiverReportJson::of).toList(),
+                Runs.of(view.runs()),
+                view.ejected().stream().sorted().toList());
     }
 
     private static <K, V, E> List<E> sorted(Map<K, V> all, BiFunction<K, V, E> entry) {
@@ -266,7 +294,9 @@ public record NodeReportJson(
                         .map(KnownNodes::plain)
                         .collect(Collectors.toSet()),
                 holders.map(HolderReportJson::toReport),
-                receivers.stream().map(ReceiverReportJson::toReport).toList());
+                receivers.stream().map(ReceiverReportJson::toReport).toList(),
+                Runs.toContainers(runs),
+                Set.copyOf(ejected));
     }
 
     private static String printable(String text) {

@@ -27,6 +27,7 @@ import org.bolabaden.outrider.fleet.docker.HostContests;
 import org.bolabaden.outrider.fleet.docker.LoginServers;
 import org.bolabaden.outrider.fleet.docker.NodeContainers;
 import org.bolabaden.outrider.fleet.docker.NodeContainers.NotReached;
+import org.bolabaden.outrider.fleet.gone.FleetCopy;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.cause.NameFault;
 import org.bolabaden.outrider.support.observe.Event;
@@ -40,6 +41,7 @@ public final class DiscoveredRouting {
     private final NewPools.Present served;
     private final PassedRouting passed;
     private final SharedChallenges challenges;
+    private final List<FleetCopy> ownCopies;
     private final SavedRouting saved;
     private final RoutingMemory memory;
 
@@ -50,6 +52,7 @@ public final class DiscoveredRouting {
             NewPools.Present served,
             PassedRouting passed,
             SharedChallenges challenges,
+            List<FleetCopy> ownCopies,
             SavedRouting saved,
             RoutingMemory memory) {
         this.facts = facts;
@@ -58,6 +61,7 @@ public final class DiscoveredRouting {
         this.served = served;
         this.passed = passed;
         this.challenges = challenges;
+        this.ownCopies = ownCopies;
         this.saved = saved;
         this.memory = memory;
     }
@@ -72,6 +76,10 @@ public final class DiscoveredRouting {
 
     public PassedRouting passed() {
         return passed;
+    }
+
+    List<FleetCopy> ownCopies() {
+        return ownCopies;
     }
 
     SharedChallenges challenges() {

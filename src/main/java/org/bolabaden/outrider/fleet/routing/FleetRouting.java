@@ -151,7 +151,7 @@ public final class FleetRouting {
                 memory.gone.after(gone, members, now),
                 holders);
         DiscoveredRouting details =
-                new DiscoveredRouting(facts, state, labelled, served, passed, challenges, saved, next);
+                new DiscoveredRouting(facts, state, labelled, served, passed, challenges, gone.own(), saved, next);
         return new Routing(state.running(), planned, report, Optional.of(details), next);
     }
 

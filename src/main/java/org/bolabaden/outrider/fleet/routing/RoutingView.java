@@ -26,6 +26,7 @@ public final class RoutingView {
     private final Supplier<Routing> routing;
     private final FactSources sources;
     private final LastResult<DiscoveryStatus> status = new LastResult<>();
+    private final LastResult<ServiceContainers> serviceContainers = new LastResult<>();
 
     RoutingView(Supplier<Routing> routing, FactSources sources) {
         this.routing = routing;
@@ -99,6 +100,18 @@ public final class RoutingView {
     /** Returns the containers that run on this node; none if Docker is not read. */
     public List<Container> containers() {
         return routing.get().discovered().map(DiscoveredRouting::containers).orElse(List.of());
+    }
+
+    /** Returns which containers stand behind this node's copies; none if Docker is not read. */
+    public ServiceContainers serviceContainers() {
+        return routing.get()
+                .discovered()
+                .flatMap(now -> now.facts()
+                        .own()
+                        .docker()
+                        .map(docker -> serviceContainers.of(
+                                List.of(now.ownCopies(), docker), () -> ServiceContainers.of(now.ownCopies(), docker))))
+                .orElse(ServiceContainers.NONE);
     }
 
     /** Returns the node that relays this node's requests for the given one, or empty if they go there directly. */

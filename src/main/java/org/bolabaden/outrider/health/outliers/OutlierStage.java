@@ -20,6 +20,7 @@ import org.bolabaden.outrider.config.registry.BackendId;
 import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.DiscoveredRoute;
 import org.bolabaden.outrider.config.registry.NodeSettings;
+import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.Section;
 import org.bolabaden.outrider.config.registry.ServiceName;
 import org.bolabaden.outrider.config.registry.Stage;
@@ -50,6 +51,7 @@ public final class OutlierStage implements Stage, CauseSource {
     private final CounterGrowth<BackendId> haproxy = new CounterGrowth<>();
     private final TraefikOutcomes traefik = new TraefikOutcomes();
     private final MiddlewareFailures middlewares = new MiddlewareFailures();
+    private final BackendLatencies latencies = new BackendLatencies();
     private Optional<Map<String, ResponseCounts>> routerCounts = Optional.empty();
     private final Map<ServiceName, ServiceWatch> watches = new HashMap<>();
     private final Map<ServiceName, CompletableFuture<FrontPages>> asking = new HashMap<>();
@@ -119,6 +121,24 @@ public final class OutlierStage implements Stage, CauseSource {
         settings = running.settings().healthChecks();
     }
 
+    /** Returns the mean time of the backend's latest responses through this node's proxies; empty if none is known. */
+    public Optional<Integer> responseMicros(BackendId backend) {
+        return latencies.micros(backend);
+    }
+
+    /** Returns the names of the services whose one backend on this node is ejected. */
+    public Set<String> ejectedCopies(Registry registry) {
+        return report.ejected().keySet().stream()
+                .filter(ejected -> registry.service(ejected.service()).stream()
+                        .flatMap(service -> service.backends().stream())
+                        .filter(Backend::local)
+                        .map(Backend::id)
+                        .toList()
+                        .equals(List.of(ejected)))
+                .map(ejected -> ejected.service().value())
+                .collect(Collectors.toSet());
+    }
+
     /** Tells the stage that HAProxy's counters were read. Never blocks. */
     public void onHaproxyRead() {
         if (lively) {
@@ -157,6 +177,7 @@ public final class OutlierStage implements Stage, CauseSource {
     /** Judges the sites' failures, and returns the pause until the next time. */
     private Duration watch(Rotation rotation, Instant now) {
         count(rotation, now);
+        latencies.forgetOld(now);
         watches.keySet()
                 .removeIf(service ->
                         !settings.passive() || !isSite(rotation.services().get(service)));
@@ -217,6 +238,7 @@ public final class OutlierStage implements Stage, CauseSource {
     }
 
     private void count(Set<BackendId> backends, Outcomes outcomes, Instant now) {
+        latencies.count(backends, outcomes.times(), now);
         watches.computeIfAbsent(backends.iterator().next().service(), _ -> new ServiceWatch())
                 .count(now, backends, outcomes);
     }

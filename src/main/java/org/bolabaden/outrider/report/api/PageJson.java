@@ -65,6 +65,7 @@ final class PageJson {
      * @param muted why the events of its backends are muted
      * @param url where a client reaches it
      * @param hours with {@code uptime}: the last day, as in {@link Uptime}
+     * @param discovered present for a site of Traefik's labels, whose checks tell nothing of the application's speed
      */
     record Row(
             String name,
@@ -78,7 +79,8 @@ final class PageJson {
             Optional<String> url,
             String hours,
             Optional<Double> uptime,
-            Optional<Traffic> traffic) {}
+            Optional<Traffic> traffic,
+            Optional<Boolean> discovered) {}
 
     /**
      * One backend on the status page. {@code status}, {@code state} and {@code weight} are as in
@@ -94,6 +96,8 @@ final class PageJson {
      *     not requested
      * @param medianMicros the median duration of those of its last five checks that passed; absent if none did
      * @param planned present while it is drained or in a maintenance window
+     * @param responseMicros the mean time of its latest responses through this node; absent if no proxy tells it
+     * @param failing why requests fail there, whatever its checks say
      */
     record Cell(
             String backend,
@@ -108,7 +112,10 @@ final class PageJson {
             Optional<String> fault,
             Optional<int[]> latency,
             Optional<Integer> medianMicros,
-            Optional<Boolean> planned) {}
+            Optional<Boolean> planned,
+            Optional<List<ServiceJson.Container>> containers,
+            Optional<Integer> responseMicros,
+            Optional<String> failing) {}
 
     /**
      * Returns the data for the status page.
@@ -125,6 +132,7 @@ final class PageJson {
                 health,
                 stages.proxies(),
                 EventSilences.planned(stages.services(), stages.drains().inForce(), Instant.now()),
+                CopyDetails.of(stages),
                 latency);
         return new Page(
                 stages.settings().node().value(),
@@ -151,6 +159,7 @@ final class PageJson {
             Map<BackendId, BackendHealth> health,
             Proxies proxies,
             EventSilences planned,
+            CopyDetails.Source details,
             boolean latency) {
         List<Row> of(Plan plan, Predicate<Service> asked) {
             return Stream.concat(
@@ -173,11 +182,12 @@ final class PageJson {
                     Optional.empty(),
                     Optional.empty(),
                     Optional.empty(),
-                    PassedServiceJson.cells(passed),
+                    PassedServiceJson.cells(passed, details),
                     overview.services().getOrDefault(name, Condition.UNKNOWN),
                     Optional.empty(),
                     uptime.hours(),
                     uptime.day(),
+                    Optional.empty(),
                     Optional.empty());
         }
 
@@ -198,7 +208,8 @@ final class PageJson {
                     url(service),
                     uptime.hours(),
                     uptime.day(),
-                    stages.history().traffic(service.name().value()));
+                    stages.history().traffic(service.name().value()),
+                    service.route().map(any -> true));
         }
 
         /**
@@ -229,6 +240,7 @@ final class PageJson {
             BackendId id = server.backend().id();
             Optional<BackendHealth> checked = Optional.ofNullable(health.get(id));
             Optional<BackendVerdict> verdict = checked.map(BackendHealth::verdict);
+            CopyDetails copy = details.of(server.backend(), served.serving(server));
             return new Cell(
                     server.backend().id().endpoint().toString(),
                     server.backend().node().value(),
@@ -246,7 +258,10 @@ final class PageJson {
                             .map(Object::toString),
                     latency ? Optional.of(stages.recentChecks().micros(id)) : Optional.empty(),
                     stages.recentChecks().medianMicros(id),
-                    planned.reason(server.backend()).map(any -> true));
+                    planned.reason(server.backend()).map(any -> true),
+                    copy.containers(),
+                    copy.responseMicros(),
+                    copy.failing());
         }
     }
 }

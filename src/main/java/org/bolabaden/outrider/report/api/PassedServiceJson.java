@@ -16,10 +16,13 @@ final class PassedServiceJson {
 
     private PassedServiceJson() {}
 
-    static ServiceJson.Service of(PassedService passed) {
+    static ServiceJson.Service of(PassedService passed, CopyDetails.Source details) {
         Service service = passed.service();
         List<ServiceJson.Backend> backends = passed.byBackend().entrySet().stream()
-                .map(one -> backend(one.getKey(), one.getValue()))
+                .map(one -> backend(
+                        one.getKey(),
+                        one.getValue(),
+                        details.of(one.getKey(), one.getValue().serves())))
                 .toList();
         return new ServiceJson.Service(
                 service.name().value(),
@@ -44,13 +47,16 @@ final class PassedServiceJson {
     }
 
     /** Returns the copies as the status page shows them. */
-    static List<PageJson.Cell> cells(PassedService passed) {
+    static List<PageJson.Cell> cells(PassedService passed, CopyDetails.Source details) {
         return passed.byBackend().entrySet().stream()
-                .map(one -> cell(one.getKey(), one.getValue()))
+                .map(one -> cell(
+                        one.getKey(),
+                        one.getValue(),
+                        details.of(one.getKey(), one.getValue().serves())))
                 .toList();
     }
 
-    private static PageJson.Cell cell(Backend backend, PassedCopies.Copy copy) {
+    private static PageJson.Cell cell(Backend backend, PassedCopies.Copy copy, CopyDetails details) {
         return new PageJson.Cell(
                 backend.id().endpoint().toString(),
                 backend.node().value(),
@@ -64,10 +70,13 @@ final class PassedServiceJson {
                 copy.status() == BackendVerdict.Status.DOWN ? Optional.of(copy.why()) : Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
-                copy.drained() ? Optional.of(true) : Optional.empty());
+                copy.drained() ? Optional.of(true) : Optional.empty(),
+                details.containers(),
+                Optional.empty(),
+                details.failing());
     }
 
-    private static ServiceJson.Backend backend(Backend backend, PassedCopies.Copy copy) {
+    private static ServiceJson.Backend backend(Backend backend, PassedCopies.Copy copy, CopyDetails details) {
         boolean up = copy.status() == BackendVerdict.Status.UP;
         int weight = backend.weight().value();
         return new ServiceJson.Backend(
@@ -93,7 +102,10 @@ final class PassedServiceJson {
                 0,
                 planReason(copy, backend.local()),
                 Optional.empty(),
-                Optional.empty());
+                Optional.empty(),
+                details.containers(),
+                Optional.empty(),
+                details.failing());
     }
 
     private static ServerPlan.Admin admin(PassedCopies.Copy copy) {

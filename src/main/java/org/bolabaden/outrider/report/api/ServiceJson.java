@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.BackendId;
+import org.bolabaden.outrider.fleet.docker.CopyContainer;
 import org.bolabaden.outrider.health.probe.ProbeResult;
 import org.bolabaden.outrider.health.sentinel.PrimaryStatus;
 import org.bolabaden.outrider.health.verdicts.BackendHealth;
@@ -79,6 +80,9 @@ public final class ServiceJson {
      *     plan does not have it ready
      * @param planReason why the plan gives it that state and weight
      * @param muted why its events are muted
+     * @param containers the containers behind it; absent if its node's Docker names none
+     * @param responseMs the mean time of its latest responses through this node; absent if no proxy tells it
+     * @param failing why requests fail there, whatever its checks say
      */
     public record Backend(
             String service,
@@ -103,7 +107,22 @@ public final class ServiceJson {
             long flapPenalty,
             String planReason,
             Optional<String> muted,
-            Optional<LastCheck> lastCheck) {}
+            Optional<LastCheck> lastCheck,
+            Optional<List<Container>> containers,
+            Optional<Double> responseMs,
+            Optional<String> failing) {}
+
+    /**
+     * A container behind a backend.
+     *
+     * @param image absent if it does not run
+     * @param logs the command that shows its log, on the backend's node
+     */
+    public record Container(String name, Optional<String> image, String logs) {
+        static Container of(CopyContainer container) {
+            return new Container(container.name(), container.image(), "docker logs --tail 50 " + container.name());
+        }
+    }
 
     /**
      * The facts on which a verdict is based.
@@ -158,22 +177,26 @@ public final class ServiceJson {
         Proxies proxies = stages.proxies();
         var all = stages.plan();
         ContainerAccesses accesses = new ContainerAccesses(stages);
+        CopyDetails.Source details = CopyDetails.of(stages);
         return Stream.concat(
-                        all.services().values().stream().map(plan -> service(plan, health, proxies, stages, accesses)),
-                        all.routing().passed().stream().map(PassedServiceJson::of))
+                        all.services().values().stream()
+                                .map(plan -> service(plan, health, proxies, stages, accesses, details)),
+                        all.routing().passed().stream().map(passed -> PassedServiceJson.of(passed, details)))
                 .toList();
     }
 
     /** Returns the service with this name, or the one that serves this host and path. */
     static Service service(String name, Stages stages) {
+        CopyDetails.Source details = CopyDetails.of(stages);
         return AskedService.passed(name, stages)
-                .map(PassedServiceJson::of)
+                .map(passed -> PassedServiceJson.of(passed, details))
                 .orElseGet(() -> service(
                         AskedService.find(name, stages),
                         stages.health().snapshot(),
                         stages.proxies(),
                         stages,
-                        new ContainerAccesses(stages)));
+                        new ContainerAccesses(stages),
+                        details));
     }
 
     private static Service service(
@@ -181,7 +204,8 @@ public final class ServiceJson {
             Map<BackendId, BackendHealth> health,
             Proxies proxies,
             Stages stages,
-            ContainerAccesses accesses) {
+            ContainerAccesses accesses,
+            CopyDetails.Source details) {
         return service(
                 plan,
                 health,
@@ -189,7 +213,8 @@ public final class ServiceJson {
                 Optional.ofNullable(
                         stages.primaries().statuses().get(plan.service().name())),
                 Optional.of(stages.history()),
-                accesses.of(plan.service()));
+                accesses.of(plan.service()),
+                details);
     }
 
     /**
@@ -204,7 +229,8 @@ public final class ServiceJson {
             Proxies.Served served,
             Optional<PrimaryStatus> primary,
             Optional<HistoryStage> history,
-            Optional<ContainerAccess> fromContainers) {
+            Optional<ContainerAccess> fromContainers,
+            CopyDetails.Source details) {
         var service = plan.service();
         List<Backend> backends = plan.servers().stream()
                 .map(server -> backend(
@@ -212,7 +238,8 @@ public final class ServiceJson {
                         server,
                         served,
                         Optional.ofNullable(health.get(server.backend().id())),
-                        history))
+                        history,
+                        details.of(server.backend(), served.serving(server))))
                 .toList();
         return new Service(
                 service.name().value(),
@@ -238,7 +265,8 @@ public final class ServiceJson {
             ServerPlan server,
             Proxies.Served served,
             Optional<BackendHealth> known,
-            Optional<HistoryStage> history) {
+            Optional<HistoryStage> history,
+            CopyDetails details) {
         var backend = server.backend();
         BackendHealth health = known.orElseGet(() -> BackendHealth.unverified(Instant.now()));
         BackendVerdict verdict = health.verdict();
@@ -271,7 +299,10 @@ public final class ServiceJson {
                 Math.round(health.flap().penalty(Instant.now())),
                 server.reason(),
                 plan.muted(backend.id()),
-                health.last().map(last -> check(backend.check().type(), last)));
+                health.last().map(last -> check(backend.check().type(), last)),
+                details.containers(),
+                details.responseMicros().map(micros -> micros / 1_000.0),
+                details.failing());
     }
 
     private static LastCheck check(String type, ProbeResult last) {

@@ -77,7 +77,7 @@ public final class HistoryStage implements Stage {
     /**
      * One sample of the node's state.
      *
-     * @param micros how long the checks of a service take; 0 if none passes
+     * @param micros how long a service's responses, or else its checks, take; 0 if that is not known
      * @param unproven the backends that no check has found alive, by {@code service/host:port}, each with the time
      *     since which it is down, if it is
      */

@@ -16,7 +16,7 @@ final class LastHours {
     /**
      * Adds some seconds of being up or down to that hour.
      *
-     * @param took how long the checks take, in microseconds; 0 if none passes
+     * @param took the latency in microseconds; 0 if it is not known
      */
     void add(long hour, int seconds, boolean isDown, int took) {
         // The hours between the last one and this one are cleared, also when the clock was set back.

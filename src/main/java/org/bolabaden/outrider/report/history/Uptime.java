@@ -11,7 +11,7 @@ import java.util.Optional;
  * @param year the share of the last 365 days
  * @param hours a letter for each of the last 24 hours, the oldest first: {@code u} up, {@code p} partly down, {@code d}
  *     down, {@code -} unknown
- * @param responseMicros the average duration of its checks in each of these hours; -1 if unknown
+ * @param responseMicros the average time of its responses, or else of its checks, in each of these hours; -1 if unknown
  */
 public record Uptime(
         Optional<Double> day,

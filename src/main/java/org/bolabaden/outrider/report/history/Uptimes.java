@@ -43,7 +43,7 @@ final class Uptimes {
     /**
      * Counts the time since the last call with the conditions in this overview.
      *
-     * @param micros how long the checks of a service take; 0 if none passes
+     * @param micros how long a service's responses, or else its checks, take; 0 if that is not known
      */
     void count(Verdict verdict, ToIntFunction<String> micros, Instant now) {
         long second = now.getEpochSecond();
@@ -57,11 +57,20 @@ final class Uptimes {
             hours.putAll(kept);
             hours.values().removeIf(one -> one.isOver(second / HOUR));
             if (seconds > 0 && seconds <= LONGEST_GAP) {
-                verdict.services()
-                        .forEach((name, is) -> add(SERVICE + name, is, (int) seconds, micros.applyAsInt(name)));
+                verdict.services().forEach((name, is) -> {
+                    if (hasBegun(SERVICE + name)
+                            || (is != Condition.DOWN && !verdict.pending().contains(name))) {
+                        add(SERVICE + name, is, (int) seconds, micros.applyAsInt(name));
+                    }
+                });
                 verdict.nodes().forEach((name, is) -> add(NODE + name, is, (int) seconds, 0));
             }
         }
+    }
+
+    /** A service's uptime begins when it is first served. The wait for its container or its certificate is no outage. */
+    private boolean hasBegun(String key) {
+        return hours.containsKey(key) || past.containsKey(key);
     }
 
     private void add(String key, Condition condition, int seconds, int micros) {

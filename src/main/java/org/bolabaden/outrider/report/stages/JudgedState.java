@@ -2,9 +2,11 @@ package org.bolabaden.outrider.report.stages;
 
 import java.time.Instant;
 import java.util.HashMap;
-import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.function.Function;
+import org.bolabaden.outrider.config.registry.BackendId;
 import org.bolabaden.outrider.health.probe.ProbeResult;
 import org.bolabaden.outrider.health.verdicts.BackendHealth;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict;
@@ -18,7 +20,7 @@ import org.bolabaden.outrider.report.verdict.Verdict;
 public record JudgedState(NodeState state, Verdict overview) {
 
     /** Returns the sample for the history. Uptime goes by the checks where a service is not verified. */
-    HistoryStage.Sample sample() {
+    HistoryStage.Sample sample(Function<BackendId, Optional<Integer>> responseMicros) {
         Map<String, Optional<Instant>> unproven = new HashMap<>();
         state.health().forEach((backend, known) -> {
             BackendVerdict verdict = known.verdict();
@@ -29,7 +31,7 @@ public record JudgedState(NodeState state, Verdict overview) {
             }
         });
         Map<String, Integer> micros = new HashMap<>();
-        state.plan().services().forEach((name, service) -> micros.put(name.value(), micros(service)));
+        state.plan().services().forEach((name, service) -> micros.put(name.value(), micros(service, responseMicros)));
         return new HistoryStage.Sample(
                 overview.byChecks(),
                 name -> micros.getOrDefault(name, 0),
@@ -37,17 +39,26 @@ public record JudgedState(NodeState state, Verdict overview) {
                 state.health().size());
     }
 
-    private int micros(ServicePlan service) {
-        LongSummaryStatistics nanos = new LongSummaryStatistics();
-        for (ServerPlan server : service.servers()) {
-            Optional.ofNullable(
-                            server.serving()
-                                    ? state.health().get(server.backend().id())
-                                    : null)
-                    .flatMap(BackendHealth::last)
-                    .filter(ProbeResult::passed)
-                    .ifPresent(result -> nanos.accept(result.timings().total()));
-        }
-        return (int) (nanos.getAverage() / 1_000);
+    /** The check of a container behind Traefik mostly asks only a port or its node, so its time is not the application's. */
+    private int micros(ServicePlan service, Function<BackendId, Optional<Integer>> responseMicros) {
+        return (int) mean(service, responseMicros)
+                .orElseGet(() -> service.service().route().isPresent()
+                        ? 0
+                        : mean(service, this::checkMicros).orElse(0));
+    }
+
+    private static OptionalDouble mean(ServicePlan service, Function<BackendId, Optional<Integer>> micros) {
+        return service.servers().stream()
+                .filter(ServerPlan::serving)
+                .flatMap(server -> micros.apply(server.backend().id()).stream())
+                .mapToInt(Integer::intValue)
+                .average();
+    }
+
+    private Optional<Integer> checkMicros(BackendId backend) {
+        return Optional.ofNullable(state.health().get(backend))
+                .flatMap(BackendHealth::last)
+                .filter(ProbeResult::passed)
+                .map(result -> (int) (result.timings().total() / 1_000));
     }
 }

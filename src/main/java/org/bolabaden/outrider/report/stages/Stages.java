@@ -200,7 +200,7 @@ public record Stages(
 
     /** Returns the present state as a sample for the history. */
     public HistoryStage.Sample sample() {
-        return verdict.judge().sample();
+        return verdict.judge().sample(outliers::responseMicros);
     }
 
     /** The backends of all drains in force. */
@@ -241,6 +241,8 @@ public record Stages(
                 .keeping(own.holders())
                 .at(frontDoor.ownAddresses())
                 .withHealthyRoutes(discovery.healthyRoutes().routes())
+                .running(discovery.view().serviceContainers())
+                .withEjected(outliers.ejectedCopies(running.registry()))
                 .withFaults(OwnFaults.of(this))
                 .withInterfaces(peers.membership().ownAddresses())
                 .holding(certificates.report())

@@ -3,6 +3,7 @@ package org.bolabaden.outrider.report.stages;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -65,6 +66,11 @@ public final class VerdictStage implements Stage {
     @Override
     public void start() {
         worker.start();
+    }
+
+    /** Returns the verdict that was published last, or empty before the first. Never blocks. */
+    public Optional<Verdict> latest() {
+        return published.get();
     }
 
     /** Has the node judged in a moment. Never blocks. */

@@ -72,13 +72,15 @@ public record Verdict(
         Map<String, Condition> checked = new LinkedHashMap<>(services);
         unverified.forEach(name -> checked.replace(name, Condition.UNKNOWN, Condition.WELL));
         return new Verdict(
-                        condition,
-                        headline,
-                        causes.stream()
-                                .filter(cause -> cause.condition() != Condition.WELL)
-                                .toList(),
-                        checked,
-                        nodes)
-                .allowing(grace);
+                condition,
+                headline,
+                causes.stream()
+                        .filter(cause -> cause.condition() != Condition.WELL)
+                        .toList(),
+                checked,
+                nodes,
+                List.of(),
+                pending,
+                grace);
     }
 }

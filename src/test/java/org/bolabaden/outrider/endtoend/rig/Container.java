@@ -21,6 +21,9 @@ public record Container(
         Map<Integer, Integer> ports,
         String health,
         Map<String, String> networks) {
+    /** The label by which a test names the image. */
+    public static final String IMAGE = "test.image";
+
     public Container {
         labels = Map.copyOf(labels);
     }
@@ -68,7 +71,7 @@ public record Container(
                 "Names",
                 List.of("/" + name),
                 "Image",
-                "application",
+                labels.getOrDefault(IMAGE, "application"),
                 "State",
                 running ? "running" : "exited",
                 "Status",

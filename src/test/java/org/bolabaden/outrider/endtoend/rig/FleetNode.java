@@ -254,4 +254,9 @@ public final class FleetNode {
     public String toString() {
         return name;
     }
+
+    /** Makes a port of this node reachable at the test's own loopback, as {@code ssh -L} does. */
+    public ForwardedPort forward(String address, int port) throws IOException {
+        return new ForwardedPort(sockets, new InetSocketAddress(address, port));
+    }
 }

@@ -8,8 +8,11 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.bolabaden.outrider.config.registry.NodeName;
 import org.bolabaden.outrider.config.registry.TestBackends;
+import org.bolabaden.outrider.fleet.docker.CopyContainer;
+import org.bolabaden.outrider.fleet.routing.ServiceContainers;
 import org.bolabaden.outrider.health.drain.Drain;
 import org.bolabaden.outrider.health.drain.DrainId;
 import org.bolabaden.outrider.health.drain.DrainTarget;
@@ -54,6 +57,12 @@ class NodeReportJsonTest {
                                 new DrainId(new DrainTarget.OfNode(ONE), TWO, NOW),
                                 new RemainingSessions(Optional.empty(), false)),
                         Map.of(TWO, true, new NodeName("node3"), false))
+                .running(new ServiceContainers(Map.of(
+                        "wiki",
+                        List.of(
+                                new CopyContainer("wiki-1", Optional.of("wiki:2")),
+                                new CopyContainer("wiki-2", Optional.empty())))))
+                .withEjected(Set.of("wiki"))
                 .withReceivers(List.of(new ReceiverReport(
                         "phone",
                         true,
@@ -117,5 +126,17 @@ class NodeReportJsonTest {
         assertThatThrownBy(() -> NodeReportJson.read(bytes("{\"node\": \"node1\", \"registry\": {\"since\":"
                         + " \"2026-11-28T10:00:00Z\"}, \"undrained\": [" + many + "]}")))
                 .hasMessageContaining("30001");
+    }
+
+    @Test
+    void aContainersNameThatAShellWouldReadAsMoreIsDropped() {
+        NodeReport view = NodeReportJson.read(bytes("""
+                {"node": "node1", "version": "9", "registry": {"version": "abc", "since": "2026-11-28T10:00:00Z"},
+                 "runs": [7, {}, {"service": "wiki", "container": "a; b"}, {"service": "wiki", "container": "--help"},
+                          {"service": "wiki", "container": "wiki-1", "image": "sha256:0123456789abcdef"}]}
+                """));
+
+        assertThat(view.runs().byService().get("wiki"))
+                .containsExactly(new CopyContainer("wiki-1", Optional.of("0123456789ab")));
     }
 }

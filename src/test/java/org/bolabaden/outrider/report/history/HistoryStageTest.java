@@ -119,8 +119,9 @@ class HistoryStageTest {
 
     @Test
     void uptimeCountsOverMidnightAndRestartsWithoutWhatWasPlannedOrUnseen() {
+        is(Condition.WELL, 2);
         is(Condition.DOWN, 400);
-        is(Condition.WELL, 3_600);
+        is(Condition.WELL, 3_598);
         is(Condition.PLANNED, 100);
         restartAfter(Duration.ofHours(2));
 
@@ -134,6 +135,20 @@ class HistoryStageTest {
 
         assertThat(history.ofService("www").month()).contains(100.0);
         assertThat(history.ofService("www").year()).contains(92.0);
+    }
+
+    @Test
+    void uptimeBeginsWhenTheSiteIsFirstServedAndNeverAgain() {
+        is(Condition.DOWN, 100);
+        assertThat(history.ofService("www").day()).isEmpty();
+
+        is(Condition.WELL, 300);
+        assertThat(history.ofService("www").day()).contains(100.0);
+
+        condition = Condition.DOWN;
+        restartAfter(Duration.ofDays(3));
+        is(Condition.DOWN, 100);
+        assertThat(history.ofService("www").month()).contains(75.0);
     }
 
     @Test

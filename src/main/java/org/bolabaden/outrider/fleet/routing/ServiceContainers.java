@@ -1,0 +1,39 @@
+package org.bolabaden.outrider.fleet.routing;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.bolabaden.outrider.config.registry.ServiceName;
+import org.bolabaden.outrider.fleet.docker.AskingContainers;
+import org.bolabaden.outrider.fleet.docker.CopyContainer;
+import org.bolabaden.outrider.fleet.docker.NodeContainers;
+import org.bolabaden.outrider.fleet.gone.FleetCopy;
+
+/** Which containers stand behind one node's copies, by the service's name. It decides nothing, and is only shown. Pure. */
+public record ServiceContainers(Map<String, List<CopyContainer>> byService) {
+    public static final ServiceContainers NONE = new ServiceContainers(Map.of());
+
+    /** Finds the containers of this node's offers. A refused container stands behind no copy. */
+    static ServiceContainers of(List<FleetCopy> own, NodeContainers docker) {
+        AskingContainers asking = new AskingContainers(docker);
+        Map<String, List<CopyContainer>> found = new HashMap<>();
+        for (FleetCopy copy : own) {
+            copy.service()
+                    .filter(_ -> !copy.refused())
+                    .ifPresent(service -> found.computeIfAbsent(service.value(), _ -> new ArrayList<>())
+                            .addAll(asking.of(copy.name().asker(), copy.name().host())));
+        }
+        found.values().removeIf(List::isEmpty);
+        found.replaceAll((_, all) -> all.stream()
+                .distinct()
+                .sorted(Comparator.comparing(CopyContainer::name))
+                .toList());
+        return new ServiceContainers(found);
+    }
+
+    public List<CopyContainer> behind(ServiceName service) {
+        return byService.getOrDefault(service.value(), List.of());
+    }
+}

@@ -1,0 +1,47 @@
+package org.bolabaden.outrider.health.outliers;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import org.bolabaden.outrider.config.registry.BackendId;
+import org.bolabaden.outrider.support.observe.ResponseTimes;
+
+/**
+ * The mean time of each backend's latest responses, as a proxy has measured them. It is only shown. Time is an argument. One thread counts,
+ * and any may read.
+ */
+final class BackendLatencies {
+    // A response counts a third as much after this time, so that the mean follows a change within a minute or two.
+    private static final double FADING_SECONDS = 30;
+    private static final Duration KEPT = Duration.ofMinutes(15);
+
+    private final Map<BackendId, Sums> sums = new ConcurrentHashMap<>();
+
+    private record Sums(double responses, double seconds, Instant at) {
+        Sums then(Sums next) {
+            double left = Math.exp(-Duration.between(at, next.at).toMillis() / 1_000.0 / FADING_SECONDS);
+            return new Sums(responses * left + next.responses, seconds * left + next.seconds, next.at);
+        }
+    }
+
+    /** Takes the responses of one reading. Those of several backends together tell nothing of any one. */
+    void count(Set<BackendId> backends, ResponseTimes times, Instant now) {
+        if (backends.size() == 1 && times.responses() > 0) {
+            sums.merge(backends.iterator().next(), new Sums(times.responses(), times.seconds(), now), Sums::then);
+        }
+    }
+
+    void forgetOld(Instant now) {
+        sums.values().removeIf(one -> one.at.plus(KEPT).isBefore(now));
+    }
+
+    /** Returns empty without recent responses, and where the proxy has rounded their time away. */
+    Optional<Integer> micros(BackendId backend) {
+        return Optional.ofNullable(sums.get(backend))
+                .map(one -> (int) Math.rint(1e6 * one.seconds / one.responses))
+                .filter(mean -> mean > 0);
+    }
+}
