@@ -52,6 +52,7 @@ public final class RuntimeApplier implements Stage {
 
     // Only the applier's thread uses the fields from here on.
     private final ReadingSchedule schedule;
+    private final StartWait startWait;
     private @Nullable PendingPlan current;
     private boolean met;
     private long outdated;
@@ -89,6 +90,7 @@ public final class RuntimeApplier implements Stage {
             Ticker ticks) {
         this.ticks = ticks;
         this.schedule = new ReadingSchedule(ticks);
+        this.startWait = new StartWait(socket);
         this.events = events;
         this.listener = listener;
         this.meeting = meeting;
@@ -323,6 +325,9 @@ public final class RuntimeApplier implements Stage {
         boolean shown = outcome.proven() && !(outcome.refused() && schedule.isReplaying());
         proof = shown ? new AppliedPlan(workerPid, wanted.plan().sequence()) : null;
         followedBy = shown ? workerPid : followedBy;
+        if (shown) {
+            startWait.followed(wanted.plan());
+        }
         if (!proven && shown) {
             proven = true;
             listener.applied(

@@ -267,9 +267,9 @@ public record Service(
         return primary.isPresent() || (section == Section.TCP && copies.takesTurns());
     }
 
-    /** Returns true if a HAProxy that starts must leave the backend out until Outrider lets it in. */
-    public boolean waitsAtStart(Backend backend) {
-        return backend.local() && turn.filter(Turn::endsAtBoot).isPresent();
+    /** Returns true if a node that boots has to ask the others which copy has the data. */
+    public boolean isAskedAfterBoot() {
+        return turn.filter(Turn::endsAtBoot).isPresent();
     }
 
     /** Returns the settings of the Redis Sentinels that name the service's primary, if it has any. */

@@ -7,7 +7,7 @@ import java.util.Optional;
  *
  * @param node the node of that copy; empty if this node must refuse the clients
  * @param whyNone why this node refuses them; empty if it does not
- * @param endsAtBoot true if a proxy that starts on that node must wait for Outrider: the data may have been restored elsewhere
+ * @param endsAtBoot true if a proxy that starts must wait for Outrider: the data may have been restored elsewhere
  */
 public record Turn(Optional<NodeName> node, String whyNone, boolean endsAtBoot) {
     public static Turn of(NodeName node) {

@@ -107,4 +107,9 @@ public record Container(
     boolean isOneOff() {
         return label("com.docker.compose.oneoff").orElse("").equalsIgnoreCase("true");
     }
+
+    /** Returns its Compose project, or "" outside of one. */
+    String project() {
+        return label("com.docker.compose.project").orElse("");
+    }
 }

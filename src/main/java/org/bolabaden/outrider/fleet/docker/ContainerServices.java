@@ -30,7 +30,8 @@ import org.bolabaden.outrider.support.names.Endpoint;
  * @param ports the ports that are free on this node; HAProxy listens at no other
  * @param stopping the containers that were told to stop and still run, by their node and {@link PublishedService#key}
  */
-public record ContainerServices(Registry registry, NodeName self, Set<Integer> ports, Set<String> stopping) {
+public record ContainerServices(
+        Registry registry, NodeName self, Map<NodeName, Node> nodes, Set<Integer> ports, Set<String> stopping) {
     /** Returns the registry with the containers' services added; unchanged if there are none. */
     public Registry with(ContainerContest contest) {
         Map<ServiceName, Service> all = new LinkedHashMap<>(registry.services());
@@ -84,7 +85,7 @@ public record ContainerServices(Registry registry, NodeName self, Set<Integer> p
     private Backend backend(ServiceName service, ContainerPool.Member member) {
         String host = member.node().value();
         int port = member.offer().published();
-        String address = Optional.ofNullable(registry.nodes().get(member.node()))
+        String address = Optional.ofNullable(nodes.get(member.node()))
                 .flatMap(Node::address)
                 .orElse(host);
         return new Backend(

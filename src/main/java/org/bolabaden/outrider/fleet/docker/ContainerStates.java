@@ -1,6 +1,8 @@
 package org.bolabaden.outrider.fleet.docker;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -11,6 +13,7 @@ import java.util.Set;
 import java.util.function.BinaryOperator;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Section;
 import org.bolabaden.outrider.fleet.holder.ApplicationId;
@@ -21,18 +24,35 @@ import org.bolabaden.outrider.fleet.holder.Place;
  * is found here was removed. Immutable and pure.
  *
  * @param byRequest by the texts of {@link OutriderLabels#requests}
+ * @param askers the same containers, each with its Compose project
  * @param ofOneOffs the requests of the one-off containers, which have no state here
  * @param changes the containers that are coming or going
  */
 public record ContainerStates(
         Map<String, ContainerState> byRequest,
+        List<Asker> askers,
         Set<String> ofOneOffs,
         List<ContainerChange> changes,
         ContainerNews news) {
-    /** Creates the states of one list alone. */
-    public ContainerStates(
-            Map<String, ContainerState> byRequest, Set<String> ofOneOffs, List<ContainerChange> changes) {
-        this(byRequest, ofOneOffs, changes, ContainerNews.NONE);
+
+    /**
+     * One container, and what its labels ask for.
+     *
+     * @param singleRules the rules of its routers, if it says {@code single}. Of two routers with one rule a node offers only one
+     */
+    public record Asker(String project, Set<String> requests, Set<String> singleRules, ContainerState state) {
+
+        static Asker of(Container container, ContainerState state) {
+            Stream<AskedRouter> routers =
+                    OutriderLabels.copies(container).isSingle() ? AskedRouter.of(container) : Stream.empty();
+            return new Asker(
+                    container.project(),
+                    OutriderLabels.requests(container).collect(Collectors.toSet()),
+                    routers.map(AskedRouter::rule)
+                            .filter(rule -> rule.contains("Host("))
+                            .collect(Collectors.toSet()),
+                    state);
+        }
     }
 
     public ContainerStates {
@@ -53,6 +73,7 @@ public record ContainerStates(
         Map<String, ContainerState> states = new HashMap<>();
         BinaryOperator<ContainerState> deciding = BinaryOperator.minBy(Comparator.comparing(ContainerState::kind));
         Set<String> ofOneOffs = new HashSet<>();
+        List<Asker> askers = new ArrayList<>();
         for (JsonNode listed : list) {
             Container container = RunningContainers.container(listed);
             if (container.isOneOff()) {
@@ -60,25 +81,26 @@ public record ContainerStates(
             } else if (!listed.path("State").asText().equals("removing")) {
                 ContainerState state =
                         ContainerState.of(listed, container, details.apply(listed), stopped.test(container.place()));
-                OutriderLabels.requests(container).forEach(request -> states.merge(request, state, deciding));
+                askers.add(Asker.of(container, state));
+                askers.getLast().requests().forEach(request -> states.merge(request, state, deciding));
             }
         }
-        return new ContainerStates(states, ofOneOffs, List.of());
+        return new ContainerStates(states, askers, ofOneOffs, List.of(), ContainerNews.NONE);
     }
 
     ContainerStates with(List<ContainerChange> present) {
-        return new ContainerStates(byRequest, ofOneOffs, present, news);
+        return new ContainerStates(byRequest, askers, ofOneOffs, present, news);
     }
 
     ContainerStates with(ContainerNews present) {
-        return new ContainerStates(byRequest, ofOneOffs, changes, present);
+        return new ContainerStates(byRequest, askers, ofOneOffs, changes, present);
     }
 
     /** Returns these states as if Docker still listed the crashed containers that it has removed. */
     public ContainerStates withRemovedCrashes() {
         Map<String, ContainerState> all = new HashMap<>(news.removedCrashes());
         all.putAll(byRequest);
-        return new ContainerStates(all, ofOneOffs, changes, news);
+        return new ContainerStates(all, askers, ofOneOffs, changes, news);
     }
 
     /** Returns true if only one-off containers give this router that host. */
@@ -89,13 +111,50 @@ public record ContainerStates(
 
     /** Returns the state of the application's container that asks for the place. */
     public Optional<ContainerState> of(Place place, ApplicationId application) {
-        if (!place.isByOwnLabel()) {
-            return ofRouter(application.name(), place.host());
+        if (place.isPort()) {
+            return ofRequest(requests(place, application).getFirst());
         }
-        return ofRequest(
-                place.isPort()
-                        ? PublishedService.key(Section.TCP, application, place.detail())
-                        : PublishedService.key(Section.HTTP, application, "0"));
+        return askersFor(place, application)
+                .filter(one -> application.project().map(one.project()::equals).orElse(true))
+                .map(Asker::state)
+                .min(Comparator.comparing(ContainerState::kind));
+    }
+
+    /** Returns the application once for each Compose project in which a container runs that asks for the host name. */
+    public List<ApplicationId> running(Place place, ApplicationId application) {
+        return askersFor(place, application)
+                .filter(one -> one.state().kind() == ContainerState.Kind.RUNS
+                        || one.state().kind() == ContainerState.Kind.UNREADY)
+                .map(one -> new ApplicationId(application.name(), Optional.of(one.project())))
+                .distinct()
+                .toList();
+    }
+
+    /** Returns true if the application's container is gone on purpose. One that has crashed under {@code --rm} is not. */
+    public boolean isRemoved(Place place, ApplicationId application) {
+        return of(place, application).isEmpty()
+                && requests(place, application).stream().noneMatch(news.removedCrashes()::containsKey);
+    }
+
+    private static List<String> requests(Place place, ApplicationId application) {
+        String name = application.name();
+        return switch (place.kind()) {
+            case PORT -> List.of(PublishedService.key(Section.TCP, application, place.detail()));
+            case SITE -> List.of(PublishedService.key(Section.HTTP, ApplicationId.of(name), "0"));
+            case ROUTE, PASSED -> List.of(OutriderLabels.request(name, place.host()), OutriderLabels.request(name, ""));
+        };
+    }
+
+    private Stream<Asker> askersFor(Place place, ApplicationId application) {
+        List<String> requests = requests(place, application);
+        List<Asker> named = askers.stream()
+                .filter(one -> !Collections.disjoint(one.requests(), requests))
+                .toList();
+        List<String> rules = named.stream()
+                .flatMap(one -> one.singleRules().stream())
+                .filter(rule -> rule.contains("`" + place.host() + "`"))
+                .toList();
+        return askers.stream().filter(one -> named.contains(one) || !Collections.disjoint(one.singleRules(), rules));
     }
 
     /** Returns the state of the container whose labels give this router, such as {@code shop@docker}, that host. */

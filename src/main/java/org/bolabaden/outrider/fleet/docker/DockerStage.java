@@ -50,7 +50,7 @@ public final class DockerStage implements Stage {
     private final RemovedCrashes crashes = new RemovedCrashes();
     private Map<String, ContainerState> removed = Map.of();
     private List<Container> running = List.of();
-    private ContainerStates states = new ContainerStates(Map.of(), Set.of(), List.of());
+    private ContainerStates states = new ContainerStates(Map.of(), List.of(), Set.of(), List.of(), ContainerNews.NONE);
     private Instant listedAt = Instant.EPOCH;
     private int failures;
 
@@ -151,7 +151,7 @@ public final class DockerStage implements Stage {
         String container = about.path("name").asText();
         if (action.equals("kill")) {
             String id = event.at("/Actor/ID").asText(container);
-            if (StopSignals.stops(about.path("signal").asText("15"), () -> api.stopSignal(version, id))) {
+            if (StopSignals.stops(about.path("signal").asText(), () -> api.stopSignal(version, id))) {
                 changes.signalled(container, clock.instant());
                 updates.signalled(container, running, clock.instant());
                 crashes.signalled(container);
@@ -188,8 +188,11 @@ public final class DockerStage implements Stage {
     private void take() {
         Instant now = clock.instant();
 
+        // A program may survive any signal but SIGKILL. So only a copy in a pool, which loses nothing by it, is
+        // withdrawn early.
         NodeContainers next = OutriderLabels.read(running.stream()
-                        .filter(container -> !changes.isStopping(container.place(), now))
+                        .filter(container -> !changes.isStopping(container.place(), now)
+                                || OutriderLabels.copies(container).takesTurns())
                         .toList())
                 .with(states.with(changes.all())
                         .with(new ContainerNews(updates.entries(), removed, OutriderLabels.checks(running.stream()))));

@@ -1,12 +1,15 @@
 package org.bolabaden.outrider.fleet.docker;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.function.Function;
 import org.bolabaden.outrider.config.registry.Copies;
 import org.bolabaden.outrider.config.registry.NodeName;
+import org.bolabaden.outrider.fleet.holder.Place;
 import org.bolabaden.outrider.support.cause.NameFault;
 import org.bolabaden.outrider.support.cause.StepFault;
 import org.bolabaden.outrider.support.cause.VisitorStep;
@@ -95,5 +98,23 @@ public record NodeContainers(
 
     public ContainerNews news() {
         return states.map(ContainerStates::news).orElse(ContainerNews.NONE);
+    }
+
+    /** Returns the offers, but for those of other projects at a site that its holder's project offers too. Peers could not tell them apart. */
+    public List<PublishedService> offersOf(Function<Place, Optional<String>> holder) {
+        List<PublishedService> all = new ArrayList<>(offers);
+        offers.stream()
+                .map(PublishedService::place)
+                .filter(place -> !place.isPort())
+                .forEach(site -> holder.apply(site).ifPresent(project -> {
+                    List<PublishedService> its = OutriderLabels.read(running.stream()
+                                    .filter(one -> one.project().equals(project))
+                                    .toList())
+                            .offers();
+                    if (its.stream().anyMatch(one -> one.place().equals(site))) {
+                        all.removeIf(one -> one.place().equals(site) && !its.contains(one));
+                    }
+                }));
+        return all;
     }
 }

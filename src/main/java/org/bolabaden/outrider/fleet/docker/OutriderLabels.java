@@ -83,7 +83,7 @@ final class OutriderLabels {
         return new CheckLabels(byRouter);
     }
 
-    private static Copies copies(Container container) {
+    static Copies copies(Container container) {
         return container.label(COPIES).flatMap(Copies::of).orElse(Copies.UNSAID);
     }
 

@@ -8,7 +8,7 @@ import java.util.function.Supplier;
 /** Tells the signals that stop a container from those that make its program reread or reopen files. */
 final class StopSignals {
 
-    private static final Set<String> ENDING = Set.of("2", "3", "9", "15");
+    private static final Set<String> ENDING = Set.of("2", "9", "15");
     private static final String HANG_UP = "1";
     private static final Map<String, String> NUMBERS = Map.of(
             "HUP", "1", "INT", "2", "QUIT", "3", "KILL", "9", "USR1", "10", "USR2", "12", "TERM", "15", "WINCH", "28",
@@ -17,13 +17,14 @@ final class StopSignals {
     private StopSignals() {}
 
     /**
-     * Returns true if the signal, a name or a number, stops the container.
+     * Returns true if the signal, a name or a number, stops the container. Podman's events name no signal, and Java survives SIGQUIT.
      *
      * @param own supplies the container's {@code STOPSIGNAL}, such as Apache's SIGWINCH
      */
     static boolean stops(String signal, Supplier<String> own) {
         String number = number(signal);
-        return ENDING.contains(number) || (!number.equals(HANG_UP) && number.equals(number(own.get())));
+        return ENDING.contains(number)
+                || (!number.isEmpty() && !number.equals(HANG_UP) && number.equals(number(own.get())));
     }
 
     private static String number(String signal) {

@@ -6,19 +6,24 @@ import java.util.Optional;
  * What the copies of an application have in common.
  *
  * @param name the name of its service by Outrider's labels, or of its router in Traefik
- * @param project its Compose project. An empty Optional matches any: routers have none, and early releases tell none
+ * @param project its Compose project. An empty Optional matches any: the offers of host names have none, and early releases tell none
  */
 public record ApplicationId(String name, Optional<String> project) {
-    /** Stands for all containers of a node that could not be asked. */
-    static final ApplicationId ANY = of("*");
 
     public static ApplicationId of(String name) {
         return new ApplicationId(name, Optional.empty());
     }
 
+    ApplicationId inAnyProject() {
+        return of(name);
+    }
+
     boolean matches(ApplicationId other) {
-        return name.equalsIgnoreCase(other.name)
-                && (project.isEmpty() || other.project.isEmpty() || project.equals(other.project));
+        return name.equalsIgnoreCase(other.name) && hasProjectOf(other);
+    }
+
+    boolean hasProjectOf(ApplicationId other) {
+        return project.isEmpty() || other.project.isEmpty() || project.equals(other.project);
     }
 
     @Override

@@ -50,6 +50,23 @@ public record Contender(
     }
 
     boolean isOf(ApplicationId application) {
-        return id.application().matches(application);
+        return id.application().matches(place.isPort() ? application : application.inAnyProject());
+    }
+
+    /** Returns true if this is an HTTP router with the host of that place and the name of that copy. */
+    boolean hasRouter(Place at, CopyId other) {
+        return place.kind() == Place.Kind.ROUTE
+                && at.kind() == Place.Kind.ROUTE
+                && place.host().equals(at.host())
+                && isOf(other.application());
+    }
+
+    boolean beganAfter(Contender old) {
+        return old.ended.filter(end -> !since.isBefore(end)).isPresent();
+    }
+
+    /** Returns the id by which the later steps know its offer. That of a host name has no project. */
+    CopyId offerId() {
+        return place.isPort() ? id : new CopyId(node(), id.application().inAnyProject());
     }
 }

@@ -1,9 +1,11 @@
 package org.bolabaden.outrider.fleet.holder;
 
+import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Copies;
 import org.bolabaden.outrider.config.registry.NodeName;
@@ -21,9 +23,27 @@ public record Contenders(
         Map<Place, List<NodeName>> listed,
         boolean dockerRead,
         boolean traefikRead) {
-    public static Map<Place, List<Contender>> grouped(Stream<Contender> all) {
-        return all.sorted(Contender.OLDEST_FIRST)
-                .collect(Collectors.groupingBy(Contender::place, TreeMap::new, Collectors.toList()));
+    /**
+     * Groups the containers by place. A {@code single} router is one application whatever its rule says, so it competes at each rule that
+     * it has on any node, or has a record for.
+     */
+    public static Map<Place, List<Contender>> grouped(Stream<Contender> all, Collection<Holder> records) {
+        List<Contender> sorted = all.sorted(Contender.OLDEST_FIRST).toList();
+        Map<Place, List<Contender>> byPlace = new TreeMap<>();
+        for (Contender one : sorted) {
+            Stream<Place> offered = sorted.stream()
+                    .filter(other -> (one.copies().isSingle() || other.copies().isSingle())
+                            && one.hasRouter(other.place(), other.id()))
+                    .map(Contender::place);
+            Stream<Place> recorded = records.stream()
+                    .filter(holder -> holder.copies().isSingle() && holder.hasRouterOf(one))
+                    .map(Holder::place);
+            Stream.concat(Stream.of(one.place()), Stream.concat(offered, recorded))
+                    .distinct()
+                    .forEach(place -> byPlace.computeIfAbsent(place, _ -> new ArrayList<>())
+                            .add(one));
+        }
+        return byPlace;
     }
 
     Stream<Contender> at(Place place) {
@@ -58,5 +78,49 @@ public record Contenders(
     Copies word(Holder holder) {
         return Copies.strictest(copiesOf(holder).filter(Contender::runs).map(Contender::copies))
                 .stricter(holder.copies());
+    }
+
+    /** Returns true for a container that does not share the holder's clients. */
+    boolean isRival(Holder holder, Contender one) {
+        return !holder.is(one) && (word(holder).takesTurns() || (holder.place().isPort() && !holder.hasCopy(one)));
+    }
+
+    /** Returns true for another application, while a copy is left that serves in place of the holder. */
+    boolean waitsForACopy(Holder holder, Contender one) {
+        return !holder.hasCopy(one)
+                && !word(holder).isSingle()
+                && copiesOf(holder).anyMatch(Contender::exists);
+    }
+
+    /**
+     * Returns true if a refused container is gone for good: the holder runs, and the offer has lapsed that outlasts a removal by ten
+     * minutes. A second project at a host name of the holder's node has no offer of its own, and stays refused.
+     */
+    boolean hasLeft(Holder holder, CopyId refused) {
+        return (holder.place().isPort() || !refused.node().equals(holder.node()))
+                && at(holder.place()).anyMatch(one -> holder.is(one) && one.lives())
+                && at(holder.place()).noneMatch(one -> refused.covers(one.id()));
+    }
+
+    /**
+     * Returns who holds a place that has no record: the oldest container that says {@code single}. Without one it is the choice of the
+     * releases without records: the oldest, or one that was started after that one's application had ended.
+     */
+    Optional<Contender> first(Place place) {
+        List<Contender> existing = at(place).filter(Contender::exists).toList();
+        if (existing.isEmpty()) {
+            return Optional.empty();
+        }
+        Contender oldest = at(place).findFirst().orElseThrow();
+        List<Contender> copies =
+                at(place).filter(one -> one.isOf(oldest.id().application())).toList();
+        return Stream.of(
+                        existing.stream().filter(one -> one.copies().isSingle()),
+                        existing.stream()
+                                .filter(one -> one.lives() && copies.stream().allMatch(one::beganAfter)),
+                        copies.stream().filter(Contender::exists),
+                        Stream.of(oldest))
+                .flatMap(some -> some)
+                .findFirst();
     }
 }

@@ -1,12 +1,21 @@
 package org.bolabaden.outrider.fleet.holder;
 
+import java.util.Optional;
+import java.util.function.UnaryOperator;
 import org.bolabaden.outrider.config.registry.NodeName;
 
 /** An application's container on one node. It stays the same when Compose recreates the container. */
 public record CopyId(NodeName node, ApplicationId application) {
+    /** Returns true if both have the same data. Volumes belong to a project, whatever its labels call the service. */
     boolean covers(CopyId other) {
         return node.equals(other.node)
-                && (application.equals(ApplicationId.ANY) || application.matches(other.application));
+                && (application.project().equals(Optional.of(""))
+                        ? application.matches(other.application)
+                        : application.hasProjectOf(other.application));
+    }
+
+    CopyId renamed(UnaryOperator<NodeName> name) {
+        return new CopyId(name.apply(node), application);
     }
 
     @Override

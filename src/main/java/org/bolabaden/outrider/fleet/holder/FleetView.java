@@ -31,7 +31,16 @@ public record FleetView(
 
     /** Returns true once each peer has answered or has failed to. Before that, this node's records may be out of date. */
     boolean hasAskedAll() {
-        return peers.stream().noneMatch(heard.pending()::contains);
+        return heard.overdue() || peers.stream().noneMatch(heard.pending()::contains);
+    }
+
+    /** Returns true once all peers have answered, or one that was not away itself, or the time is up. */
+    boolean endsTheWait() {
+        boolean informed = peers.stream()
+                .anyMatch(peer ->
+                        hears(peer) && report(peer).filter(HolderReport::unsure).isEmpty());
+        return heard.overdue()
+                || (hasAskedAll() && (informed || silent().findAny().isEmpty()));
     }
 
     boolean isMajority(long nodes) {

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Copies;
 import org.bolabaden.outrider.config.registry.NodeName;
 import org.bolabaden.outrider.support.observe.Worded;
@@ -13,10 +14,10 @@ import org.bolabaden.outrider.support.observe.Worded;
  * The stored fact of who holds one place. Every node keeps it and tells it on. Of two records for a place the one with the higher
  * counters is right, so all nodes end with the same one, in whichever order they hear of them. Immutable.
  *
- * @param term counts the holders of the place; 0 for a {@linkplain FirstHolders guess}, which no other node takes over
+ * @param term counts the holders of the place; 0 for a {@linkplain HolderRules#first guess}, which no other node takes over
  * @param revision counts the changes within a term
  * @param copies the word in the holder's labels
- * @param waiting the containers that asked for the place before the holder was removed
+ * @param refused the holder's rivals, which do not follow it when it is removed
  * @param names what the holder is called
  */
 public record Holder(
@@ -26,7 +27,7 @@ public record Holder(
         CopyId id,
         Copies copies,
         Standing standing,
-        Set<CopyId> waiting,
+        Set<CopyId> refused,
         Names names,
         InTurn turn) {
     private static final Comparator<Holder> BY_TERM = Comparator.comparingLong(Holder::term)
@@ -34,7 +35,7 @@ public record Holder(
             .thenComparing(Holder::node, Comparator.reverseOrder());
     private static final Comparator<Holder> BY_REVISION = Comparator.comparingLong(Holder::revision)
             .thenComparing(Holder::standing, Comparator.reverseOrder())
-            .thenComparing(holder -> holder.id + " " + holder.names + holder.copies + holder.sortedWaiting());
+            .thenComparing(holder -> holder.id + " " + holder.names + holder.copies + holder.sortedRefused());
 
     /** How firmly the place is held. */
     public enum Standing implements Worded {
@@ -67,7 +68,7 @@ public record Holder(
     public record Names(String service, String container) {}
 
     public Holder {
-        waiting = Set.copyOf(waiting);
+        refused = Set.copyOf(refused);
     }
 
     static Holder first(Place place, long term, CopyId id, Copies copies, Standing standing) {
@@ -92,13 +93,31 @@ public record Holder(
         return term > 0;
     }
 
+    /** Traefik's router of a removed holder stays open, so that an update needs no Outrider to finish. A published port may be another program's by then. */
+    boolean isServed() {
+        return standing == Standing.HOLDS || (standing == Standing.REMOVED && !place.isByOwnLabel());
+    }
+
     boolean hasEnded() {
         return standing == Standing.REMOVED || standing == Standing.FORGOTTEN;
     }
 
-    /** A node has one router for a rule, whatever it is called, but several projects may ask for a port there. */
+    /** A node has one router for a rule, whatever it is called. Its project counts only where the data does. */
     boolean is(Contender one) {
-        return one.node().equals(node()) && (!place.isPort() || one.isOf(id.application()));
+        return one.node().equals(node())
+                && (place.isPort()
+                        ? one.isOf(id.application())
+                        : (!copies.isSingle()
+                                || id.application().hasProjectOf(one.id().application())));
+    }
+
+    boolean hasRouterOf(Contender one) {
+        return one.hasRouter(place, id);
+    }
+
+    /** Returns the same record for another rule of the holder's router. */
+    Holder at(Place other) {
+        return new Holder(other, term, revision, id, copies, standing, refused, names, turn);
     }
 
     /** Returns true for the holder and for its copies. Routers that both have the word may differ in their names. */
@@ -108,12 +127,8 @@ public record Holder(
                 || (!place.isPort() && copies.takesTurns() && one.copies().takesTurns());
     }
 
-    boolean keepsWaiting(Contender one) {
-        return waiting.stream().anyMatch(known -> known.covers(one.id()));
-    }
-
-    public List<CopyId> sortedWaiting() {
-        return waiting.stream().sorted(Comparator.comparing(CopyId::toString)).toList();
+    public List<CopyId> sortedRefused() {
+        return refused.stream().sorted(Comparator.comparing(CopyId::toString)).toList();
     }
 
     /** Returns the newer of two records. The turn counts apart, since other nodes than the holder's pass it on. */
@@ -127,7 +142,7 @@ public record Holder(
     }
 
     private Holder with(InTurn next) {
-        return new Holder(place, term, revision, id, copies, standing, waiting, names, next);
+        return new Holder(place, term, revision, id, copies, standing, refused, names, next);
     }
 
     Holder passingTurnTo(NodeName next) {
@@ -135,17 +150,17 @@ public record Holder(
     }
 
     /** Returns the record with what the running holder is called and labelled now. */
-    Holder confirmed(Contender own, String name) {
+    Holder confirmed(Contender own, String name, Set<CopyId> rivals) {
         return revised(
-                own.id(),
+                own.id().application().project().isEmpty() && own.isOf(id.application()) ? id : own.id(),
                 own.copies(),
                 Standing.HOLDS,
-                Set.of(),
+                rivals,
                 new Names(name, own.container().orElse(names.container())));
     }
 
-    Holder removed(Set<CopyId> others) {
-        return revised(id, copies, Standing.REMOVED, others, names);
+    Holder refusing(Set<CopyId> rivals, boolean removed) {
+        return revised(id, copies, removed ? Standing.REMOVED : standing, rivals, names);
     }
 
     private Holder revised(CopyId who, Copies word, Standing next, Set<CopyId> others, Names name) {
@@ -156,29 +171,33 @@ public record Holder(
 
     /** A forgotten guess skips a term, since the holder's node may have begun the first one unheard. */
     Holder forgotten() {
-        return new Holder(place, Math.max(term, 1) + 1, 0, id, copies, Standing.FORGOTTEN, Set.of(), names, turn);
+        return new Holder(place, Math.max(term, 1) + 1, 0, id, copies, Standing.FORGOTTEN, refused, names, turn);
     }
 
+    /** A holder that was not removed may come back with its old data, and is refused from now on. */
     Holder succeededBy(Contender next, NodeName inTurn) {
+        Set<CopyId> rivals = Stream.concat(refused.stream(), Stream.of(id).filter(_ -> standing != Standing.REMOVED))
+                .filter(one -> !one.covers(next.id()))
+                .collect(Collectors.toSet());
         return new Holder(
-                place, term + 1, 0, next.id(), next.copies(), Standing.HOLDS, Set.of(), names, new InTurn(inTurn, 0));
+                place, term + 1, 0, next.id(), next.copies(), Standing.HOLDS, rivals, names, new InTurn(inTurn, 0));
     }
 
     Holder inNextTerm() {
-        return new Holder(place, term + 1, 0, id, copies, standing, waiting, names, turn);
+        return new Holder(place, term + 1, 0, id, copies, standing, refused, names, turn);
     }
 
     /** Returns the same fact with other names for its nodes. */
     Holder renamed(UnaryOperator<NodeName> name) {
-        UnaryOperator<CopyId> moved = one -> new CopyId(name.apply(one.node()), one.application());
+
         return new Holder(
                 place,
                 term,
                 revision,
-                moved.apply(id),
+                id.renamed(name),
                 copies,
                 standing,
-                waiting.stream().map(moved).collect(Collectors.toSet()),
+                refused.stream().map(one -> one.renamed(name)).collect(Collectors.toSet()),
                 names,
                 new InTurn(name.apply(turn.node()), turn.count()));
     }

@@ -26,10 +26,9 @@ public record HolderDecision(
     /**
      * What the step needs beside the present facts.
      *
-     * @param contenders the contenders at the last decision
      * @param names the name that the last decision gave the service at each port
      */
-    public record Before(HolderLedger ledger, Contenders contenders, Map<Place, String> names) {}
+    public record Before(HolderLedger ledger, Map<Place, String> names) {}
 
     /**
      * Decides the holders.
@@ -46,18 +45,19 @@ public record HolderDecision(
         Map<Place, Holder> all = new TreeMap<>(heard.holders());
         all.values()
                 .removeIf(holder -> !holder.isAgreed() && !contenders.byPlace().containsKey(holder.place()));
-        FirstHolders first = new FirstHolders(
-                fleet, contenders, heard.knowledge(), before.ledger().knowledge() == HolderLedger.Knowledge.INHERITED);
+        HolderRules rules = new HolderRules(heard, fleet, contenders, removedHere, before.names());
+        boolean inherited = before.ledger().knowledge() == HolderLedger.Knowledge.INHERITED;
         for (Place place : contenders.byPlace().keySet()) {
             Holder known = all.get(place);
             if (known == null || !known.isAgreed()) {
-                first.of(place, all).ifPresentOrElse(holder -> all.put(place, holder), () -> all.remove(place));
+                rules.first(place, all, inherited)
+                        .ifPresentOrElse(holder -> all.put(place, holder), () -> all.remove(place));
             }
         }
         if (fleet.hasAskedAll()) {
-            Takeovers takeovers = new Takeovers(fleet, contenders, before.contenders(), removedHere, before.names());
+
             Turns turns = new Turns(fleet, contenders, checked, heard.hasReturned());
-            all.replaceAll((_, holder) -> holder.isAgreed() ? takeovers.after(holder) : holder);
+            all.replaceAll((_, holder) -> rules.after(holder));
             all.replaceAll((_, holder) -> turns.applyTo(holder) ? turns.after(holder) : holder);
         }
         all.values().stream()
@@ -66,8 +66,9 @@ public record HolderDecision(
                 .map(Holder::place)
                 .toList()
                 .forEach(all::remove);
+        HolderDecision decided = new HolderDecision(heard.with(all, heard.notes()), fleet, contenders, checked);
         return new HolderDecision(
-                new HolderLedger(heard.knowledge(), all, heard.ranks(), heard.addresses()), fleet, contenders, checked);
+                heard.with(all, new OwnNotes(before.ledger(), decided).all()), fleet, contenders, checked);
     }
 
     Turns turns() {
@@ -80,9 +81,13 @@ public record HolderDecision(
 
     public HolderReport report() {
         List<Holder> agreed = holders().filter(Holder::isAgreed).toList();
-        return agreed.isEmpty() && ledger.ranks().isEmpty()
+        List<CopyNote> own = ledger.notes().stream()
+                .filter(note -> note.id().node().equals(fleet.self()))
+                .toList();
+        boolean unsure = ledger.waits() || ledger.knowledge() != HolderLedger.Knowledge.INFORMED;
+        return agreed.isEmpty() && ledger.ranks().isEmpty() && !unsure
                 ? HolderReport.EMPTY
-                : new HolderReport(agreed, ledger.ranks(), ledger.addresses(), turns().toTell(agreed));
+                : new HolderReport(agreed, ledger.ranks(), ledger.addresses(), turns().toTell(agreed), own, unsure);
     }
 
     /** Returns what follows for the services. */
@@ -98,10 +103,15 @@ public record HolderDecision(
                 .at(holder.place())
                 .filter(one -> refuses(holder, one))
                 .forEach(one -> refused.put(
-                        one.id(),
+                        one.offerId(),
                         new Holdings.Refused(
                                 holder.hasCopy(one) && holder.standing() != Holder.Standing.UNDECIDED,
                                 new HolderWords(this, holder).whyRefused(one))));
+        // Traefik has one router for two projects of a node. It stays open while the holder is one of them.
+        contenders
+                .at(holder.place())
+                .filter(one -> !refuses(holder, one))
+                .forEach(one -> refused.remove(one.offerId()));
         Copies word = contenders.word(holder);
         Optional<Turn> turn = turn(holder, word);
         return new Holdings.Holding(
@@ -116,8 +126,7 @@ public record HolderDecision(
     boolean refuses(Holder holder, Contender one) {
         if (contenders.word(holder).isSingle()) {
             return !holder.is(one)
-                    || (holder.standing() != Holder.Standing.HOLDS
-                            && (one.runs() || one.ended().isEmpty()));
+                    || (!holder.isServed() && (one.runs() || one.ended().isEmpty()));
         }
         return holder.place().isPort() && (!holder.hasCopy(one) || holder.standing() == Holder.Standing.UNDECIDED);
     }
@@ -125,11 +134,11 @@ public record HolderDecision(
     /** Nodes of an earlier release go by their own checks, so all nodes do while the fleet has one. */
     private Optional<Turn> turn(Holder holder, Copies word) {
         if (mayBeReplaced(holder)) {
-            return Optional.of(Turn.none(HolderWords.RETURNED));
+            return Optional.of(Turn.none(HolderWords.WAITS));
         }
         if (word.isSingle()) {
             return Optional.of(
-                    holder.standing() == Holder.Standing.HOLDS
+                    holder.isServed()
                             ? new Turn(
                                     Optional.of(holder.node()),
                                     "",
@@ -145,11 +154,10 @@ public record HolderDecision(
                         : Turn.of(holder.turn().node()));
     }
 
-    /** Returns true for a {@code single} holder of this node whose data may have been restored elsewhere while the node was off. */
+    /** Returns true while a {@code single} holder waits for the peers' records. Another node's Traefik refuses its old copy by itself. */
     boolean mayBeReplaced(Holder holder) {
-        return ledger.hasReturned()
-                && holder.node().equals(fleet.self())
-                && holder.standing() == Holder.Standing.HOLDS
+        return ledger.waits()
+                && (holder.place().isByOwnLabel() || holder.node().equals(fleet.self()))
                 && contenders.word(holder).isSingle();
     }
 
@@ -159,7 +167,7 @@ public record HolderDecision(
         return holder != null
                 && contenders
                         .at(place)
-                        .anyMatch(one -> one.id().equals(id)
+                        .anyMatch(one -> one.offerId().equals(id)
                                 && one.presence() == Contender.Presence.STOPPED
                                 && (contenders.word(holder).takesTurns() || refuses(holder, one)));
     }

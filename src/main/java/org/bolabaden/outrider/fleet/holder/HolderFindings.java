@@ -18,36 +18,12 @@ public record HolderFindings(HolderDecision decision) {
     public Stream<Cause> causes(Instant since) {
         return decision
                 .holders()
-                .flatMap(holder -> decision.contenders().word(holder).isSingle()
-                        ? Stream.concat(secondCopies(holder, since), unconfirmed(holder, since).stream())
-                        : Stream.concat(stuckTurn(holder, since).stream(), standIn(holder, since).stream()))
+                .flatMap(holder -> Stream.concat(
+                        new RivalCauses(decision, holder, since).all(),
+                        Stream.concat(stuckTurn(holder, since).stream(), standIn(holder, since).stream())))
                 .collect(Collectors.toMap(Cause::key, cause -> cause, (first, _) -> first, TreeMap::new))
                 .values()
                 .stream();
-    }
-
-    /** Another application at a port has a cause of its own. */
-    private Stream<Cause> secondCopies(Holder holder, Instant since) {
-        HolderWords words = new HolderWords(decision, holder);
-        String earlier = decision.fleet().ofEarlierRelease().stream()
-                .findFirst()
-                .map(node -> "; " + node + " runs an earlier release, which may send its clients to this copy")
-                .orElse("");
-        return decision.contenders()
-                .at(holder.place())
-                .filter(one -> one.lives() && decision.refuses(holder, one))
-                .filter(one -> !holder.place().isPort() || (holder.hasCopy(one) && holder.isAgreed()))
-                .map(one -> Cause.ofConfiguration(
-                        CauseKind.SECOND_COPY,
-                        words.name() + " " + one.node(),
-                        (holder.is(one) ? "the" : "a second") + " copy of " + words.name() + " on " + one.node()
-                                + " is refused",
-                        words.whyRefused(one) + earlier,
-                        holder.isAgreed()
-                                ? "Run 'docker compose down' for each copy that lacks the data. If that includes the one on "
-                                        + holder.node() + ", or that node is lost, then type " + words.forget() + "."
-                                : "'outrider peers' shows which nodes do not answer.",
-                        since));
     }
 
     private Optional<Cause> stuckTurn(Holder holder, Instant since) {
@@ -71,13 +47,6 @@ public record HolderFindings(HolderDecision decision) {
                         + " has the turn, and without a majority this node cannot tell a dead node from a cut link"
                 : HolderWords.OUTVOTED;
         return Optional.of(refusal(holder, why, unreached.stream(), since));
-    }
-
-    private Optional<Cause> unconfirmed(Holder holder, Instant since) {
-        return decision.mayBeReplaced(holder) && decision.fleet().hasAskedAll()
-                ? Optional.of(
-                        refusal(holder, HolderWords.RETURNED, decision.fleet().silent(), since))
-                : Optional.empty();
     }
 
     private Cause refusal(Holder holder, String why, Stream<NodeName> unheard, Instant since) {
@@ -127,7 +96,8 @@ public record HolderFindings(HolderDecision decision) {
         String name = new HolderWords(decision, holder).name();
         Stream.Builder<Event> events = Stream.builder();
         boolean withinPool = !decision.contenders().word(holder).takesTurns()
-                && last.id().application().matches(holder.id().application());
+                && (!holder.place().isPort()
+                        || last.id().application().matches(holder.id().application()));
         if (!last.id().covers(holder.id()) && !withinPool) {
             events.add(Event.info("holder_changed")
                     .service(name)

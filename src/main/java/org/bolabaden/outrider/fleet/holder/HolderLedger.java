@@ -1,9 +1,11 @@
 package org.bolabaden.outrider.fleet.holder;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
@@ -15,11 +17,20 @@ import org.bolabaden.outrider.support.observe.Worded;
 /**
  * The holders that this node has stored. Immutable.
  *
+ * @param waits true from a boot, or a start without records, until the peers have answered or {@link #LONGEST_WAIT} is over
  * @param ranks the order of the rivals for host names
  * @param addresses the addresses of the nodes, by the names that the records have for them
  */
 public record HolderLedger(
-        Knowledge knowledge, Map<Place, Holder> holders, List<Rank> ranks, Map<NodeName, String> addresses) {
+        Knowledge knowledge,
+        boolean waits,
+        Map<Place, Holder> holders,
+        List<CopyNote> notes,
+        List<Rank> ranks,
+        Map<NodeName, String> addresses) {
+
+    /** Long enough for a private network to come up after a boot. */
+    public static final Duration LONGEST_WAIT = Duration.ofSeconds(30);
     /** The ledger of a node that has no file of holders. */
     public static final HolderLedger UNSAVED = empty(Knowledge.UNSAVED);
 
@@ -33,7 +44,7 @@ public record HolderLedger(
         NEW,
         /** The node has lost its records, and has heard no peer since. */
         LOST,
-        /** The host was off, and has not heard most nodes since. Its copies may have been replaced meanwhile. */
+        /** The host was off, and has not heard most nodes since. They may have passed a turn meanwhile. */
         RETURNED,
         INFORMED
     }
@@ -43,26 +54,41 @@ public record HolderLedger(
     }
 
     public static HolderLedger empty(Knowledge knowledge) {
-        return new HolderLedger(knowledge, Map.of(), List.of(), Map.of());
+        return of(knowledge, knowledge != Knowledge.INHERITED, HolderReport.EMPTY);
     }
 
-    public static HolderLedger of(Knowledge knowledge, HolderReport stored) {
-        return new HolderLedger(knowledge, byPlace(stored.holders().stream()), stored.ranks(), stored.addresses());
+    public static HolderLedger of(Knowledge knowledge, boolean waits, HolderReport stored) {
+        return new HolderLedger(
+                knowledge,
+                waits,
+                byPlace(stored.holders().stream()),
+                stored.notes(),
+                stored.ranks(),
+                stored.addresses());
     }
 
     public HolderReport stored() {
-        return new HolderReport(List.copyOf(holders.values()), ranks, addresses, Map.of());
+        return new HolderReport(List.copyOf(holders.values()), ranks, addresses, Map.of(), notes, false);
     }
 
     /** Returns the ledger with the newest record that any peer has of each place. */
-    HolderLedger hearing(FleetView fleet) {
+    public HolderLedger hearing(FleetView fleet) {
         Stream<Holder> told = fleet.peers().stream()
                 .flatMap(peer -> fleet.report(peer).stream())
                 .flatMap(report -> report.holdersAmong(fleet.addresses()))
                 .filter(Holder::isAgreed);
+        Stream<CopyNote> noted = Stream.concat(Stream.of(fleet.self()), fleet.peers().stream())
+                .flatMap(node -> fleet.report(node)
+                        .orElseGet(this::stored)
+                        .notesAmong(fleet.addresses())
+                        .filter(note -> note.id().node().equals(node)));
+        Knowledge next = knowledgeIn(fleet);
+        boolean joins = next == Knowledge.INFORMED && (knowledge == Knowledge.NEW || knowledge == Knowledge.UNSAVED);
         return new HolderLedger(
-                knowledgeIn(fleet),
+                next,
+                waits && !joins && !fleet.endsTheWait(),
                 byPlace(Stream.concat(stored().holdersAmong(fleet.addresses()), told)),
+                noted.toList(),
                 ranks,
                 fleet.addresses());
     }
@@ -81,18 +107,24 @@ public record HolderLedger(
         }
         return switch (knowledge) {
             case UNSAVED -> fleet.recovering() ? Knowledge.LOST : Knowledge.NEW;
-            case INHERITED, RETURNED -> Knowledge.INFORMED;
+            case INHERITED -> Knowledge.NEW;
+            case RETURNED -> Knowledge.INFORMED;
             case NEW, LOST, INFORMED -> knowledge;
         };
     }
 
     /** Returns the stored ledger as it counts after the host has booted. */
     public HolderLedger afterBoot() {
-        return knowledge == Knowledge.INFORMED ? new HolderLedger(Knowledge.RETURNED, holders, ranks, addresses) : this;
+        return new HolderLedger(
+                hasHeardAPeer() ? Knowledge.RETURNED : knowledge, true, holders, notes, ranks, addresses);
     }
 
     public HolderLedger with(List<Rank> next) {
-        return new HolderLedger(knowledge, holders, next, addresses);
+        return new HolderLedger(knowledge, waits, holders, notes, next, addresses);
+    }
+
+    HolderLedger with(Map<Place, Holder> records, List<CopyNote> noted) {
+        return new HolderLedger(knowledge, waits, records, noted, ranks, addresses);
     }
 
     /** Returns the ledger in which these claims have moved up to these ranks. */
@@ -101,6 +133,21 @@ public record HolderLedger(
         ranks.forEach(rank -> all.put(rank.claim(), rank));
         heirs.forEach((heir, since) -> all.merge(heir, Rank.first(heir, since), (last, _) -> last.at(since)));
         return with(List.copyOf(all.values()));
+    }
+
+    /** Returns the Compose project of a {@code single} holder on that node. */
+    public Optional<String> projectOn(NodeName node, Place place) {
+        return Optional.ofNullable(holders.get(place))
+                .filter(holder -> holder.copies().isSingle() && holder.node().equals(node))
+                .flatMap(holder -> holder.id().application().project());
+    }
+
+    boolean hasNote(CopyNote.Kind kind, Place place, Contender one) {
+        return notes.stream().anyMatch(note -> note.says(kind, place, one));
+    }
+
+    boolean hasHeardAPeer() {
+        return knowledge == Knowledge.INFORMED || hasReturned();
     }
 
     boolean hasReturned() {
@@ -123,6 +170,6 @@ public record HolderLedger(
     }
 
     private HolderLedger changed(UnaryOperator<Holder> change) {
-        return new HolderLedger(knowledge, byPlace(holders.values().stream().map(change)), ranks, addresses);
+        return with(byPlace(holders.values().stream().map(change)), notes);
     }
 }

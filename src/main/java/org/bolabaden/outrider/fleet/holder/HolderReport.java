@@ -3,6 +3,7 @@ package org.bolabaden.outrider.fleet.holder;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.NodeName;
 
@@ -11,24 +12,40 @@ import org.bolabaden.outrider.config.registry.NodeName;
  *
  * @param addresses the addresses of the nodes, by the names that the records have for them
  * @param states the state of each copy of its own that takes turns, and the other nodes' copies that it finds down
+ * @param unsure true if the node may lack newer records itself, so that its answer ends no peer's wait
  */
 public record HolderReport(
-        List<Holder> holders, List<Rank> ranks, Map<NodeName, String> addresses, Map<CopyState.Of, CopyState> states) {
-    /** The report of a node that knows no holder. */
-    public static final HolderReport EMPTY = new HolderReport(List.of(), List.of(), Map.of(), Map.of());
+        List<Holder> holders,
+        List<Rank> ranks,
+        Map<NodeName, String> addresses,
+        Map<CopyState.Of, CopyState> states,
+        List<CopyNote> notes,
+        boolean unsure) {
 
-    /** Returns the records with the reader's names for the nodes. A renamed node is known by its address, and the nodes learn its name one by one. */
+    /** The report of a node that knows no holder. */
+    public static final HolderReport EMPTY =
+            new HolderReport(List.of(), List.of(), Map.of(), Map.of(), List.of(), false);
+
+    /** Returns the records with the reader's names for the nodes. */
     Stream<Holder> holdersAmong(Map<NodeName, String> nodes) {
-        if (addresses.equals(nodes)) {
-            return holders.stream();
-        }
-        return holders.stream()
-                .map(holder -> holder.renamed(name -> nodes.entrySet().stream()
-                        .filter(node -> !nodes.containsKey(name)
-                                && !addresses.containsKey(node.getKey())
-                                && node.getValue().equals(addresses.get(name)))
-                        .map(Map.Entry::getKey)
-                        .min(Comparator.naturalOrder())
-                        .orElse(name)));
+        return addresses.equals(nodes)
+                ? holders.stream()
+                : holders.stream().map(holder -> holder.renamed(namesAmong(nodes)));
+    }
+
+    Stream<CopyNote> notesAmong(Map<NodeName, String> nodes) {
+        return notes.stream()
+                .map(note -> new CopyNote(note.kind(), note.place(), note.id().renamed(namesAmong(nodes))));
+    }
+
+    /** A renamed node is known by its address, and the nodes learn its name one by one. */
+    private UnaryOperator<NodeName> namesAmong(Map<NodeName, String> nodes) {
+        return name -> nodes.entrySet().stream()
+                .filter(node -> !nodes.containsKey(name)
+                        && !addresses.containsKey(node.getKey())
+                        && node.getValue().equals(addresses.get(name)))
+                .map(Map.Entry::getKey)
+                .min(Comparator.naturalOrder())
+                .orElse(name);
     }
 }

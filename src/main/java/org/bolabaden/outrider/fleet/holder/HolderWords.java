@@ -3,8 +3,8 @@ package org.bolabaden.outrider.fleet.holder;
 /** Describes one holder for the operator. */
 record HolderWords(HolderDecision decision, Holder holder) {
     static final String OUTVOTED = "the nodes that this one does not hear may have given the turn to another copy";
-    static final String RETURNED =
-            "this node has booted and hears too few nodes to know whether its copy was replaced meanwhile";
+    static final String WAITS = "this node asks the others which copy has the data, for "
+            + HolderLedger.LONGEST_WAIT.toSeconds() + " s at most";
 
     /** Returns the name of the service, or of the host. */
     String name() {
@@ -40,12 +40,10 @@ record HolderWords(HolderDecision decision, Holder holder) {
             case HOLDS -> holder.id() + " has " + what;
             case REMOVED ->
                 holder.id() + " had " + what
-                        + " and was removed, and a container that may have waited for it does not take over by itself";
+                        + " and was removed, and a container that was refused does not take over by itself";
             case FORGOTTEN ->
                 holder.id() + " was forgotten, and " + what + " passes on once only one container asks for it";
-            case UNDECIDED ->
-                "it is not known yet who holds " + what + ": the Outrider of " + holder.node()
-                        + " must hear half of the nodes first";
+            case UNDECIDED -> WAITS;
         };
     }
 

@@ -83,7 +83,7 @@ record Turns(FleetView fleet, Contenders contenders, Map<CopyState.Of, CopyState
                         || isDown(seen(holder, holder.turn().node())));
     }
 
-    /** A copy that is not checked yet keeps the turn, and does not get it. One whose Outrider is silent is the last choice. */
+    /** A copy that is not checked yet keeps the turn, and does not get it. Nor does one whose Outrider is silent. */
     private CopyState fitness(Holder holder, NodeName node) {
         NodeName present = holder.turn().node();
         if (isDownForMost(holder, node)) {
@@ -96,12 +96,7 @@ record Turns(FleetView fleet, Contenders contenders, Map<CopyState.Of, CopyState
                                     ? CopyState.DOWN
                                     : fleet.isDrained(node) ? CopyState.DRAINED : CopyState.UP);
         }
-        if (fleet.hears(node)) {
-            return told(node, holder, node).orElse(CopyState.DOWN);
-        }
-        boolean answers =
-                seen(holder, node).filter(state -> state != CopyState.DOWN).isPresent();
-        return answers && isDown(seen(holder, present)) ? CopyState.DRAINED : CopyState.DOWN;
+        return told(node, holder, node).filter(_ -> fleet.hears(node)).orElse(CopyState.DOWN);
     }
 
     private boolean isDownForMost(Holder holder, NodeName node) {
@@ -162,8 +157,13 @@ record Turns(FleetView fleet, Contenders contenders, Map<CopyState.Of, CopyState
                 .forEach(holder -> Stream.concat(
                                 order(holder), Stream.of(holder.turn().node()))
                         .forEach(node -> seen(holder, node)
-                                .filter(state -> node.equals(fleet.self()) || state == CopyState.DOWN)
+                                .filter(state -> state == CopyState.DOWN
+                                        || (node.equals(fleet.self()) && wouldHearOfItsTurn(holder)))
                                 .ifPresent(state -> states.put(new CopyState.Of(holder.place(), node), state))));
         return states;
+    }
+
+    private boolean wouldHearOfItsTurn(Holder holder) {
+        return fleet.hears(holder.turn().node()) || isAbandoned(holder);
     }
 }

@@ -29,10 +29,12 @@ import org.bolabaden.outrider.fleet.docker.DockerStage;
 import org.bolabaden.outrider.fleet.docker.NodeContainers;
 import org.bolabaden.outrider.fleet.docker.PublishedService;
 import org.bolabaden.outrider.fleet.holder.CopyState;
+import org.bolabaden.outrider.fleet.holder.HolderLedger;
 import org.bolabaden.outrider.fleet.traefik.TraefikApi;
 import org.bolabaden.outrider.fleet.traefik.TraefikPoller;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 import org.bolabaden.outrider.support.observe.EventSink;
+import org.bolabaden.outrider.support.time.Deadline;
 
 /** The sources of the {@link FleetFacts}. Each has its own thread, and only replaces its part. */
 final class FactSources implements AutoCloseable {
@@ -45,6 +47,7 @@ final class FactSources implements AutoCloseable {
     final RenderedHaproxyFile rendered;
     final ProgramPorts ports;
     private final Recovery recovery;
+    private final Deadline waitForRecords = Deadline.after(HolderLedger.LONGEST_WAIT);
     final TraefikPoller poller;
     final DockerStage docker;
     final FleetLinks links;
@@ -157,7 +160,7 @@ final class FactSources implements AutoCloseable {
         return new FleetFacts(
                 files,
                 own,
-                peers,
+                peers.with(peers.holders().overdue(waitForRecords.hasPassed())),
                 new FleetFacts.LinkFacts(links.hops(), links.links(), links.dead()),
                 passing.facts(),
                 inputs.drains().get(),

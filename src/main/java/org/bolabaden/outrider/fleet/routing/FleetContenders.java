@@ -26,7 +26,9 @@ import org.bolabaden.outrider.fleet.holder.ApplicationId;
 import org.bolabaden.outrider.fleet.holder.Contender;
 import org.bolabaden.outrider.fleet.holder.Contenders;
 import org.bolabaden.outrider.fleet.holder.CopyId;
+import org.bolabaden.outrider.fleet.holder.CopyNote;
 import org.bolabaden.outrider.fleet.holder.HolderDecision;
+import org.bolabaden.outrider.fleet.holder.HolderLedger;
 import org.bolabaden.outrider.fleet.holder.Place;
 import org.bolabaden.outrider.fleet.ownership.NameOwners;
 import org.bolabaden.outrider.fleet.ownership.NodeStates;
@@ -57,24 +59,24 @@ record FleetContenders(
             Instant since,
             Optional<Instant> gone) {}
 
-    /**
-     * Returns the contenders for all ports, and for the hosts that have a holder or ask for one.
-     *
-     * @param held the hosts that have a holder
-     */
-    Contenders all(Set<String> held, boolean dockerRead, boolean traefikRead) {
+    /** Returns the contenders for all ports, and for the hosts that have a holder or ask for one. */
+    Contenders all(HolderLedger known, boolean dockerRead, boolean traefikRead) {
         List<Offer> offers = offers().toList();
-        Set<String> hosts = new HashSet<>(held);
+        Set<String> hosts =
+                known.holders().keySet().stream().map(Place::host).collect(Collectors.toCollection(HashSet::new));
         offers.stream()
                 .filter(offer -> offer.copies().takesTurns())
                 .forEach(offer -> hosts.add(offer.place().host()));
         NameOwners rules = new NameOwners(files, nodes);
-        Map<Place, List<Contender>> byPlace = Contenders.grouped(offers.stream()
-                .filter(offer -> offer.place().isPort()
-                        || (hosts.contains(offer.place().host())
-                                && rules.whyNot(offer.place().host(), offer.node())
-                                        .isEmpty()))
-                .map(this::contender));
+        Map<Place, List<Contender>> byPlace = Contenders.grouped(
+                offers.stream()
+                        .filter(offer -> offer.place().isPort()
+                                || (hosts.contains(offer.place().host())
+                                        && rules.whyNot(offer.place().host(), offer.node())
+                                                .isEmpty()))
+                        .flatMap(offer ->
+                                applications(offer, known.notes()).map(application -> contender(offer, application))),
+                known.holders().values());
         return new Contenders(
                 byPlace,
                 byPlace.keySet().stream()
@@ -153,7 +155,25 @@ record FleetContenders(
                 gone);
     }
 
-    private Contender contender(Offer offer) {
+    /** Returns the offer's application once for each Compose project that runs it on that node. */
+    private Stream<ApplicationId> applications(Offer offer, List<CopyNote> notes) {
+        if (offer.place().isPort()) {
+            return Stream.of(offer.application());
+        }
+        NodeName node = nodes.present(offer.node());
+        List<ApplicationId> running = docker.filter(_ -> node.equals(self))
+                .map(states -> states.running(offer.place(), offer.application()))
+                .orElseGet(() -> notes.stream()
+                        .filter(note -> note.kind() == CopyNote.Kind.RUNS
+                                && note.place().equals(offer.place())
+                                && note.id().node().equals(node))
+                        .map(note -> note.id().application())
+                        .filter(told -> told.name().equals(offer.application().name()))
+                        .toList());
+        return running.isEmpty() ? Stream.of(offer.application()) : running.stream();
+    }
+
+    private Contender contender(Offer offer, ApplicationId application) {
         NodeName node = nodes.present(offer.node());
         Optional<MissingName> missing = gone.of(node).stream()
                 .filter(one -> one.name().equals(offer.name()))
@@ -170,11 +190,10 @@ record FleetContenders(
         Contender.Presence presence = stopped.isPresent() ? Contender.Presence.STOPPED : Contender.Presence.RUNS;
         return new Contender(
                 offer.place(),
-                new CopyId(node, offer.application()),
+                new CopyId(node, application),
                 offer.copies(),
                 over ? Contender.Presence.ENDED : presence,
-                own.flatMap(states -> states.of(offer.place(), offer.application()))
-                        .map(ContainerState::container),
+                own.flatMap(states -> states.of(offer.place(), application)).map(ContainerState::container),
                 offer.since(),
                 ended);
     }
@@ -185,7 +204,7 @@ record FleetContenders(
             return false;
         }
         return !awaitsRestore(place)
-                && docker.map(states -> states.of(place, id.application()).isEmpty())
+                && docker.map(states -> states.isRemoved(place, id.application()))
                         .orElse(false);
     }
 

@@ -14,6 +14,7 @@ import org.bolabaden.outrider.config.registry.Copies;
 import org.bolabaden.outrider.config.registry.NodeName;
 import org.bolabaden.outrider.fleet.holder.ApplicationId;
 import org.bolabaden.outrider.fleet.holder.CopyId;
+import org.bolabaden.outrider.fleet.holder.CopyNote;
 import org.bolabaden.outrider.fleet.holder.CopyState;
 import org.bolabaden.outrider.fleet.holder.Holder;
 import org.bolabaden.outrider.fleet.holder.HolderReport;
@@ -28,7 +29,12 @@ import org.bolabaden.outrider.support.observe.Worded;
 /** A {@link HolderReport} as JSON. An invalid entry is left out, and the others hold. Equal reports give equal text. */
 @RegisterForReflection(ignoreNested = false)
 public record HolderReportJson(
-        List<HeldPlace> places, List<RankJson> ranks, Map<String, String> addresses, List<CheckedCopy> states)
+        List<HeldPlace> places,
+        List<RankJson> ranks,
+        Map<String, String> addresses,
+        List<CheckedCopy> states,
+        List<NoteJson> notes,
+        boolean unsure)
         implements JsonRecord {
     private static final int MOST = 20_000;
     private static final int LONGEST_TEXT = 600;
@@ -78,7 +84,7 @@ public record HolderReportJson(
                     CopyIdJson.of(one.id()),
                     one.copies().isSaid() ? one.copies().word() : "",
                     one.standing().word(),
-                    one.sortedWaiting().stream().map(CopyIdJson::of).toList(),
+                    one.sortedRefused().stream().map(CopyIdJson::of).toList(),
                     one.names().service(),
                     one.names().container(),
                     one.turn().node().value(),
@@ -124,6 +130,19 @@ public record HolderReportJson(
         }
     }
 
+    record NoteJson(String kind, PlaceJson place, CopyIdJson copy) implements SkippableRecord {
+
+        static NoteJson of(CopyNote note) {
+            return new NoteJson(note.kind().word(), PlaceJson.of(note.place()), CopyIdJson.of(note.id()));
+        }
+
+        Stream<CopyNote> read() {
+            return Worded.of(CopyNote.Kind.values(), kind).stream()
+                    .filter(_ -> HostName.isValid(copy.node()))
+                    .flatMap(known -> place.read().map(at -> new CopyNote(known, at, copy.read())));
+        }
+    }
+
     record CheckedCopy(PlaceJson place, String node, String state) implements SkippableRecord {}
 
     private static String line(String text) {
@@ -144,7 +163,9 @@ public record HolderReportJson(
                                 PlaceJson.of(one.getKey().place()),
                                 one.getKey().node().value(),
                                 one.getValue().word()))
-                        .toList());
+                        .toList(),
+                report.notes().stream().map(NoteJson::of).toList(),
+                report.unsure());
     }
 
     public HolderReport toReport() {
@@ -167,6 +188,8 @@ public record HolderReportJson(
                 places.stream().limit(MOST).flatMap(HeldPlace::read).toList(),
                 ranks.stream().limit(MOST).flatMap(RankJson::read).toList(),
                 nodes,
-                checked);
+                checked,
+                notes.stream().limit(MOST).flatMap(NoteJson::read).toList(),
+                unsure);
     }
 }

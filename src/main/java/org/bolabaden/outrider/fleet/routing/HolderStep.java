@@ -7,13 +7,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.NodeName;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.fleet.holder.Contenders;
 import org.bolabaden.outrider.fleet.holder.FleetView;
-import org.bolabaden.outrider.fleet.holder.HeardHolders;
 import org.bolabaden.outrider.fleet.holder.HolderDecision;
 import org.bolabaden.outrider.fleet.holder.HolderFindings;
 import org.bolabaden.outrider.fleet.holder.HolderLedger;
@@ -65,16 +63,11 @@ record HolderStep(
     }
 
     private HolderStep decided(FleetFacts facts, Members members, FleetContenders offers, Optional<Registry> last) {
-        HeardHolders heard = facts.peers().holders();
-        Set<String> held = Stream.concat(
-                        ledger.holders().values().stream(),
-                        heard.reports().values().stream()
-                                .flatMap(Optional::stream)
-                                .flatMap(told -> told.holders().stream()))
-                .map(holder -> holder.place().host())
-                .collect(Collectors.toSet());
+        FleetView fleet = view(facts, members);
         Contenders contenders = offers.all(
-                held, !Recovery.lacksContainers(facts), facts.own().traefik().isPresent());
+                ledger.hearing(fleet),
+                !Recovery.lacksContainers(facts),
+                facts.own().traefik().isPresent());
         Map<Place, String> names = new HashMap<>();
         last.stream()
                 .flatMap(registry -> registry.services().values().stream())
@@ -82,18 +75,14 @@ record HolderStep(
                         && offers.files().service(service.name()).isEmpty())
                 .forEach(service -> names.put(Place.of(service), service.name().value()));
         HolderDecision next = HolderDecision.of(
-                new HolderDecision.Before(
-                        ledger, decision.map(HolderDecision::contenders).orElse(contenders), names),
-                view(facts, members),
-                contenders,
-                facts.checked(),
-                offers::isRemoved);
+                new HolderDecision.Before(ledger, names), fleet, contenders, facts.checked(), offers::isRemoved);
         return new HolderStep(next.ledger(), Optional.of(next), next.holdings(), next.report(), offers.kept(next));
     }
 
     static FleetView view(FleetFacts facts, Members members) {
         Map<NodeName, String> addresses = new HashMap<>();
         members.nodes().forEach((name, node) -> node.address().ifPresent(address -> addresses.put(name, address)));
+
         Map<NodeName, Set<NodeName>> drained = new HashMap<>();
         for (Drain drain : facts.drains().all()) {
             if (drain.target() instanceof DrainTarget.OfNode(NodeName node)) {

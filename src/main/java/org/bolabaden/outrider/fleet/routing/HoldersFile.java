@@ -20,10 +20,12 @@ final class HoldersFile {
     private HoldersFile() {}
 
     @RegisterForReflection
-    private record Stored(String knowledge, HolderReportJson holders, Optional<String> boot) implements JsonRecord {
+    private record Stored(String knowledge, boolean waits, HolderReportJson holders, Optional<String> boot)
+            implements JsonRecord {
         HolderLedger toLedger() {
             HolderLedger stored = HolderLedger.of(
                     Worded.of(HolderLedger.Knowledge.values(), knowledge).orElse(HolderLedger.Knowledge.LOST),
+                    waits,
                     holders.toReport());
             return boot.map(BootId.read()::equals).orElse(true) ? stored : stored.afterBoot();
         }
@@ -45,6 +47,9 @@ final class HoldersFile {
         FILE.write(
                 stateDirectory.resolve(NAME),
                 new Stored(
-                        ledger.knowledge().word(), HolderReportJson.of(ledger.stored()), Optional.of(BootId.read())));
+                        ledger.knowledge().word(),
+                        ledger.waits(),
+                        HolderReportJson.of(ledger.stored()),
+                        Optional.of(BootId.read())));
     }
 }

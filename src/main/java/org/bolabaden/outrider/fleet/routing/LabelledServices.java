@@ -53,7 +53,9 @@ record LabelledServices(
             Holdings holdings,
             Set<String> stopping) {
         ContainerContest contest = ContainerContest.of(files.registry(), known.services(), ownership, holdings);
-        Registry all = new ContainerServices(files.registry(), self, known.ports(), stopping).with(contest);
+        Registry all = new ContainerServices(
+                        files.registry(), self, Members.of(files).nodes(), known.ports(), stopping)
+                .with(contest);
         return new LabelledServices(
                 all.equals(files.registry()) ? files : new Configuration(files.settings(), all, files.at()),
                 known,

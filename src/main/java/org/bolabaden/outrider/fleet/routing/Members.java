@@ -1,6 +1,10 @@
 package org.bolabaden.outrider.fleet.routing;
 
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.Node;
@@ -20,10 +24,21 @@ record Members(NodeName self, Set<NodeName> peers, Map<NodeName, Node> nodes) {
         return new Members(self, Set.of(), nodes);
     }
 
+    /** A rename takes two edits. Between them, services.yaml has this node's address under another name than watcher.yaml. */
     static Members of(Configuration files) {
-        return new Members(
-                files.registry().nameOf(files.settings().node()),
-                PeerList.of(files.settings(), files.registry()).keySet(),
-                files.registry().nodes());
+        NodeName self = files.registry().nameOf(files.settings().node());
+        Set<NodeName> peers = new LinkedHashSet<>(
+                PeerList.of(files.settings(), files.registry()).keySet());
+        Map<NodeName, Node> nodes = new LinkedHashMap<>(files.registry().nodes());
+        Optional<String> own = Optional.of(files.settings().api().listen().host());
+        List<Node> here = nodes.values().stream()
+                .filter(node -> node.address().equals(own))
+                .toList();
+        if (!nodes.containsKey(self) && here.size() == 1) {
+            peers.remove(here.getFirst().name());
+            nodes.remove(here.getFirst().name());
+            nodes.put(self, here.getFirst());
+        }
+        return new Members(self, peers, nodes);
     }
 }

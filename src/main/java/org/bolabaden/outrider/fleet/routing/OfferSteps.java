@@ -34,7 +34,14 @@ record OfferSteps(FleetFacts facts, RoutingMemory memory, Configuration files, M
         OwnOffers routes = memory.own
                 .traefik()
                 .after(facts.own().traefik(), files, resolved(), facts.links().links(), stopped);
-        OwnClaims own = memory.own.after(routes, names, facts.own().docker().map(NodeContainers::offers), stopped);
+        OwnClaims own = memory.own.after(
+                routes,
+                names,
+                facts.own()
+                        .docker()
+                        .map(docker ->
+                                docker.offersOf(place -> memory.holders.ledger().projectOn(members.self(), place))),
+                stopped);
         return asksDocker() ? own : new OwnClaims(routes, own.passed(), List.of(), own.begun());
     }
 

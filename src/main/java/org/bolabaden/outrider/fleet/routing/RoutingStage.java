@@ -168,7 +168,7 @@ public final class RoutingStage implements Stage, CauseSource {
         handedOn = now;
         // Saving comes last, so that a slow disk does not delay new routes.
         save();
-        if (sources.areAtRest()) {
+        if (sources.areAtRest() && !now.memory().holders.ledger().waits()) {
             worker.mayRest();
         }
         return Cadence.pause(PACE);

@@ -90,6 +90,10 @@ public enum CauseKind implements Worded {
     // Data
     /** A rival of a single copy is refused. */
     SECOND_COPY,
+    /** Two copies with their own data have had clients. */
+    TWO_COPIES,
+    /** A single copy is served although no other node has confirmed its record. */
+    OWN_RECORD,
     /** This node cannot tell which copy may serve. */
     TURN,
     /** Another copy would take the writes. */

@@ -265,6 +265,12 @@ class ADatabaseOnAnotherNode {
         all.forEach(DockerHost::boot);
 
         theApplicationReadsItsData();
+        for (DockerHost node : all) {
+            awaitWords(
+                    node,
+                    "docker run --rm --add-host db:host-gateway postgres:17 pg_isready -h db",
+                    "accepting connections");
+        }
         assertThat(all).noneMatch(node -> node.isRunning("bolabaden-outrider-1"));
 
         all.forEach(node -> node.sh("docker start bolabaden-outrider-1"));
@@ -313,6 +319,13 @@ class ADatabaseOnAnotherNode {
         writes.awaitMore(List.of(client, holder));
         strays.sh("iptables -D" + rule);
         writes.assertAllAreOn(holder, "a cut link");
+
+        holder.sh(onOwnDisk("docker compose -f /srv/db/compose.yaml down --timeout 120"));
+        strays.sh(
+                onOwnDisk("docker compose -f /srv/db/compose.yaml down; docker compose -f /srv/db/compose.yaml up -d"));
+        awaitCause(client, "db is down: the copy on node1.example.org is refused");
+        holder.sh(onOwnDisk("docker compose -f /srv/db/compose.yaml up -d"));
+        writes.assertAllAreOn(holder, "an update of both copies");
 
         moveToNode2(holder);
         writes.assertAllAreOn(client, "a move");

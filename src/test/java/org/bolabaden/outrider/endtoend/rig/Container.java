@@ -113,7 +113,7 @@ public record Container(
     }
 
     Map<String, Object> event(String action) {
-        return event(action, Map.of("name", name));
+        return event(action, action.equals("kill") ? Map.of("name", name, "signal", "15") : Map.of("name", name));
     }
 
     Map<String, Object> event(String action, Map<String, String> attributes) {

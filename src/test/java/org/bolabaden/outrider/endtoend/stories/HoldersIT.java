@@ -18,6 +18,7 @@ import org.bolabaden.outrider.endtoend.rig.Container;
 import org.bolabaden.outrider.endtoend.rig.EchoApplication;
 import org.bolabaden.outrider.endtoend.rig.Fleet;
 import org.bolabaden.outrider.endtoend.rig.FleetNode;
+import org.bolabaden.outrider.endtoend.rig.InstalledNode;
 import org.bolabaden.outrider.endtoend.rig.OpenSessions;
 import org.bolabaden.outrider.endtoend.rig.PassedSites;
 import org.bolabaden.outrider.endtoend.rig.Reports;
@@ -263,18 +264,24 @@ class HoldersIT {
 
     @Test
     @Order(5)
-    void afterABootTheHoldersNodeRefusesItsClientsUntilItHearsTheOtherNode() {
+    void afterABootTheHoldersNodeAsksForHalfAMinuteAndThenGoesByItsOwnRecord() {
         fleet.nodes().forEach(node -> node.outrider().stop());
-        alder.reboot();
-        alder.traefik().start();
-        alder.haproxy().start();
-        assertThat(isServed(alder, VAULT.atPort())).isFalse();
+        for (FleetNode node : fleet.nodes()) {
+            node.reboot();
+            node.traefik().start();
+            node.haproxy().start();
+            assertThat(isServed(node, VAULT.atPort())).isFalse();
+        }
 
         alder.outrider().start();
+        Reports.eventually(
+                () -> assertThat(Reports.overview(alder).toString()).contains("vault is refused at this node"));
+
+        // Birch has no Outrider, so its HAProxy ends the wait by itself.
+        Reports.eventually(() -> assertThat(isServed(birch, VAULT.atPort())).isTrue());
         Reports.eventually(() -> {
-            assertThat(Reports.overview(alder).toString())
-                    .contains("vault is refused at this node", "'outrider drain birch'");
-            assertThat(VAULT.urls()).noneMatch(url -> isServed(alder, url));
+            assertThat(Reports.overview(alder).toString()).contains("vault is served by this node's own record");
+            assertThat(VAULT.urls()).allMatch(url -> isServed(alder, url));
         });
 
         birch.outrider().start();
@@ -283,6 +290,73 @@ class HoldersIT {
 
     @Test
     @Order(6)
+    void anUpdateOfASingleSiteNeedsNoOutriderToFinish() {
+        runNotes(alder, "notes", "");
+        awaitNotes("alder");
+        alder.docker().remove("notes");
+        awaitNotes(NO_CONTAINER);
+        Path record = birch.installed().path(InstalledNode.STATE + "/outrider/holders.json");
+        Reports.eventually(() -> assertThat(record).content().contains("removed"));
+
+        alder.outrider().stop();
+        try {
+            runNotes(alder, "notes", "");
+            awaitNotes("alder");
+        } finally {
+            alder.outrider().start();
+        }
+        Reports.eventually(() -> assertThat(record).content().doesNotContain("removed"));
+    }
+
+    @Test
+    @Order(7)
+    void theSameRouterWithAnotherRuleIsARival() {
+        runNotes(birch, "notes", " && !PathPrefix(`/admin`)");
+
+        awaitWords("/api/v1/overview", "a second copy of notes.example.org on birch is refused");
+        Reports.eventually(
+                () -> assertThat(List.of(notesAt(alder), notesAt(birch))).containsExactly("alder", NO_CONTAINER));
+
+        birch.docker().remove("notes");
+        awaitNotes("alder");
+    }
+
+    @Test
+    @Order(8)
+    void aSecondProjectThatTraefikMixesInIsAnErrorAndDoesNotOutliveTheHolder() {
+        runNotes(alder, "notes2", "");
+        awaitWords("/api/v1/overview", "two copies of notes.example.org have had clients");
+
+        alder.docker().remove("notes");
+        awaitWords("/api/v1/overview", "notes.example.org is down: the copy on alder is refused");
+        awaitNotes(NO_CONTAINER);
+
+        assertThat(birch.outrider().run("forget", "notes.example.org").exit()).isZero();
+        awaitNotes("alder");
+    }
+
+    private static void runNotes(FleetNode node, String project, String moreOfTheRule) {
+        node.docker()
+                .run(
+                        project,
+                        "com.docker.compose.project=" + project,
+                        "outrider.copies=single",
+                        "traefik.http.routers.notes.rule=Host(`notes.example.org`)" + moreOfTheRule,
+                        "traefik.http.services.notes.loadbalancer.server.port=" + EchoApplication.PORT);
+    }
+
+    private static String notesAt(FleetNode node) {
+        Answer answer = PassedSites.ask(fleet, Source.LAN, node, Visit.of(Sites.url("notes")));
+        return answer.reachedContainer() ? answer.seen("node") : NO_CONTAINER;
+    }
+
+    private static void awaitNotes(String expected) {
+        Reports.eventually(
+                () -> assertThat(fleet.nodes()).map(HoldersIT::notesAt).containsOnly(expected));
+    }
+
+    @Test
+    @Order(9)
     void withoutHaproxyTheNodesGoOnServingAndSayThatSessionsMayLast() {
         fleet.nodes().forEach(node -> node.haproxy().kill());
 

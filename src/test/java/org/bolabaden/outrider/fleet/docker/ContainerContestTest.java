@@ -49,7 +49,7 @@ class ContainerContestTest {
     }
 
     private List<String> services() {
-        return new ContainerServices(Registry.EMPTY, new NodeName("node3"), Set.of(), Set.of())
+        return new ContainerServices(Registry.EMPTY, new NodeName("node3"), Registry.EMPTY.nodes(), Set.of(), Set.of())
                 .with(Contests.of(Registry.EMPTY, offers, nodes)).services().values().stream()
                         .map(service -> service.port().orElseThrow() + " " + service.backends())
                         .toList();

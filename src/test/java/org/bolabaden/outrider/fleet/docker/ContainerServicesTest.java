@@ -51,7 +51,13 @@ class ContainerServicesTest {
                 """);
         ConfigurationDirectory files = new ConfigurationDirectory(directory, Map.of());
         return Contests.served(
-                new ContainerServices(files.registry(files.settings()), ONE, Set.of(6379), Set.of()), words);
+                new ContainerServices(
+                        files.registry(files.settings()),
+                        ONE,
+                        files.registry(files.settings()).nodes(),
+                        Set.of(6379),
+                        Set.of()),
+                words);
     }
 
     @Test

@@ -19,6 +19,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** What runs is followed, whatever Docker does. */
 class DockerStageTest {
@@ -78,6 +80,21 @@ class DockerStageTest {
 
         await().until(() -> present().isEmpty());
         assertThat(docker.asked()).containsOnly("GET /_ping", "GET /v1.51/events", "GET /v1.51/containers/json");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"pool, 3", "pool, ''", "one-at-a-time, 15", "single, 15"})
+    void aSignalThatTheProgramMaySurviveTakesNoClientsAway(String copies, String signal) throws IOException {
+        await().until(() -> stage.seen().isPresent());
+        docker.runs(REDIS.replace("\"6379\"", "\"6379\", \"outrider.copies\": \"" + copies + "\""))
+                .tell("{\"Action\": \"start\"}");
+
+        docker.tell(
+                "{\"Action\":\"kill\",\"Actor\":{\"Attributes\":{\"name\":\"cache\",\"signal\":\"" + signal + "\"}}}");
+        docker.tell("{\"Action\": \"start\"}");
+
+        await().until(() -> heard.size() == 2);
+        assertThat(present()).containsExactly("cache");
     }
 
     @Test

@@ -171,8 +171,8 @@ class OddLabelsTest {
                 """);
         ConfigurationDirectory files = new ConfigurationDirectory(directory, Map.of());
         NodeSettings settings = files.settings();
-        ContainerServices services =
-                new ContainerServices(files.registry(settings), NODE, Set.of(6379, 6380, 6381), Set.of());
+        ContainerServices services = new ContainerServices(
+                files.registry(settings), NODE, files.registry(settings).nodes(), Set.of(6379, 6380, 6381), Set.of());
         List<PublishedService> good = OutriderLabels.read(List.of(new Container(
                         "good",
                         "good",

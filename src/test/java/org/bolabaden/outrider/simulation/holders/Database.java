@@ -14,6 +14,7 @@ final class Database {
     final DatabaseHost host;
     final String project;
     final int published;
+    String service = "db";
     String copies;
     String ports = "5432,9187";
     boolean runs = true;
@@ -45,7 +46,7 @@ final class Database {
         entry.putArray("Names").add("/" + project + (oneOff ? "-db-run" : "-db-1"));
         ObjectNode labels = entry.putObject("Labels")
                 .put("com.docker.compose.project", project)
-                .put("com.docker.compose.service", "db")
+                .put("com.docker.compose.service", service)
                 .put("com.docker.compose.oneoff", oneOff ? "True" : "False");
         if (!ports.isEmpty()) {
             labels.put("outrider.tcp", ports).put("outrider.copies", copies);

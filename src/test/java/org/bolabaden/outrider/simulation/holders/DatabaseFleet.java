@@ -22,6 +22,7 @@ final class DatabaseFleet {
 
     final List<DatabaseHost> hosts;
     final HolderFault planted;
+    final List<Database> removed = new ArrayList<>();
     final Set<Set<DatabaseHost>> cuts = new HashSet<>();
     Instant now = Instant.parse("2030-01-01T00:00:00Z");
 
@@ -49,6 +50,7 @@ final class DatabaseFleet {
 
     void down(Database container) {
         container.host.containers.remove(container);
+        removed.add(container);
     }
 
     /** Starts a container without labels at the address that a removed one has had. */
@@ -77,6 +79,13 @@ final class DatabaseFleet {
                 .flatMap(to -> to.containers.stream())
                 .filter(one -> one.answersAt(server.port()))
                 .findFirst();
+    }
+
+    void mend() {
+        cuts.clear();
+        hosts.forEach(host -> host.drainsBy.clear());
+        hosts.stream().filter(host -> host.outrider.isEmpty()).forEach(DatabaseHost::powerOn);
+        settle();
     }
 
     void pass(Duration time) {

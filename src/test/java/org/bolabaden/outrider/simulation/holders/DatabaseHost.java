@@ -28,6 +28,7 @@ import org.bolabaden.outrider.plan.ServicePlan;
 import org.bolabaden.outrider.simulation.disk.Disk;
 import org.bolabaden.outrider.simulation.disk.DiskSystem;
 import org.bolabaden.outrider.support.cause.Cause;
+import org.bolabaden.outrider.support.cause.CauseKind;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.observe.Event;
 
@@ -50,7 +51,7 @@ final class DatabaseHost {
     private final DatabaseFleet fleet;
     private final Map<Integer, Endpoint> sessions = new HashMap<>();
     private List<ServicePlan> inHaproxy = List.of();
-    private boolean haproxyHasBooted;
+    private Instant haproxyWaitsUntil = Instant.MIN;
 
     DatabaseHost(DatabaseFleet fleet, int number) {
         this.fleet = fleet;
@@ -64,8 +65,15 @@ final class DatabaseHost {
 
     /** Reads the user's files, with the names that the nodes have now. */
     void readFiles() {
+        readFiles(name);
+    }
+
+    /** Reads the user's files, of which watcher.yaml calls this node so. */
+    void readFiles(NodeName own) {
         Disk disk = new Disk(new Random(0));
-        disk.put("/etc/watcher.yaml", "node: " + name + "\ndiscovery: {docker: /run/docker.sock}\n");
+        disk.put(
+                "/etc/watcher.yaml",
+                "node: " + own + "\napi: {listen: '" + address + ":9180'}\ndiscovery: {docker: /run/docker.sock}\n");
         disk.put(
                 "/etc/services.yaml",
                 fleet.hosts.stream()
@@ -99,7 +107,7 @@ final class DatabaseHost {
         on = false;
         outrider = Optional.empty();
         sessions.clear();
-        haproxyHasBooted = fleet.planted != HolderFault.BOOTS_WITH_THE_OLD_COPY;
+
         if (fleet.planted != HolderFault.TAKES_A_BOOT_FOR_A_RESTART) {
             saved = HostOutrider.withHolders(saved, saved.holders().afterBoot());
         }
@@ -120,14 +128,21 @@ final class DatabaseHost {
         return drainsBy.values().stream().reduce(Drains.NONE, Drains::and);
     }
 
-    void powerOn() {
+    void bootWithoutOutrider() {
+        if (!on && fleet.planted != HolderFault.BOOTS_WITH_THE_OLD_COPY) {
+            haproxyWaitsUntil = fleet.now.plusSeconds(30);
+        }
         on = true;
+    }
+
+    void powerOn() {
+        bootWithoutOutrider();
         startOutrider();
     }
 
     /** HAProxy ends the sessions of a server in maintenance, and in an exclusive service also those of a server that has left it. */
     void apply(Plan plan) {
-        haproxyHasBooted = false;
+        haproxyWaitsUntil = Instant.MIN;
         inHaproxy = List.copyOf(plan.services().values());
         if (fleet.planted != HolderFault.CUTS_NO_SESSIONS) {
             sessions.entrySet()
@@ -146,9 +161,9 @@ final class DatabaseHost {
 
     /** Returns the containers that take a write of this node's client, over its kept connection and over new ones. */
     Set<Database> write(int port) {
-        List<Endpoint> servers = at(port).flatMap(service -> service.servers().stream()
-                        .filter(server ->
-                                !(haproxyHasBooted && service.service().waitsAtStart(server.backend()))))
+        List<Endpoint> servers = at(port).filter(service -> !(fleet.now.isBefore(haproxyWaitsUntil)
+                        && service.service().isAskedAfterBoot()))
+                .flatMap(service -> service.servers().stream())
                 .filter(ServerPlan::serving)
                 .map(server -> server.backend().address())
                 .filter(server -> fleet.answering(this, server).isPresent())
@@ -168,6 +183,10 @@ final class DatabaseHost {
 
     List<Cause> causes() {
         return SimulatedDecisions.findings(decided(), now());
+    }
+
+    boolean reports(CauseKind kind) {
+        return causes().stream().anyMatch(cause -> cause.kind() == kind);
     }
 
     void forget(String service) {

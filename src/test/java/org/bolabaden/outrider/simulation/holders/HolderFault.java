@@ -16,5 +16,11 @@ enum HolderFault {
     /** HAProxy starts with its own node's copy in service. */
     BOOTS_WITH_THE_OLD_COPY,
     /** Outrider trusts its stored holders after a boot. */
-    TAKES_A_BOOT_FOR_A_RESTART
+    TAKES_A_BOOT_FOR_A_RESTART,
+    /** A node that has booted serves only once a peer has answered. */
+    WAITS_WITHOUT_END,
+    /** The refused copies are not read from the disk. */
+    FORGETS_REFUSALS_AT_A_RESTART,
+    /** A removed container stays in Docker's list, and so is a rival of its successor. */
+    TAKES_A_REMOVAL_FOR_A_CRASH
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.config.registry.ServiceName;
@@ -14,6 +15,7 @@ import org.bolabaden.outrider.fleet.gone.OfferedName;
 import org.bolabaden.outrider.fleet.holder.HolderLedger;
 import org.bolabaden.outrider.fleet.routing.SavedRouting;
 import org.bolabaden.outrider.support.cause.Cause;
+import org.bolabaden.outrider.support.cause.CauseKind;
 import org.bolabaden.outrider.support.cause.Condition;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -132,7 +134,7 @@ class HoldersTest {
     }
 
     @Test
-    void aSingleDatabaseServesAloneThroughARestartOfOutriderAndAfterABootOnlyOnTheOperatorsWord() {
+    void aSingleDatabaseServesAloneThroughARestartOfOutriderAndHalfAMinuteAfterABoot() {
         fleet = fleetOf(2);
         Database shop = up(1, "shop", SINGLE);
         node(2).powerOff();
@@ -142,10 +144,121 @@ class HoldersTest {
         node(1).powerOff();
         node(1).powerOn();
         assertThat(writes()).containsOnly("");
-        assertThat(node(1).causes()).anyMatch(cause -> cause.next().contains("'outrider drain node2'"));
-
-        node(1).drain(node(2), false);
+        fleet.pass(Duration.ofSeconds(30));
         assertThat(writes()).containsExactly("shop@node1", "");
+        assertThat(node(1).causes()).extracting(Cause::title).containsExactly("db is served by this node's own record");
+
+        node(1).startOutrider();
+        assertThat(node(1).write(5432)).containsExactly(shop);
+    }
+
+    @Test
+    void twoNodesThatBootTogetherWaitForTheThirdWhichKnowsBetter() {
+        up(1, "shop", SINGLE);
+        node(1).powerOff();
+        node(2).powerOff();
+        up(3, "shop", SINGLE);
+        node(3).forget("db");
+        fleet.cutOff(node(3));
+        node(1).powerOn();
+        node(2).powerOn();
+
+        assertThat(writes()).containsExactly("", "", "shop@node3");
+    }
+
+    @Test
+    void aLoneNodeUpdatesItsDatabaseAndStartsAnotherAtOnce() {
+        Database shop = up(1, "shop", SINGLE);
+        node(2).powerOff();
+        node(3).powerOff();
+
+        fleet.down(shop);
+        up(1, "shop", SINGLE);
+        up(1, "blog", SINGLE, "5433:5432");
+
+        assertThat(writes()).startsWith("shop@node1");
+        assertThat(writes(5433)).startsWith("blog@node1");
+    }
+
+    @Test
+    void aRefusedCopyStaysRefusedWhenItIsRecreatedAndItsNameIsDownUntilItIsForgotten() {
+        List.of(up(1, "shop", SINGLE), up(2, "shop", SINGLE)).forEach(fleet::down);
+        up(2, "shop", SINGLE);
+
+        assertThat(writes()).containsOnly("");
+        assertThat(node(3).causes())
+                .anyMatch(cause -> cause.down().contains("db") && cause.next().contains("'outrider forget db'"));
+
+        node(3).forget("db");
+        assertThat(writes()).containsOnly("shop@node2");
+    }
+
+    @Test
+    void aCopyThatWasRemovedLongAgoDoesNotHinderAMoveToItsNode() {
+        Database shop = up(1, "shop", SINGLE);
+        fleet.down(up(2, "shop", SINGLE));
+        fleet.pass(Duration.ofMinutes(11));
+
+        fleet.down(shop);
+        up(2, "shop", SINGLE);
+
+        assertThat(writes()).containsOnly("shop@node2");
+    }
+
+    @Test
+    void copiesThatBeganDuringAPartitionAreAnErrorAtEveryNodeUntilOneIsRemoved() {
+        fleet.settle();
+        fleet.cutOff(node(1));
+        up(1, "shop", SINGLE);
+        Database other = up(2, "shop", SINGLE);
+        assertThat(writes()).containsExactly("shop@node1", "shop@node2", "shop@node2");
+
+        fleet.mend();
+        assertThat(writes()).containsOnly("shop@node1");
+        assertThat(fleet.hosts).allMatch(host -> host.reports(CauseKind.TWO_COPIES));
+
+        fleet.down(other);
+        fleet.settle();
+        assertThat(fleet.hosts).allMatch(host -> host.causes().isEmpty());
+    }
+
+    @Test
+    void anotherProjectOnTheHoldersNodeGetsNoVisitorOfItsSite() {
+        Database empty = up(1, "shop2", SINGLE, "5433:5432");
+        Database shop = up(1, "shop", SINGLE);
+        shop.hasSite = true;
+        fleet.settle();
+
+        empty.hasSite = true;
+        assertThat(writes(Database.SITE)).containsOnly("shop@node1");
+        shop.runs = false;
+        assertThat(writes(Database.SITE)).containsOnly("");
+        fleet.down(shop);
+        assertThat(writes(Database.SITE)).containsOnly("");
+
+        node(2).forget("shop.example.org");
+        assertThat(writes(Database.SITE)).containsOnly("shop2@node1");
+    }
+
+    @Test
+    void withoutARecordTheCopyWithTheLabelComesFirst() {
+        up(1, "shop", "pool", "").hasSite = true;
+        up(2, "shop", SINGLE).hasSite = true;
+
+        assertThat(writes(Database.SITE)).containsOnly("shop@node2");
+    }
+
+    @Test
+    void theTurnDoesNotPassToANodeWhoseOutriderIsOff() {
+        Database first = up(1, "shop", IN_TURN);
+        up(2, "shop", IN_TURN);
+        node(2).outrider = Optional.empty();
+        fleet.settle();
+
+        first.runs = false;
+        assertThat(writes()).containsOnly("");
+        first.runs = true;
+        assertThat(writes()).containsOnly("shop@node1");
     }
 
     @Test
@@ -154,7 +267,7 @@ class HoldersTest {
         Database shop = up(1, "shop", SINGLE);
         node(1).powerOff();
 
-        node(1).on = true;
+        node(1).bootWithoutOutrider();
         assertThat(node(1).write(5432)).containsExactly(shop);
         node(1).startOutrider();
         assertThat(node(1).write(5432)).containsExactly(shop);
@@ -308,6 +421,21 @@ class HoldersTest {
         fleet.pass(Duration.ofDays(1));
 
         assertThat(node(3).decided().running().registry().services()).containsOnlyKeys(new ServiceName("blog-db"));
+    }
+
+    @Test
+    void anUpgradedNodeThatHasHeardNoPeerDisplacesNoHolder() {
+        up(1, "blog", "pool", "5433:5432");
+        fleet.cutOff(node(1));
+        up(2, "shop", SINGLE);
+        node(1).saved = HostOutrider.withoutHolders(node(1).saved);
+        node(1).startOutrider();
+        up(1, "shop", SINGLE);
+
+        fleet.mend();
+
+        assertThat(writes()).containsOnly("shop@node2");
+        assertThat(fleet.hosts).allMatch(host -> host.reports(CauseKind.TWO_COPIES));
     }
 
     @Test

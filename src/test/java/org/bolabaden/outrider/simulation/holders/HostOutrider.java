@@ -34,8 +34,10 @@ import org.bolabaden.outrider.fleet.docker.NodeContainers;
 import org.bolabaden.outrider.fleet.docker.SimulatedDocker;
 import org.bolabaden.outrider.fleet.holder.CopyState;
 import org.bolabaden.outrider.fleet.holder.HeardHolders;
+import org.bolabaden.outrider.fleet.holder.Holder;
 import org.bolabaden.outrider.fleet.holder.HolderLedger;
 import org.bolabaden.outrider.fleet.holder.HolderReport;
+import org.bolabaden.outrider.fleet.holder.Place;
 import org.bolabaden.outrider.fleet.peers.NodeReport;
 import org.bolabaden.outrider.fleet.peers.NodeReportJson;
 import org.bolabaden.outrider.fleet.routing.FleetFacts;
@@ -60,6 +62,7 @@ final class HostOutrider {
 
     private final DatabaseHost host;
     private final DatabaseFleet fleet;
+    private final Instant started;
     private final Map<NodeName, NodeReport> heard = new TreeMap<>();
     private final Map<NodeName, Boolean> answers = new TreeMap<>();
     private final Map<NodeName, Instant> dead;
@@ -71,10 +74,14 @@ final class HostOutrider {
     HostOutrider(DatabaseHost host, DatabaseFleet fleet) {
         this.host = host;
         this.fleet = fleet;
+        this.started = fleet.now;
         SavedRouting saved = SimulatedDecisions.reopened(
                 host.saved, DatabaseHost.root(new Disk(new Random(0))).resolve("state"));
         if (fleet.planted == HolderFault.FORGETS_HOLDERS_AT_A_RESTART) {
             saved = withoutHolders(saved);
+        }
+        if (fleet.planted == HolderFault.FORGETS_REFUSALS_AT_A_RESTART) {
+            saved = withHolders(saved, withoutRefusals(saved.holders()));
         }
         dead = new TreeMap<>(saved.owners().dead());
         decide(RoutingMemory.of(saved, host.files, new NodeMark("0".repeat(32)), host.now()), Map.of());
@@ -84,6 +91,21 @@ final class HostOutrider {
     /** Returns the state as a release without holders has it. */
     static SavedRouting withoutHolders(SavedRouting saved) {
         return withHolders(saved, HolderLedger.UNSAVED);
+    }
+
+    private static HolderLedger withoutRefusals(HolderLedger ledger) {
+        Map<Place, Holder> all = new TreeMap<>(ledger.holders());
+        all.replaceAll((place, one) -> new Holder(
+                place,
+                one.term(),
+                one.revision() + 1,
+                one.id(),
+                one.copies(),
+                one.standing(),
+                Set.of(),
+                one.names(),
+                one.turn()));
+        return new HolderLedger(ledger.knowledge(), ledger.waits(), all, List.of(), ledger.ranks(), ledger.addresses());
     }
 
     static SavedRouting withHolders(SavedRouting saved, HolderLedger holders) {
@@ -112,6 +134,14 @@ final class HostOutrider {
         host.containers.stream()
                 .filter(one -> one.runs || fleet.planted != HolderFault.TAKES_A_CRASH_FOR_A_REMOVAL)
                 .forEach(one -> one.listIn(list));
+        if (fleet.planted == HolderFault.TAKES_A_REMOVAL_FOR_A_CRASH) {
+            fleet.removed.stream()
+                    .filter(one -> one.host == host && !host.containers.contains(one))
+                    .forEach(one -> {
+                        one.runs = false;
+                        one.listIn(list);
+                    });
+        }
         Optional<NodeContainers> before = docker;
         try {
             docker = Optional.of(SimulatedDocker.listed(list));
@@ -213,7 +243,9 @@ final class HostOutrider {
                         part(NodeReport::ages),
                         part(NodeReport::gone),
                         those(Boolean.FALSE::equals))
-                .with(new HeardHolders(part(NodeReport::holders), those(Boolean.TRUE::equals), those(Objects::isNull)));
+                .with(new HeardHolders(part(NodeReport::holders), those(Boolean.TRUE::equals), those(Objects::isNull))
+                        .overdue(fleet.planted != HolderFault.WAITS_WITHOUT_END
+                                && !fleet.now.isBefore(started.plus(HolderLedger.LONGEST_WAIT))));
     }
 
     private Set<NodeName> those(Predicate<Boolean> answer) {
@@ -235,9 +267,11 @@ final class HostOutrider {
                         .toList(),
                 own.holders().ranks(),
                 own.holders().addresses(),
-                own.holders().states());
+                own.holders().states(),
+                own.holders().notes(),
+                own.holders().unsure());
         NodeReport bare = new NodeReport(
-                host.name,
+                host.files.settings().node(),
                 "simulated",
                 "1",
                 Instant.EPOCH,

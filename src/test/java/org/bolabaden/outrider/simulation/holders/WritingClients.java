@@ -5,15 +5,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.NodeName;
+import org.bolabaden.outrider.support.cause.CauseKind;
 
 /**
  * One generated history of the shop's database, while a client on each node writes after every step. The rules know only what the
@@ -29,8 +32,13 @@ final class WritingClients {
     private final DatabaseFleet fleet;
     private final String word;
     private final List<String> story = new ArrayList<>();
+    private final Set<Database> moved = new HashSet<>();
     private Database withData;
     private boolean stateWasLost;
+    /** The containers that have run beside the database while their node's Outrider looked on. */
+    private final Set<Database> refused = new HashSet<>();
+    /** The nodes that may serve their own old copy to their own clients, if they say so: they were replaced, or have lost their state. */
+    private final Set<DatabaseHost> misinformed = new HashSet<>();
 
     private enum Disturbance {
         CRASH_OR_START,
@@ -53,6 +61,7 @@ final class WritingClients {
 
     private enum Operation {
         NOTHING,
+        UPDATERS,
         MOVE,
         RENAME,
         DOWN_FOR_A_DAY,
@@ -179,6 +188,8 @@ final class WritingClients {
     private void loseState(DatabaseHost host) {
         if (!stateWasLost) {
             stateWasLost = true;
+            misinformed.add(host);
+            host.containers.forEach(refused::remove);
             host.loseState();
         }
     }
@@ -201,6 +212,7 @@ final class WritingClients {
         story.add(what + " " + host.name + " among " + containers());
         switch (what) {
             case NOTHING -> fleet.pass(Duration.ofMinutes(11));
+            case UPDATERS -> updateAll();
             case MOVE -> replace(host, withData.project);
             case RENAME -> replace(withData.host, withData.project + "x");
             case DOWN_FOR_A_DAY -> downForADay();
@@ -209,34 +221,75 @@ final class WritingClients {
         }
     }
 
-    /** Removes the database, while the other nodes have the faults that they have. */
-    private void takeDown() {
+    /** Starts the database's node, while the other nodes have the faults that they have. */
+    private void prepareRemoval() {
         if (withData.host.outrider.isEmpty()) {
             withData.host.powerOn();
         }
         if (stateWasLost) {
             rest();
         }
-        fleet.settle();
+        fleet.pass(Duration.ofSeconds(45));
+        noteRefusals();
+        // A container that no Outrider has seen yet cannot be told from one that is started after the removal.
+        containers().stream()
+                .filter(one -> one != withData && !one.oneOff && !refused.contains(one))
+                .forEach(fleet::down);
+    }
+
+    private void noteRefusals() {
+        containers().stream()
+                .filter(one -> one != withData && one.runs && one.host.outrider.isPresent())
+                .forEach(refused::add);
+    }
+
+    private void takeDown() {
+        prepareRemoval();
         fleet.down(withData);
         fleet.settle();
     }
 
-    /** In a whole fleet the new container must take over by itself. Otherwise the operator may have to do what the cause says. */
+    /** An updater on each host removes all containers and starts them again, perhaps with other labels, while Outriders stop and start. */
+    private void updateAll() {
+        prepareRemoval();
+        List<Database> all =
+                new ArrayList<>(containers().stream().filter(one -> one.host.on).toList());
+        String service = isSingle() ? any(List.of("db", "postgres")) : withData.service;
+        inAnyOrder(all, fleet::down);
+        inAnyOrder(all, one -> {
+            one.service = service;
+            one.host.containers.add(one);
+        });
+    }
+
+    private void inAnyOrder(List<Database> all, Consumer<Database> step) {
+        Collections.shuffle(all, random);
+        for (Database one : all) {
+            story.add("the updater is at " + one);
+            step.accept(one);
+            fleet.rounds(random.nextInt(5));
+            happen(any(List.of(Disturbance.OUTRIDER_STOPS, Disturbance.OUTRIDER_RESTARTS)), any(fleet.hosts));
+        }
+    }
+
+    /** In a whole fleet a container that was never refused must take over by itself. Otherwise the operator may have to do what the cause says. */
     private void replace(DatabaseHost host, String project) {
         removeCopies(one -> one.host == host || !one.project.equals(project));
-        boolean byItself = isWhole();
+        boolean byItself = isWhole()
+                && fleet.removed.stream()
+                        .noneMatch(one -> one.host == host && one.project.equals(project) && !moved.contains(one));
+        moved.add(withData);
         takeDown();
         withData = up(host, project);
         fleet.rounds(random.nextInt(8));
-        mend();
+        fleet.mend();
         if (!byItself && !host.write(5432).contains(withData)) {
             story.add("all others are removed");
             containers().stream().filter(one -> one != withData).forEach(fleet::down);
             fleet.settle();
         }
         if (!byItself) {
-            host.forget("5432");
+            doors().forEach(door -> host.forget(door == Database.SITE ? "shop.example.org" : door.toString()));
         }
     }
 
@@ -249,7 +302,7 @@ final class WritingClients {
 
     private void downForADay() {
         takeDown();
-        mend();
+        fleet.mend();
         Database dump = fleet.reuseAddressOf(withData);
         fleet.pass(Duration.ofDays(1));
         fleet.hosts.forEach(DatabaseHost::startOutrider);
@@ -267,17 +320,33 @@ final class WritingClients {
         removeCopies(_ -> true);
         rest();
         dead.powerOff();
+        List<DatabaseHost> bystanders = fleet.hosts.stream()
+                .filter(other -> other != dead && other != host && isSingle() && random.nextBoolean())
+                .toList();
+        bystanders.forEach(DatabaseHost::powerOff);
         withData = up(host, withData.project);
         fleet.settle();
         host.forget("5432");
         fleet.settle();
         assertThat(host.write(5432)).as("the restored database serves").containsExactly(withData);
-        fleet.cutOff(dead);
-        dead.on = true;
+        dead.bootWithoutOutrider();
+        bystanders.forEach(DatabaseHost::bootWithoutOutrider);
         write();
+        bystanders.forEach(DatabaseHost::startOutrider);
+        fleet.settle();
+        fleet.cutOff(dead);
         dead.startOutrider();
         fleet.settle();
-        mend();
+        boolean staysAlone = isSingle() && random.nextBoolean();
+        if (staysAlone) {
+            story.add("it stays cut off");
+            misinformed.add(dead);
+            fleet.pass(Duration.ofSeconds(45));
+        }
+        fleet.mend();
+        assertThat(fleet.hosts)
+                .as("two copies are reported: " + staysAlone)
+                .allMatch(one -> one.reports(CauseKind.TWO_COPIES) == staysAlone);
     }
 
     private void renameNode(DatabaseHost host) {
@@ -291,18 +360,13 @@ final class WritingClients {
         }
     }
 
-    private void mend() {
-        fleet.cuts.clear();
-        fleet.hosts.forEach(host -> host.drainsBy.clear());
-        fleet.hosts.stream().filter(host -> host.outrider.isEmpty()).forEach(DatabaseHost::powerOn);
-        fleet.settle();
-    }
-
     private void rest() {
         story.add("all is mended");
         withData.runs = true;
-        mend();
+        fleet.mend();
         stateWasLost = false;
+        misinformed.clear();
+        noteRefusals();
         for (DatabaseHost host : fleet.hosts) {
             for (int port : doors()) {
                 Set<Database> takers = host.write(port);
@@ -322,6 +386,12 @@ final class WritingClients {
     private void write() {
         for (DatabaseHost host : fleet.hosts) {
             doors().stream().flatMap(port -> host.write(port).stream()).forEach(taker -> {
+                if (taker != withData
+                        && taker.host == host
+                        && misinformed.contains(host)
+                        && (host.outrider.isEmpty() || host.reports(CauseKind.OWN_RECORD))) {
+                    return;
+                }
                 if (!taker.project.startsWith("shop") || taker.oneOff) {
                     throw new AssertionError(OTHER_APPLICATION + ": " + host.name + " to " + taker);
                 }

@@ -136,7 +136,7 @@ final class SimulatedSources {
         List<Rank> ended = told.ranks().stream()
                 .map(rank -> new Rank(rank.claim(), Integer.MAX_VALUE, Instant.EPOCH, true))
                 .toList();
-        return new HolderReport(told.holders(), ended, told.addresses(), told.states());
+        return new HolderReport(told.holders(), ended, told.addresses(), told.states(), told.notes(), told.unsure());
     }
 
     /** Returns the containers that ran at the last reading of Traefik. */

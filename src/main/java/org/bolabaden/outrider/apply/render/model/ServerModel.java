@@ -27,7 +27,7 @@ import org.bolabaden.outrider.support.names.HostName;
  * @param tls whether it is reached by TLS
  * @param serverName the name to ask for and to verify by TLS; empty: no TLS
  * @param reason why it is in this state, one line of text
- * @param waitsAtStart whether a HAProxy that starts must leave it out until Outrider lets it in
+ * @param single whether it is a {@code single} copy in a fleet, which may be replaced while this host is off
  */
 @RegisterForReflection
 public record ServerModel(
@@ -49,7 +49,7 @@ public record ServerModel(
         boolean tls,
         String serverName,
         String reason,
-        boolean waitsAtStart)
+        boolean single)
         implements ModelPart {
 
     private static final List<String> HANDED_OUT = List.of("10.0.0.0/8", "172.16.0.0/12", "192.168.0.0/16", "fc00::/7");
@@ -111,6 +111,11 @@ public record ServerModel(
         return resolved
                 && !HostName.isAddress(host)
                 && AddressRange.areWith(InetAddress.ofLiteral(address), HANDED_OUT);
+    }
+
+    /** Whether a HAProxy that starts must leave it out until Outrider lets it in. */
+    public boolean waitsAtStart() {
+        return single && local;
     }
 
     ServerModel structure() {

@@ -70,7 +70,7 @@ final class ServerModels {
         return plan.servers().isEmpty() && plan.service().section() == Section.HTTP
                 ? List.of(ServerModel.NONE)
                 : plan.servers().stream()
-                        .map(server -> server(server, localFirst, plan.service().waitsAtStart(server.backend())))
+                        .map(server -> server(server, localFirst, plan.service().isAskedAfterBoot()))
                         .toList();
     }
 
@@ -92,7 +92,7 @@ final class ServerModels {
         return new PoolModel(name, false, sharing.isEmpty() ? servers : sharing);
     }
 
-    private static ServerModel server(ServerPlan plan, boolean localFirst, boolean waitsAtStart) {
+    private static ServerModel server(ServerPlan plan, boolean localFirst, boolean single) {
         Backend backend = plan.backend();
         boolean forbidden = plan.caveats().contains(Caveat.FORBIDDEN);
         String host = forbidden ? NOWHERE : backend.address().host();
@@ -126,7 +126,7 @@ final class ServerModels {
                                         .host())
                         : "",
                 plan.reason(),
-                waitsAtStart);
+                single);
     }
 
     private static String literal(InetAddress address) {

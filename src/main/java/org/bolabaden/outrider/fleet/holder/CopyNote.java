@@ -1,0 +1,21 @@
+package org.bolabaden.outrider.fleet.holder;
+
+import org.bolabaden.outrider.support.observe.Worded;
+
+/** What only its own node knows of a container that asks for a place. Every node stores the last notes of each node. */
+public record CopyNote(Kind kind, Place place, CopyId id) {
+
+    /** What is noted. */
+    public enum Kind implements Worded {
+        /** The container runs in that Compose project, which the offer of a host name does not tell. */
+        RUNS,
+        /** The container was refused while the holder's node could not record that. */
+        REFUSED,
+        /** The container was served while other nodes had another holder. */
+        SERVED_TOO
+    }
+
+    boolean says(Kind wanted, Place at, Contender one) {
+        return kind == wanted && place.equals(at) && id.covers(one.id());
+    }
+}

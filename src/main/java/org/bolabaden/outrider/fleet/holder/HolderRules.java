@@ -1,0 +1,169 @@
+package org.bolabaden.outrider.fleet.holder;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiPredicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.NodeName;
+
+/**
+ * Decides what this node writes into the record of a place. It writes only about its own containers, and counts no votes.
+ *
+ * <ol>
+ *   <li>A container without a rival holds the place. A holder is a rival until its own node has seen it removed.
+ *   <li>A container that was refused gets the place only by {@code outrider forget}.
+ *   <li>While the node {@linkplain HolderLedger#waits waits} for newer records, no place gets a new holder.
+ * </ol>
+ *
+ * @param ledger the stored records, merged with those of the peers
+ * @param removedHere tells whether Docker no longer has a container of this node that asked for a place
+ * @param names the name of the service at each port
+ */
+record HolderRules(
+        HolderLedger ledger,
+        FleetView fleet,
+        Contenders contenders,
+        BiPredicate<Place, CopyId> removedHere,
+        Map<Place, String> names) {
+
+    /**
+     * Returns the first record of a place; empty if it needs none, as a host does whose copies are a pool. It is a guess until the
+     * container's node writes it. A node that has never heard a peer only guesses, so that it displaces no holder later.
+     */
+    Optional<Holder> first(Place place, Map<Place, Holder> known, boolean inherited) {
+        return known.values().stream()
+                .filter(other -> other.isAgreed()
+                        && other.copies().isSingle()
+                        && contenders.at(place).anyMatch(other::hasRouterOf))
+                .max(Comparator.comparingLong(Holder::term))
+                .map(other -> other.at(place))
+                .or(() -> contenders.first(place).map(first -> recorded(place, first, known, inherited)))
+                .filter(first -> place.isPort() || contenders.word(first).takesTurns());
+    }
+
+    private Holder recorded(Place place, Contender first, Map<Place, Holder> known, boolean inherited) {
+        CopyId id = new CopyId(nodeOfApplication(first, known), first.id().application());
+        boolean asked = fleet.hasAskedAll() && !ledger.waits();
+        boolean writes = asked && ledger.hasHeardAPeer() && fleet.speaksFor(first.node()) && contenders.knowsOwn(place);
+        Holder holder = Holder.first(place, writes ? 1 : 0, id, first.copies(), Holder.Standing.HOLDS);
+        boolean early = inherited || (fleet.hasAskedAll() && ledger.knowledge() != HolderLedger.Knowledge.LOST);
+        return asked
+                        || holder.equals(known.get(place))
+                        || (early && !contenders.word(holder).isSingle())
+                ? holder
+                : Holder.first(place, 0, id, first.copies(), Holder.Standing.UNDECIDED);
+    }
+
+    /** A container that is a second copy at one place is so at a new one too, even if it asks for that one first. */
+    private NodeName nodeOfApplication(Contender first, Map<Place, Holder> known) {
+        return contenders
+                .siblings(first)
+                .flatMap(sibling -> Stream.ofNullable(known.get(sibling.place()))
+                        .filter(other -> other.isAgreed() || other.place().compareTo(first.place()) < 0)
+                        .filter(other -> other.standing() != Holder.Standing.FORGOTTEN
+                                && (!other.hasEnded() || wasRefused(other, sibling)))
+                        .filter(other ->
+                                other.hasCopy(sibling) && contenders.word(other).takesTurns()))
+                .map(Holder::node)
+                .findFirst()
+                .orElse(first.node());
+    }
+
+    /** Returns the record after what has happened to this node's containers. */
+    Holder after(Holder holder) {
+        if (!holder.isAgreed() || !contenders.knowsOwn(holder.place())) {
+            return holder;
+        }
+        List<NodeName> listed = contenders.listedFor(holder.place());
+        boolean givenUp =
+                holder.standing() == Holder.Standing.FORGOTTEN || !(listed.isEmpty() || listed.contains(holder.node()));
+        Holder told = !givenUp && fleet.speaksFor(holder.node()) ? withOwnNews(holder) : holder;
+        return (givenUp ? heir(told) : newcomer(told))
+                .filter(next -> fleet.speaksFor(next.node()) && !ledger.waits())
+                .map(next -> told.succeededBy(next, inTurnAfter(told, next)))
+                .orElse(told);
+    }
+
+    /** Traefik drops a router seconds after Docker has removed its container, so Docker's word counts. */
+    private Holder withOwnNews(Holder holder) {
+        boolean own = holder.node().equals(fleet.self());
+        Optional<Contender> running = contenders
+                .at(holder.place())
+                .filter(one -> holder.is(one) && one.runs())
+                .filter(one ->
+                        !own || holder.names().container().isEmpty() || !removedHere.test(holder.place(), one.id()))
+                .min(Comparator.comparing(one ->
+                        !one.container().equals(Optional.of(holder.names().container()))));
+        if (running.isPresent()) {
+            // Several nodes speak for one of an earlier release, and must not correct each other without end.
+            String name = own || holder.service().isEmpty()
+                    ? names.getOrDefault(holder.place(), holder.service())
+                    : holder.service();
+            return holder.confirmed(running.get(), name, rivals(holder, false));
+        }
+        boolean removed = own
+                ? removedHere.test(holder.place(), holder.id())
+                : contenders.at(holder.place()).noneMatch(one -> holder.is(one) && one.exists());
+        return holder.hasEnded() ? holder : holder.refusing(rivals(holder, removed), removed);
+    }
+
+    /** One list of Docker may show both the removal and a new container, as when a project is renamed. That one is no rival. */
+    private Set<CopyId> rivals(Holder holder, boolean removed) {
+        Stream<CopyId> present = contenders
+                .at(holder.place())
+                .filter(one -> one.exists() && contenders.isRival(holder, one))
+                .filter(one -> !removed || !one.node().equals(holder.node()))
+                .map(Contender::id);
+        Stream<CopyId> earlier = holder.refused().stream()
+                .filter(id -> !holder.node().equals(fleet.self())
+                        || !fleet.hears(id.node())
+                        || !contenders.hasLeft(holder, id));
+        return Stream.concat(present, earlier).collect(Collectors.toSet());
+    }
+
+    /** Returns who follows a removed holder: another copy of its pool, or a container that was never refused. */
+    private Optional<Contender> newcomer(Holder holder) {
+        return contenders
+                .at(holder.place())
+                .filter(one -> holder.hasEnded() && one.exists() && !holder.is(one))
+                .filter(one -> !contenders.isRival(holder, one)
+                        || (one.lives() && !wasRefused(holder, one) && !contenders.waitsForACopy(holder, one)))
+                .min(Comparator.comparing(one -> !holder.hasCopy(one)));
+    }
+
+    private boolean wasRefused(Holder holder, Contender one) {
+        return holder.refused().stream().anyMatch(id -> id.covers(one.id()))
+                || ledger.hasNote(CopyNote.Kind.REFUSED, holder.place(), one);
+    }
+
+    /** Returns who gets a place that the operator has given up: a copy before another application, and none of several that may differ in their data. */
+    private Optional<Contender> heir(Holder holder) {
+        List<Contender> living =
+                contenders.at(holder.place()).filter(Contender::lives).toList();
+        List<Contender> copies = living.stream().filter(holder::hasCopy).toList();
+        List<Contender> among = copies.isEmpty() ? living : copies;
+        boolean single = among.stream().anyMatch(one -> one.copies().isSingle());
+        return among.stream()
+                .filter(one -> among.stream()
+                        .allMatch(other -> single
+                                ? other.id().equals(one.id())
+                                : (!copies.isEmpty() || other.isOf(one.id().application()))))
+                .min(Comparator.comparing(
+                        one -> !one.node().equals(holder.turn().node())));
+    }
+
+    /** A copy that stands in keeps the turn until the new holder passes its checks. */
+    private NodeName inTurnAfter(Holder holder, Contender next) {
+        NodeName inTurn = holder.turn().node();
+        boolean standsIn = holder.hasCopy(next)
+                && !next.copies().isSingle()
+                && contenders
+                        .copiesOf(holder)
+                        .anyMatch(one -> one.node().equals(inTurn) && one.runs() && !holder.is(one));
+        return standsIn ? inTurn : next.node();
+    }
+}
