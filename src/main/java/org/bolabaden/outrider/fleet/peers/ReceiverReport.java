@@ -9,10 +9,10 @@ import org.bolabaden.outrider.support.observe.Worded;
  * What a node tells its peers about one of its receivers of messages.
  *
  * @param receiver a hash that is equal on all nodes that send to the same place
- * @param sending true from a few seconds before a message until the attempt has ended
+ * @param ticket the node's place in the queue of senders, from a few seconds before a message until the attempt has ended; otherwise 0
  * @param delivered what the receiver has accepted, from this node or from a peer that said so
  */
-public record ReceiverReport(String receiver, boolean sending, List<Delivered> delivered) {
+public record ReceiverReport(String receiver, long ticket, List<Delivered> delivered) {
     /** A node reports no more problems than this for a receiver. Each node sends the others itself. */
     public static final int MOST_PROBLEMS = 1_000;
 
@@ -20,7 +20,7 @@ public record ReceiverReport(String receiver, boolean sending, List<Delivered> d
     ReceiverReport and(ReceiverReport other) {
         return new ReceiverReport(
                 receiver,
-                sending || other.sending,
+                Math.max(ticket, other.ticket),
                 Stream.concat(delivered.stream(), other.delivered.stream()).toList());
     }
 

@@ -9,7 +9,7 @@ import org.bolabaden.outrider.support.observe.Worded;
 
 /** A {@link ReceiverReport} as JSON. What cannot be read counts as not delivered. */
 @RegisterForReflection(ignoreNested = false)
-record ReceiverReportJson(String receiver, boolean sending, List<DeliveredJson> delivered) implements SkippableRecord {
+record ReceiverReportJson(String receiver, long ticket, List<DeliveredJson> delivered) implements SkippableRecord {
     private static final int LONGEST_HASH = 64;
 
     record DeliveredJson(String problem, String incident, String phase, String level, int messages)
@@ -35,14 +35,14 @@ record ReceiverReportJson(String receiver, boolean sending, List<DeliveredJson> 
     static ReceiverReportJson of(ReceiverReport report) {
         return new ReceiverReportJson(
                 report.receiver(),
-                report.sending(),
+                report.ticket(),
                 report.delivered().stream().map(DeliveredJson::of).toList());
     }
 
     ReceiverReport toReport() {
         return new ReceiverReport(
                 receiver,
-                sending,
+                ticket,
                 delivered.stream()
                         .limit(ReceiverReport.MOST_PROBLEMS)
                         .flatMap(one -> one.toDelivered().stream())

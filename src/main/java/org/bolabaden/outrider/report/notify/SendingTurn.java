@@ -2,18 +2,16 @@ package org.bolabaden.outrider.report.notify;
 
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Collection;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import org.bolabaden.outrider.fleet.peers.ReceiverReport;
 
 /**
  * Keeps the nodes that share a receiver from sending at the same moment. Not thread-safe.
  *
- * <p>A node announces each message {@link #LEAD} before it sends, which is normally within {@code group_for}. If a peer with an earlier
- * name has announced one too, that peer goes first. So whichever node sends second has heard what the first has delivered. The wait for
- * a peer is bounded, and a node without such peers never waits.
+ * <p>A node announces each message {@link #LEAD} before it sends, which is normally within {@code group_for}. It draws a ticket above all
+ * that it sees, as in Lamport's bakery. The lowest ticket goes first, and among equal ones the earlier name. So whichever node sends second
+ * has heard what the first has delivered. The wait for a peer is bounded, and a node without such peers never waits.
  */
 public final class SendingTurn {
     // Two polls of 2 s, one for the announcement and one for the result, and a second for the delivery.
@@ -22,6 +20,7 @@ public final class SendingTurn {
 
     private final String node;
     private Optional<Instant> announced = Optional.empty();
+    private long ticket;
 
     public SendingTurn(String node) {
         this.node = node;
@@ -37,6 +36,13 @@ public final class SendingTurn {
             end();
             return false;
         }
+        if (announced.isEmpty()) {
+            ticket = 1
+                    + peers.values().stream()
+                            .mapToLong(ReceiverReport::ticket)
+                            .max()
+                            .orElse(0);
+        }
         Instant since = announced.filter(now::isAfter).orElse(now);
         announced = Optional.of(since);
         return !due.get().isAfter(now)
@@ -44,11 +50,20 @@ public final class SendingTurn {
     }
 
     private Duration waitAmong(Map<String, ReceiverReport> peers) {
-        Collection<ReceiverReport> ahead = new TreeMap<>(peers).headMap(node).values();
+        long ahead = peers.entrySet().stream()
+                .filter(peer -> isAhead(peer.getKey(), peer.getValue().ticket()))
+                .count();
         // The bounds differ, so that the nodes behind a peer that hangs do not all give up together.
-        return ahead.stream().anyMatch(ReceiverReport::sending)
-                ? LEAD.multipliedBy(2L + Math.min(ahead.size(), MOST_AHEAD))
-                : LEAD;
+        return ahead == 0 ? LEAD : LEAD.multipliedBy(2 + Math.min(ahead, MOST_AHEAD));
+    }
+
+    private boolean isAhead(String peer, long its) {
+        return its > 0 && (its < ticket || (its == ticket && peer.compareTo(node) < 0));
+    }
+
+    /** Returns the ticket of the announced message, or 0 if there is none. */
+    public long ticket() {
+        return isAnnounced() ? ticket : 0;
     }
 
     /** Withdraws the announcement. Call it after each attempt, whatever its outcome. */

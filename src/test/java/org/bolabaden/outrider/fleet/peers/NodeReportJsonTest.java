@@ -65,7 +65,7 @@ class NodeReportJsonTest {
                 .withEjected(Set.of("wiki"))
                 .withReceivers(List.of(new ReceiverReport(
                         "phone",
-                        true,
+                        3,
                         List.of(new ReceiverReport.Delivered(
                                 "wiki", "first", ReceiverReport.Phase.ENDED, Event.Level.ERROR, 2)))));
 

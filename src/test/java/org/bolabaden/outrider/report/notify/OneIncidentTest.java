@@ -4,8 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
+import java.util.stream.IntStream;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.cause.CauseKind;
 import org.bolabaden.outrider.support.cause.Condition;
@@ -78,6 +81,30 @@ class OneIncidentTest {
             node.sees(causes);
         }
         drawn.pass(16);
+    }
+
+    @Test
+    void inAStormOfOutagesNoNodeWaitsSoLongThatItSendsInDoubt() {
+        Random random = new Random(1);
+        Map<SharedPhone.Node, int[]> seenAt = new HashMap<>();
+        fleet.nodes.forEach(node -> seenAt.put(
+                node,
+                IntStream.range(0, 100)
+                        .map(site -> 2 * site + random.nextInt(8))
+                        .toArray()));
+        IntStream.range(0, 240).forEach(second -> {
+            seenAt.forEach((node, times) -> node.sees(IntStream.range(0, 100)
+                    .filter(site -> times[site] <= second)
+                    .mapToObj(site -> crash("site" + site))
+                    .toArray(Cause[]::new)));
+            fleet.pass(1);
+        });
+
+        assertThat(fleet.messages)
+                .flatExtracting(Message::items)
+                .extracting(MessageLine::service)
+                .hasSize(100)
+                .doesNotHaveDuplicates();
     }
 
     @Test

@@ -60,8 +60,7 @@ final class SharedPhone {
                     .filter(peer -> peer != this && peer.runs && peer.shares && shares)
                     .collect(Collectors.toMap(
                             peer -> peer.name,
-                            peer -> new ReceiverReport(
-                                    "phone", peer.turn.isAnnounced(), peer.tracker.delivered(now()))));
+                            peer -> new ReceiverReport("phone", peer.turn.ticket(), peer.tracker.delivered(now()))));
         }
 
         private void work() {

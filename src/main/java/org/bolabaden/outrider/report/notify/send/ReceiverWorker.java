@@ -159,7 +159,7 @@ final class ReceiverWorker implements AutoCloseable {
             send(now);
             sendingTurn.end();
         }
-        publish(place.map(id -> new ReceiverReport(id, sendingTurn.isAnnounced(), tracker.delivered(now))));
+        publish(place.map(id -> new ReceiverReport(id, sendingTurn.ticket(), tracker.delivered(now))));
         return sendingTurn.isAnnounced() && !peers.isEmpty()
                 ? WHILE_ANNOUNCED
                 : sleep(judgeAgain, place.isPresent() && !tracker.isIdle() ? WHILE_OPEN : LONGEST_SLEEP);
