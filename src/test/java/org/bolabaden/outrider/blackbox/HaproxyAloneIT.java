@@ -170,15 +170,19 @@ class HaproxyAloneIT {
 
         private void compare(String after) {
             story.add(after + " (compared)");
-            await().alias("seed " + SEED + ", after " + story)
+            sides.forEach(this::compare);
+        }
+
+        private void compare(Side side) {
+            await().alias("seed " + SEED + ", options " + side.options() + ", after " + story)
                     .atMost(Sidecar.PATIENCE)
                     .pollDelay(Duration.ZERO)
                     .pollInterval(Duration.ofMillis(700))
                     .during(SETTLED)
-                    .untilAsserted(this::assertNoWorse);
+                    .untilAsserted(() -> assertNoWorse(side));
         }
 
-        private void assertNoWorse() {
+        private void assertNoWorse(Side side) {
             Map<String, Set<String>> control = alone.answers();
 
             assertThat(control)
@@ -187,17 +191,13 @@ class HaproxyAloneIT {
                     .containsEntry("resolvers", servers.living())
                     .containsEntry("server-template", servers.living())
                     .containsEntry("redis-role", Set.of(ComparedHaproxy.WRITTEN));
-            sides.forEach(side -> assertNoWorse(side, control));
-        }
 
-        private void assertNoWorse(Side side, Map<String, Set<String>> control) {
             Map<String, Set<String>> found = side.ours().answers();
             Sidecar sidecar = side.sidecar();
             assertThat(control.keySet().stream()
                             .filter(kind -> !side.excused().contains(kind)
                                     && isWorse(sidecar, found.get(kind), control.get(kind)))
                             .map(kind -> kind + ": " + found.get(kind) + ", alone " + control.get(kind)))
-                    .as("with the options %s", side.options())
                     .isEmpty();
             if (sidecar.isRunning()) {
                 assertThat(found.keySet())

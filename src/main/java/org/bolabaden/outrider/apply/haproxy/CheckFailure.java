@@ -9,8 +9,9 @@ import org.bolabaden.outrider.health.standby.RoleChecks;
  * @param code the server's status code; 0 if there is none
  * @param inScript whether a step of {@code tcp-check} has failed
  * @param expectedRole whether that step expected a role, as in {@code expect string role:master}
+ * @param vague true if the step is unknown, because HAProxy clears its text while the next check runs
  */
-public record CheckFailure(int code, boolean inScript, boolean expectedRole) {
+public record CheckFailure(int code, boolean inScript, boolean expectedRole, boolean vague) {
     static Optional<CheckFailure> of(TableRow row) {
         String status = row.text("check_status");
         if (!status.contains("L7") || status.contains("OK")) {
@@ -18,7 +19,10 @@ public record CheckFailure(int code, boolean inScript, boolean expectedRole) {
         }
         String text = row.text("last_chk");
         boolean inScript = text.contains("tcp-check") || text.contains("TCPCHK");
-        return Optional.of(
-                new CheckFailure((int) row.number("check_code"), inScript, inScript && RoleChecks.namesRole(text)));
+        return Optional.of(new CheckFailure(
+                (int) row.number("check_code"),
+                inScript,
+                inScript && RoleChecks.namesRole(text),
+                text.isBlank() && status.startsWith("*") && !status.contains("STS")));
     }
 }

@@ -61,7 +61,8 @@ record SocketPath(SocketKind kind, Path path) {
                 SocketFault.Type.MISSING,
                 why,
                 "See that HAProxy runs, that " + kind.key()
-                        + " in watcher.yaml is right, and that containers share the directory. If so, HAProxy lacks the socket. "
+                        + " in watcher.yaml" + (kind == SocketKind.RUNTIME ? " (or --haproxy)" : "")
+                        + " is right, and that containers share the directory. If so, HAProxy lacks the socket. "
                         + kind.instruction(path.toString(), "mode 660", true));
     }
 

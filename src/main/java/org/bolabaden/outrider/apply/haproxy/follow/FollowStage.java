@@ -35,6 +35,7 @@ public final class FollowStage implements Stage, CauseSource {
 
     private Optional<ActualState> taken = Optional.empty();
     private Map<BackendId, ServerRef> mapped = Map.of();
+    private Map<BackendId, ProxyReport> reported = Map.of();
     private volatile Map<BackendId, ServerRef> followed = Map.of();
 
     /**
@@ -88,7 +89,9 @@ public final class FollowStage implements Stage, CauseSource {
         Map<BackendId, ServerRef> servers = new HashMap<>(haproxy.servers());
         servers.putAll(followed);
         Map<BackendId, ProxyReport> reports = new HashMap<>();
-        servers.forEach((backend, server) -> reader.of(server).ifPresent(report -> reports.put(backend, report)));
+        servers.forEach((backend, server) -> reader.of(server, Optional.ofNullable(reported.get(backend)))
+                .ifPresent(report -> reports.put(backend, report)));
+        reported = reports;
         followers.reports().accept(reports);
     }
 

@@ -13,8 +13,23 @@ import org.bolabaden.outrider.health.standby.RoleChecks;
 
 /** Translates what HAProxy's socket shows of a server into a {@link ProxyReport}. Pure. */
 record ProxyReports(ActualState actual) {
-    Optional<ProxyReport> of(ServerRef ref) {
-        return actual.server(ref).map(this::of);
+    /** Returns the server's report. The last one stays while a running check or a reload hides its details. */
+    Optional<ProxyReport> of(ServerRef ref, Optional<ProxyReport> last) {
+        return actual.server(ref).map(server -> {
+            ProxyReport now = of(server);
+            boolean reloaded = now.state() == ProxyReport.State.UP && now.answer() == ProxyReport.Answer.PENDING;
+            return last.filter(known -> reloaded
+                            ? known.isCheckedDown()
+                            : known.state() == now.state() && known.said().equals(now.said()) && isVague(server))
+                    .orElse(now);
+        });
+    }
+
+    private boolean isVague(ServerState server) {
+        return Optional.ofNullable(actual.serverStats().get(checked(server).ref()))
+                .flatMap(ProxyStats::failure)
+                .filter(CheckFailure::vague)
+                .isPresent();
     }
 
     private ProxyReport of(ServerState server) {
@@ -23,7 +38,7 @@ record ProxyReports(ActualState actual) {
         if (row == null || !checked.checkEnabled()) {
             return new ProxyReport(state(server), ProxyReport.Answer.UNCHECKED, ProxyReport.Question.HEALTH, "");
         }
-        ProxyReport.Answer answer = server.inMaintenance() ? ProxyReport.Answer.PENDING : answer(row);
+        ProxyReport.Answer answer = server.inMaintenance() ? ProxyReport.Answer.PENDING : answer(checked, row);
         return new ProxyReport(
                 state(server),
                 answer,
@@ -50,14 +65,18 @@ record ProxyReports(ActualState actual) {
         return server.operational() == 0 ? ProxyReport.State.DOWN : ProxyReport.State.UP;
     }
 
-    private static ProxyReport.Answer answer(ProxyStats row) {
+    private static ProxyReport.Answer answer(ServerState server, ProxyStats row) {
         return switch (ProxyChecks.result(row)) {
             case "", "INI", "UNK" -> ProxyReport.Answer.PENDING;
             case "L4OK", "L6OK", "L7OK", "L7OKC", "PROCOK" -> ProxyReport.Answer.PASSED;
             case "L4CON", "L4TOUT" -> ProxyReport.Answer.NO_CONNECTION;
             case "L7STS", "L7RSP" -> declinedIf(row, failure -> RoleChecks.mayDeclineWith(failure.code()));
             // HAProxy waits for the text of "expect string" until its timeout, however soon a replica has answered.
-            case "L7TOUT" -> declinedIf(row, CheckFailure::expectedRole);
+            case "L7TOUT" ->
+                declinedIf(
+                        row,
+                        failure -> failure.expectedRole()
+                                || (failure.vague() && !row.isHttp() && server.checkedWhereItServes()));
             case "PROCERR" -> ProxyReport.Answer.DECLINED;
             default -> ProxyReport.Answer.FAILED;
         };
@@ -78,7 +97,9 @@ record ProxyReports(ActualState actual) {
             return ProxyReport.Question.HEALTH;
         }
         if (server.checkedWhereItServes()) {
-            return row.failure().filter(CheckFailure::inScript).isPresent()
+            return row.failure()
+                            .filter(failure -> failure.inScript() || failure.vague())
+                            .isPresent()
                     ? ProxyReport.Question.PERHAPS_ROLE
                     : ProxyReport.Question.HEALTH;
         }
