@@ -32,9 +32,7 @@ class SecondTry(unittest.TestCase):
 
     def test_a_missed_deadline_is_repeated_and_named(self) -> None:
         for trace in (LATE, SLOW):
-            self.assertEqual(
-                after_failing_once(log((f"{ORDINARY}.asks(String)[2]", trace))), ["no", "verify: second try: native: MetricsIT.asks"]
-            )
+            self.assertEqual(after_failing_once(log((f"{ORDINARY}.asks(String)[2]", trace))), ["no", "verify: second try: native: MetricsIT.asks"])
 
     def test_a_login_that_does_not_shut_in_time_stands(self) -> None:
         self.assertEqual(after_failing_once(log((f"{OF_GUARDS}.asks", LATE))), RED)

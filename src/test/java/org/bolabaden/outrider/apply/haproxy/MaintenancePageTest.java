@@ -48,6 +48,8 @@ class MaintenancePageTest {
             assertThat(RenderedHaproxy.get(forTraefik, "shop.example.org", "/maintenance/shop.example.org"))
                     .contains("It's &lt;late&gt;");
             assertThat(RenderedHaproxy.get(forTraefik, "shop.example.org", "/")).startsWith("HTTP/1.1 403");
+            assertThat(RenderedHaproxy.get(forTraefik, "blog.example.org", "/maintenance/blog.example.org"))
+                    .endsWith("Down for maintenance");
         }
     }
 }
