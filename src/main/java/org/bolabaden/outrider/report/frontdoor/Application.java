@@ -14,4 +14,8 @@ import org.bolabaden.outrider.support.names.Endpoint;
  */
 record Application(String name, List<OwnVisit> containers, List<Endpoint> logins, Optional<OwnVisit> frontPage) {
     static final Application UNKNOWN = new Application("", List.of(), List.of(), Optional.empty());
+
+    Application with(List<OwnVisit> others) {
+        return new Application(name, others, logins, frontPage);
+    }
 }

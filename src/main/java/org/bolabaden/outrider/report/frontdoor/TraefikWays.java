@@ -150,7 +150,12 @@ final class TraefikWays {
                 .route()
                 .filter(route -> route.guard() != RouteGuard.NONE)
                 .isPresent();
-        return way.dependingOn(RouterChain.settingsOf(middlewares), templates)
+        // A drained copy is off this way, but redeploy has it asked.
+        List<OwnVisit> aside = own.map(
+                        router -> through(way, router, visited).application().containers())
+                .orElse(way.application().containers());
+        return way.endingAt(way.application().with(aside))
+                .dependingOn(RouterChain.settingsOf(middlewares), templates)
                 .with(Trait.ONLY_IN_DOUBT, guarded)
                 .countedAs(VisitorCounts.ofService(visited.name()))
                 .passing(WayWords.of(middlewares, visited.addresses()));

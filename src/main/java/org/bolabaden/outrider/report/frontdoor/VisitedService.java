@@ -83,7 +83,13 @@ record VisitedService(Service service, List<Backend> serving, String path, Optio
     Application written() {
         return new Application(
                 "",
-                List.of(),
+                service.backends().stream()
+                        .filter(own -> own.local()
+                                && service.section() == Section.HTTP
+                                && !own.tls()
+                                && pageOf(own.check()).isEmpty())
+                        .flatMap(own -> frontPage(own).stream())
+                        .toList(),
                 List.of(),
                 serving.stream()
                         .findFirst()
