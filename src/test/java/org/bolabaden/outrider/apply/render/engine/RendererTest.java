@@ -124,7 +124,7 @@ class RendererTest {
                         + "ask for that first, with {#if …}",
                 "{hapoxy.socket}| there is no `hapoxy` in {hapoxy.socket}; did you mean `haproxy`?",
                 "{zzzzzz}| there is no `zzzzzz` in {zzzzzz}; there are: bindsTcp, cacheTimes, edgeRouters, haproxy, hop, http, httpFrontend, "
-                        + "node, ownTls, registry, s, services, severalEdges, sites, tcp, traefik, version",
+                        + "maintenance, node, ownTls, registry, s, services, severalEdges, sites, tcp, traefik, version",
                 "{#for x in s}{/for}| `s` is a service, which a loop cannot go through; expected a list"
             })
     void whatDoesNotExistIsToldInTheWordsOfTheAuthor(String mistake, String words) throws IOException {
