@@ -44,7 +44,8 @@ final class NodeJudge {
         this.nodes = ofNodes.conditions();
         this.checked = new LinkedHashMap<>(services.conditions());
         // A name that is wanted and has not even become a service is down too.
-        ofSteps.forEach(cause -> cause.down().forEach(name -> checked.putIfAbsent(name, Condition.DOWN)));
+        Stream.concat(ofSteps.stream(), facts.noted().stream().filter(cause -> cause.kind() == CauseKind.SECOND_COPY))
+                .forEach(cause -> cause.down().forEach(name -> checked.putIfAbsent(name, Condition.DOWN)));
         this.found = Stream.of(
                         ofNodes.causes(),
                         NotReadyCauses.ofProxies(facts, words),
