@@ -1,5 +1,6 @@
 package org.bolabaden.outrider.fleet.routing;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import io.quarkus.runtime.annotations.RegisterForReflection;
 import java.time.Instant;
 import java.util.Comparator;
@@ -33,8 +34,8 @@ public record HolderReportJson(
         List<RankJson> ranks,
         Map<String, String> addresses,
         List<CheckedCopy> states,
-        List<NoteJson> notes,
-        boolean unsure)
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<NoteJson> notes,
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean unsure)
         implements JsonRecord {
     private static final int MOST = 20_000;
     private static final int LONGEST_TEXT = 600;

@@ -1,5 +1,6 @@
 package org.bolabaden.outrider.fleet.routing;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import io.quarkus.runtime.annotations.RegisterForReflection;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -20,7 +21,11 @@ final class HoldersFile {
     private HoldersFile() {}
 
     @RegisterForReflection
-    private record Stored(String knowledge, boolean waits, HolderReportJson holders, Optional<String> boot)
+    private record Stored(
+            String knowledge,
+            @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean waits,
+            HolderReportJson holders,
+            Optional<String> boot)
             implements JsonRecord {
         HolderLedger toLedger() {
             HolderLedger stored = HolderLedger.of(
