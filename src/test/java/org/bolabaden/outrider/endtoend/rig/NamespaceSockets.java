@@ -41,7 +41,7 @@ public final class NamespaceSockets implements AutoCloseable {
         return inside(() -> SocketChannel.open(StandardProtocolFamily.INET));
     }
 
-    ServerSocketChannel server() throws IOException {
+    public ServerSocketChannel server() throws IOException {
         return inside(() -> ServerSocketChannel.open(StandardProtocolFamily.INET));
     }
 
