@@ -112,7 +112,7 @@ public final class HaproxyFrontends {
     }
 
     /** Returns the addresses of the frontends that name each backend. */
-    static Map<String, List<Bind>> parse(String configuration) {
+    public static Map<String, List<Bind>> parse(String configuration) {
         Map<String, List<Bind>> all = new HashMap<>();
         for (UserSections.Section section : UserSections.split(configuration)) {
             if (section.word().equals("frontend") || section.word().equals("listen")) {

@@ -1,5 +1,6 @@
 package org.bolabaden.outrider.apply.haproxy.follow;
 
+import org.bolabaden.outrider.apply.haproxy.HaproxyFrontends;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.time.Duration;
@@ -37,8 +38,10 @@ final class FileCheck {
     private final Map<List<Object>, Optional<Check>> made = new HashMap<>();
     private final Optional<Duration> timeout;
     private final boolean namesRole;
+private final List<Integer> clientPorts;
 
-    FileCheck(ProxySection section) {
+    private FileCheck(ProxySection section, List<HaproxyFrontends.Bind> binds) {
+clientPorts = binds.stream().map(bind -> bind.address().port()).distinct().toList();
         UnreadLines lines = new UnreadLines(section);
         HaproxyCheckKeys.take(section, lines, false, draft);
         timeout = lines.takeLast("timeout check .+").flatMap(line -> duration(line.word(2)));
@@ -60,9 +63,10 @@ final class FileCheck {
 
     /** Returns the checks of a file's backends, by their names. */
     static Map<String, FileCheck> byBackend(String text) {
-        return ProxySection.of(text, true).stream()
+        Map<String, List<HaproxyFrontends.Bind>> binds = HaproxyFrontends.parse(text);
+return ProxySection.of(text, true).stream()
                 .filter(ProxySection::isBackend)
-                .collect(Collectors.toMap(ProxySection::name, FileCheck::new, (first, _) -> first));
+                .collect(Collectors.toMap(ProxySection::name, section -> new FileCheck(section, binds.getOrDefault(section.name(), List.of())), (first, _) -> first));
     }
 
     /** Puts the server's own options before the defaults, so that the first of a kind counts. */
@@ -88,7 +92,10 @@ final class FileCheck {
                 .equals(Optional.of(flag));
     }
 
-    boolean namesRole() {
+    /** Returns the port at which the backend's clients arrive; empty if there are several, or none is known. */
+Optional<Integer> clientPort() { return clientPorts.size() == 1 ? Optional.of(clientPorts.getFirst()) : Optional.empty(); }
+
+boolean namesRole() {
         return namesRole;
     }
 

@@ -69,7 +69,7 @@ record FollowedBackend(
                 .filter(server -> port(server) > 0 && port(server) <= 65_535 && !isSpare(server))
                 .toList();
         Map<Optional<Endpoint>, Long> uses =
-                used.stream().collect(Collectors.groupingBy(FollowedBackend::named, Collectors.counting()));
+                used.stream().collect(Collectors.groupingBy(this::named, Collectors.counting()));
         // If no slot is filled, one stands for the name, so that the service is down and not gone.
         boolean empty = used.stream().allMatch(server -> address(server).isEmpty());
         Map<Endpoint, Backend> backends = new LinkedHashMap<>();
@@ -89,15 +89,15 @@ record FollowedBackend(
     }
 
     /** A server without a port gets its clients at the port that they asked for. */
-    private static int port(ServerState server) {
-        return server.port() == 0 ? server.checkPort() : server.port();
+    private int port(ServerState server) {
+        return server.port() == 0 ? file.flatMap(FileCheck::clientPort).orElse(server.checkPort()) : server.port();
     }
 
-    private static Optional<Endpoint> named(ServerState server) {
+    private Optional<Endpoint> named(ServerState server) {
         return server.fqdn().flatMap(HostName::parse).map(host -> new Endpoint(host, port(server)));
     }
 
-    private static Optional<Endpoint> address(ServerState server) {
+    private Optional<Endpoint> address(ServerState server) {
         return server.address()
                 .filter(address -> !server.unresolved() && !address.isAnyLocalAddress())
                 .map(address -> new Endpoint(address.getHostAddress(), port(server)));

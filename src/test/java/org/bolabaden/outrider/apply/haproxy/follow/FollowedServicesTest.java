@@ -74,7 +74,12 @@ class FollowedServicesTest {
                         "App/127.0.0.1:81", "app-2/127.0.0.1:81", "app-2/localhost:82", "app-2/[0:0:0:0:0:0:0:1]:83");
     }
 
-    @Test
+    @Test void aServerWithoutAPortHasThatOfItsFrontend() throws Exception {
+int port = Sidecar.freePort();
+
+assertThat(followed("listen app\n bind 127.0.0.1:" + port + "\n server one 127.0.0.2\n").backends()).map(backend -> backend.address().toString()).containsExactly("127.0.0.2:" + port); }
+
+@Test
     void eachServerGetsTheCheckOfItsOwnLine() throws Exception {
         List<Backend> backends = followed(atFreePort("""
         backend app
