@@ -1,6 +1,5 @@
 package org.bolabaden.outrider.apply.haproxy.follow;
 
-import org.bolabaden.outrider.apply.haproxy.HaproxyFrontends;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.time.Duration;
@@ -12,6 +11,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.bolabaden.outrider.apply.haproxy.HaproxyFrontends;
 import org.bolabaden.outrider.apply.haproxy.ServerState;
 import org.bolabaden.outrider.apply.haproxy.cfg.CheckDraft;
 import org.bolabaden.outrider.apply.haproxy.cfg.HaproxyCheckKeys;
@@ -38,10 +38,11 @@ final class FileCheck {
     private final Map<List<Object>, Optional<Check>> made = new HashMap<>();
     private final Optional<Duration> timeout;
     private final boolean namesRole;
-private final List<Integer> clientPorts;
+    private final List<Integer> clientPorts;
 
     private FileCheck(ProxySection section, List<HaproxyFrontends.Bind> binds) {
-clientPorts = binds.stream().map(bind -> bind.address().port()).distinct().toList();
+        clientPorts =
+                binds.stream().map(bind -> bind.address().port()).distinct().toList();
         UnreadLines lines = new UnreadLines(section);
         HaproxyCheckKeys.take(section, lines, false, draft);
         timeout = lines.takeLast("timeout check .+").flatMap(line -> duration(line.word(2)));
@@ -64,9 +65,12 @@ clientPorts = binds.stream().map(bind -> bind.address().port()).distinct().toLis
     /** Returns the checks of a file's backends, by their names. */
     static Map<String, FileCheck> byBackend(String text) {
         Map<String, List<HaproxyFrontends.Bind>> binds = HaproxyFrontends.parse(text);
-return ProxySection.of(text, true).stream()
+        return ProxySection.of(text, true).stream()
                 .filter(ProxySection::isBackend)
-                .collect(Collectors.toMap(ProxySection::name, section -> new FileCheck(section, binds.getOrDefault(section.name(), List.of())), (first, _) -> first));
+                .collect(Collectors.toMap(
+                        ProxySection::name,
+                        section -> new FileCheck(section, binds.getOrDefault(section.name(), List.of())),
+                        (first, _) -> first));
     }
 
     /** Puts the server's own options before the defaults, so that the first of a kind counts. */
@@ -93,9 +97,11 @@ return ProxySection.of(text, true).stream()
     }
 
     /** Returns the port at which the backend's clients arrive; empty if there are several, or none is known. */
-Optional<Integer> clientPort() { return clientPorts.size() == 1 ? Optional.of(clientPorts.getFirst()) : Optional.empty(); }
+    Optional<Integer> clientPort() {
+        return clientPorts.size() == 1 ? Optional.of(clientPorts.getFirst()) : Optional.empty();
+    }
 
-boolean namesRole() {
+    boolean namesRole() {
         return namesRole;
     }
 

@@ -22,12 +22,14 @@ import org.bolabaden.outrider.config.registry.ServiceName;
 import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
 import org.bolabaden.outrider.config.registry.load.ConfigurationFiles;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The services that the lines of a haproxy.cfg become, as a real HAProxy reports them. */
+@Tag("slow")
 class FollowedServicesTest {
     @TempDir
     Path directory;
@@ -74,12 +76,17 @@ class FollowedServicesTest {
                         "App/127.0.0.1:81", "app-2/127.0.0.1:81", "app-2/localhost:82", "app-2/[0:0:0:0:0:0:0:1]:83");
     }
 
-    @Test void aServerWithoutAPortHasThatOfItsFrontend() throws Exception {
-int port = Sidecar.freePort();
+    @Test
+    void aServerWithoutAPortHasThatOfItsFrontend() throws Exception {
+        int port = Sidecar.freePort();
 
-assertThat(followed("listen app\n bind 127.0.0.1:" + port + "\n server one 127.0.0.2\n").backends()).map(backend -> backend.address().toString()).containsExactly("127.0.0.2:" + port); }
+        assertThat(followed("listen app\n bind 127.0.0.1:" + port + "\n server one 127.0.0.2\n")
+                        .backends())
+                .map(backend -> backend.address().toString())
+                .containsExactly("127.0.0.2:" + port);
+    }
 
-@Test
+    @Test
     void eachServerGetsTheCheckOfItsOwnLine() throws Exception {
         List<Backend> backends = followed(atFreePort("""
         backend app

@@ -13,9 +13,11 @@ import org.bolabaden.outrider.apply.haproxy.HaproxyProcess;
 import org.bolabaden.outrider.apply.haproxy.HaproxyVersion;
 import org.bolabaden.outrider.apply.haproxy.ServerRef;
 import org.bolabaden.outrider.health.followed.ProxyReport;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+@Tag("slow")
 class ProxyReportsTest {
     /** The server takes the connection and never says the expected text, so each check of HAProxy's runs into its timeout. */
     @ParameterizedTest
