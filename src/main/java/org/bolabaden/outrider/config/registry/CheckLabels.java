@@ -11,7 +11,6 @@ import java.util.Optional;
  */
 public record CheckLabels(Map<String, String> byRouter) {
     public static final CheckLabels NONE = new CheckLabels(Map.of());
-    public static final String LABEL = "outrider.check";
 
     private static final String OFF = "off";
 

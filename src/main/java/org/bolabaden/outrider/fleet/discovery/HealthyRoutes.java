@@ -2,6 +2,7 @@ package org.bolabaden.outrider.fleet.discovery;
 
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.bolabaden.outrider.fleet.discovery.offers.OfferedRoute;
 
 /**
@@ -12,6 +13,7 @@ public final class HealthyRoutes {
     private final Runnable changed;
     private Set<String> healthy = Set.of();
     private Set<String> misrouted = Set.of();
+    private Set<String> updates = Set.of();
     private volatile Set<String> routes = Set.of();
 
     /**
@@ -49,8 +51,21 @@ public final class HealthyRoutes {
         changed.run();
     }
 
+    /** Sets the entries for the containers that are being replaced, and returns true if they have changed. */
+    public boolean updates(Set<String> entries) {
+        synchronized (this) {
+            if (entries.equals(updates)) {
+                return false;
+            }
+            updates = entries;
+            combine();
+        }
+        changed.run();
+        return true;
+    }
+
     private void combine() {
-        routes = healthy.stream()
+        routes = Stream.concat(healthy.stream(), updates.stream())
                 .filter(key -> !misrouted.contains(OfferedRoute.hostOf(key)))
                 .collect(Collectors.toUnmodifiableSet());
     }

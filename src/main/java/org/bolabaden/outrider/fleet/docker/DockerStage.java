@@ -151,10 +151,15 @@ public final class DockerStage implements Stage {
         String container = about.path("name").asText();
         if (action.equals("kill")) {
             String id = event.at("/Actor/ID").asText(container);
-            if (StopSignals.stops(about.path("signal").asText(), () -> api.stopSignal(version, id))) {
+            String signal = about.path("signal").asText();
+            boolean stops = StopSignals.stops(signal, () -> api.stopSignal(version, id));
+            if (stops) {
                 changes.signalled(container, clock.instant());
-                updates.signalled(container, running, clock.instant());
-                crashes.signalled(container);
+            }
+            // Podman names no signal. That withdraws no container, but an end that follows is the owner's doing.
+            if (stops || signal.isEmpty()) {
+                updates.signalled(container, clock.instant());
+                crashes.signalled(container, clock.instant());
                 take();
             }
             return;

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Follows the containers that were told to stop while they were well, and their successors. An update concerns all names of its Compose
@@ -20,6 +21,9 @@ final class OrderlyUpdates {
     private static final Duration AFTER_START = Duration.ofMinutes(2);
 
     private final Map<String, Update> byContainer = new HashMap<>();
+    // A list may already lack a container when the event of its signal is read.
+    private List<Container> lately = List.of();
+    private List<Container> lastListed = List.of();
 
     private record Update(Container old, Set<String> requests, UpdateStep step, boolean ended, Instant since) {
         Update at(UpdateStep next, Instant now) {
@@ -46,11 +50,13 @@ final class OrderlyUpdates {
     }
 
     /** Records that the container has got its signal to stop. */
-    void signalled(String name, List<Container> running, Instant now) {
-        running.stream()
-                .filter(one -> one.place().equals(name) && !one.isOneOff() && !isSick(one))
+    void signalled(String name, Instant now) {
+        lately.stream()
+                .filter(one -> one.place().equals(name))
+                .limit(1)
+                .filter(one -> !one.isOneOff() && !isSick(one))
                 .forEach(old -> byContainer.put(
-                        name, new Update(old, requests(old, running), UpdateStep.STOPPING, false, now)));
+                        name, new Update(old, requests(old, lately), UpdateStep.UNDER_WAY, false, now)));
     }
 
     private static Set<String> requests(Container old, List<Container> running) {
@@ -68,12 +74,17 @@ final class OrderlyUpdates {
     /** Records the container's end. Returns true if it belongs to an update, so that a new list is needed. */
     boolean died(String name, Instant now) {
         return byContainer.computeIfPresent(
-                        name, (_, update) -> update.ended() ? null : update.at(UpdateStep.STOPPED, now))
+                        name,
+                        (_, update) -> update.step() == UpdateStep.STARTED ? null : update.at(UpdateStep.STOPPED, now))
                 != null;
     }
 
     /** Looks for the successors in Docker's list of all containers. */
     void listed(JsonNode list, List<Container> running, Instant now) {
+        if (!running.equals(lastListed)) {
+            lately = Stream.concat(running.stream(), lastListed.stream()).toList();
+            lastListed = running;
+        }
         List<Container> created = list.valueStream()
                 .filter(one -> one.path("State").asText().equals("created"))
                 .map(RunningContainers::container)
@@ -91,18 +102,20 @@ final class OrderlyUpdates {
         List<Container> successors =
                 running.stream().filter(update::isContinuedBy).toList();
         if (!successors.isEmpty()) {
+            boolean ready = successors.stream().allMatch(one -> one.health() == Container.Health.READY);
             return successors.stream().anyMatch(OrderlyUpdates::isSick)
                     ? Optional.empty()
-                    : Optional.of(update.at(UpdateStep.STARTED, now));
+                    : Optional.of(update.at(ready ? UpdateStep.STARTED : UpdateStep.UNDER_WAY, now));
         }
-        UpdateStep step = created.stream().anyMatch(update::isContinuedBy) ? UpdateStep.STOPPING : UpdateStep.STOPPED;
+        UpdateStep step = created.stream().anyMatch(update::isContinuedBy) ? UpdateStep.UNDER_WAY : UpdateStep.STOPPED;
         return update.step() == UpdateStep.STARTED ? Optional.empty() : Optional.of(update.at(step, now));
     }
 
-    /** Returns the {@link UpdateStep#entry} of each request that an update concerns. */
+    /** Returns the {@link UpdateNote#entry} of each request that an update concerns. */
     Set<String> entries() {
         return byContainer.values().stream()
-                .flatMap(update -> update.requests().stream().map(update.step()::entry))
+                .flatMap(update -> update.requests().stream()
+                        .map(new UpdateNote(update.step(), update.since().getEpochSecond())::entry))
                 .collect(Collectors.toSet());
     }
 }

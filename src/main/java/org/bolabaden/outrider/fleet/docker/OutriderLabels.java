@@ -42,6 +42,7 @@ final class OutriderLabels {
     private static final String TCP = "outrider.tcp";
     private static final String HTTP = "outrider.http";
     private static final String COPIES = "outrider.copies";
+    private static final String CHECK = "outrider.check";
     private static final String ENABLE = "outrider.enable";
     private static final String PROJECT = "com.docker.compose.project";
     private static final Pattern PORTS = Pattern.compile("(?:([0-9]{1,5}):)?([0-9]{1,5})");
@@ -76,7 +77,7 @@ final class OutriderLabels {
     static CheckLabels checks(Stream<Container> containers) {
         Map<String, String> byRouter = new HashMap<>();
         containers.forEach(container -> container
-                .label(CheckLabels.LABEL)
+                .label(CHECK)
                 .filter(CheckLabels::isValid)
                 .ifPresent(value -> routerRequests(container)
                         .forEach(request -> byRouter.putIfAbsent(request.split(" ", 2)[0], value))));
@@ -118,7 +119,7 @@ final class OutriderLabels {
         return !label.startsWith("outrider.")
                 || label.equals(TCP)
                 || label.equals(HTTP)
-                || (label.equals(CheckLabels.LABEL) && CheckLabels.isValid(value))
+                || (label.equals(CHECK) && CheckLabels.isValid(value))
                 || (label.equals(COPIES) && Copies.of(value).isPresent())
                 || (label.equals(ENABLE) && value.equalsIgnoreCase("true"));
     }

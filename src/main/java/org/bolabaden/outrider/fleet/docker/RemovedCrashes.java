@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -21,26 +20,31 @@ final class RemovedCrashes {
     private static final Duration EVENTS_LAG = Duration.ofSeconds(30);
     // Without a signal from Docker, 137 is the kernel's kill for lack of memory.
     private static final Set<Integer> CLEAN_ENDS = Set.of(0, 130, 143);
+    // A program that runs this long after a signal has survived it.
+    private static final Duration SURVIVED = Duration.ofMinutes(5);
     private static final int MOST = 1_000;
 
     private final Map<String, Seen> ran = new HashMap<>();
     private final Map<String, Crash> recent = new HashMap<>();
-    private final Set<String> signalled = new HashSet<>();
+    private final Map<String, Instant> signalled = new HashMap<>();
     private final LinkedHashMap<String, ContainerState> byRequest = new LinkedHashMap<>();
 
     private record Seen(Container container, Instant at) {}
 
     private record Crash(Container container, int code, Instant at) {}
 
-    void signalled(String name) {
-        signalled.add(name);
+    void signalled(String name, Instant now) {
+        signalled.put(name, now);
         recent.remove(name);
     }
 
     /** Records the container's end. Returns true for a crash, after which a new list is needed. */
     boolean died(String name, int code, Instant now) {
         Seen last = ran.get(name);
-        if (signalled.remove(name) || last == null || last.container().isOneOff() || CLEAN_ENDS.contains(code)) {
+        if (signalled.remove(name) != null
+                || last == null
+                || last.container().isOneOff()
+                || CLEAN_ENDS.contains(code)) {
             return false;
         }
         recent.put(name, new Crash(last.container(), code, now));
@@ -57,7 +61,7 @@ final class RemovedCrashes {
                 ran.values().stream().map(Seen::at).max(Instant::compareTo).orElse(now);
         ran.values().removeIf(seen -> seen.at().plus(EVENTS_LAG).isBefore(lastList));
         running.forEach(one -> ran.put(one.place(), new Seen(one, now)));
-        signalled.retainAll(ran.keySet());
+        signalled.values().removeIf(at -> now.isAfter(at.plus(SURVIVED)));
         Map<String, String> states = new HashMap<>();
         list.forEach(
                 one -> states.put(RunningContainers.name(one), one.path("State").asText()));

@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -63,12 +64,14 @@ final class FactSources implements AutoCloseable {
      *
      * @param routing supplies the last decision; it is not called before the sources start
      * @param changed is run when a source has news, and must not block
+     * @param updates is told at once of the containers that are being replaced, since a decision may take seconds on a busy host
      */
     FactSources(
             RoutingStage.Inputs inputs,
             SavedRouting saved,
             Supplier<Routing> routing,
             Runnable changed,
+            Consumer<Set<String>> updates,
             EventSink events,
             InstantSource clock) {
         Path stateDirectory = inputs.stateDirectory();
@@ -100,7 +103,18 @@ final class FactSources implements AutoCloseable {
                 new Readings(changed),
                 links.edges().budgets().own(),
                 events);
-        this.docker = new DockerStage(changed, poller::expectChange, events, clock);
+        this.docker = new DockerStage(
+                () -> {
+                    updates.accept(updates());
+                    changed.run();
+                },
+                poller::expectChange,
+                events,
+                clock);
+    }
+
+    private Set<String> updates() {
+        return docker.seen().map(seen -> seen.news().updates()).orElse(Set.of());
     }
 
     /** Takes what the poller reads, on the poller's thread. */

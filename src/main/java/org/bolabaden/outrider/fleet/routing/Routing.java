@@ -2,7 +2,6 @@ package org.bolabaden.outrider.fleet.routing;
 
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.fleet.discovery.DiscoveredState;
 import org.bolabaden.outrider.fleet.docker.ContainerChange;
@@ -35,13 +34,5 @@ public record Routing(
                 .flatMap(NodeContainers::states)
                 .map(ContainerStates::changes)
                 .orElse(List.of());
-    }
-
-    /** Returns the entries for this node's report that tell of the containers which are being replaced. */
-    public Set<String> updates() {
-        return discovered
-                .flatMap(now -> now.facts().own().docker())
-                .map(docker -> docker.news().updates())
-                .orElse(Set.of());
     }
 }

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -118,7 +119,7 @@ public final class RoutingStage implements Stage, CauseSource {
                 this::turn,
                 bug -> events.emit(Event.error("discovery_fault").reason(bug.toString())));
         this.disk = new RoutingFiles(inputs.stateDirectory(), events);
-        this.sources = new FactSources(inputs, disk.last(), this::routing, worker::wake, events, clock);
+        this.sources = new FactSources(inputs, disk.last(), this::routing, worker::wake, this::announce, events, clock);
         this.view = new RoutingView(this::routing, sources);
         RoutingMemory memory = RoutingMemory.of(
                 disk.last(),
@@ -249,9 +250,7 @@ public final class RoutingStage implements Stage, CauseSource {
 
     private void handOn(Routing before, Routing now) {
         // This comes first, so that the peers hear of a new copy and of its condition together.
-        if (!now.state().equals(before.state())
-                || !now.containerChanges().equals(before.containerChanges())
-                || !now.updates().equals(before.updates())) {
+        if (!now.state().equals(before.state()) || !now.containerChanges().equals(before.containerChanges())) {
             followers.watch().run();
         }
         if (!Objects.equals(now.report(), before.report())) {
@@ -344,5 +343,11 @@ public final class RoutingStage implements Stage, CauseSource {
     public void close() {
         worker.close();
         sources.close();
+    }
+
+    private void announce(Set<String> updates) {
+        if (healthyRoutes.updates(updates)) {
+            followers.peers().run();
+        }
     }
 }

@@ -145,7 +145,7 @@ public final class ContainerWatch implements ProbeListener, Stage {
                 .map(Service::name)
                 .collect(Collectors.toSet());
         recheck(gate.follow(copies, inTurns, discovery.routing().containerChanges(), Instant.now()));
-        reported.updates(discovery.routing().updates());
+
         reported.conditions(gate.entries());
     }
 

@@ -16,7 +16,6 @@ final class ReportedRoutes {
     private final Set<String> healthy = new HashSet<>();
     private final Set<String> closed = new HashSet<>();
     private Set<String> conditions = Set.of();
-    private Set<String> updates = Set.of();
 
     ReportedRoutes(Consumer<Set<String>> publisher) {
         this.publisher = publisher;
@@ -35,13 +34,6 @@ final class ReportedRoutes {
 
     void closed(String route, boolean dead) {
         if (dead ? closed.add(route) : closed.remove(route)) {
-            publish();
-        }
-    }
-
-    void updates(Set<String> entries) {
-        if (!updates.equals(entries)) {
-            updates = entries;
             publish();
         }
     }
@@ -65,12 +57,9 @@ final class ReportedRoutes {
     }
 
     private void publish() {
-        publisher.accept(Stream.of(
-                        healthy.stream(),
-                        closed.stream().map(ReportedRoutes::closedEntry),
-                        conditions.stream(),
-                        updates.stream())
-                .flatMap(Function.identity())
-                .collect(Collectors.toSet()));
+        publisher.accept(
+                Stream.of(healthy.stream(), closed.stream().map(ReportedRoutes::closedEntry), conditions.stream())
+                        .flatMap(Function.identity())
+                        .collect(Collectors.toSet()));
     }
 }

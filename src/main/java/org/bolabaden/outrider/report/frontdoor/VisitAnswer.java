@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import org.bolabaden.outrider.config.registry.Hops;
+import org.bolabaden.outrider.report.verdict.WayEvidence;
 
 /**
  * What an {@link OwnVisit} got, and what that shows. Pure.
@@ -52,7 +53,7 @@ record VisitAnswer(Kind kind, int status, String words, List<OwnVisit> followed)
         if (status / 100 == 3
                 && header.apply("Location").filter(visit::isAt).isPresent()
                 && header.apply("Set-Cookie").isEmpty()) {
-            return new VisitAnswer(Kind.FAILED, status, "is answered with " + status + ", a redirect to itself");
+            return new VisitAnswer(Kind.FAILED, status, WayEvidence.answeredWith(status) + ", a redirect to itself");
         }
         String text =
                 MARKUP.matcher(body).replaceAll(" ").replaceAll("\\s+", " ").strip();
@@ -70,7 +71,7 @@ record VisitAnswer(Kind kind, int status, String words, List<OwnVisit> followed)
                 };
         boolean wantsTls = status == 400 && kind == Kind.FAILED;
         return new VisitAnswer(
-                kind, status, "is answered with " + status + (wantsTls ? ", which speaks of HTTPS" : ""));
+                kind, status, WayEvidence.answeredWith(status) + (wantsTls ? ", which speaks of HTTPS" : ""));
     }
 
     /** The words leave out where the redirects led, since a location may hold a key. */

@@ -101,7 +101,7 @@ final class Visitors {
     }
 
     boolean failedWithin(Duration time, Instant now) {
-        return now.isBefore(failedAt.plus(time));
+        return failedAt.isAfter(now.minus(time));
     }
 
     /** Returns true if the last reading with visitors came after that time, and most of them were served. */

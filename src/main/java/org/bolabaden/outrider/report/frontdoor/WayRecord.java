@@ -56,7 +56,8 @@ final class WayRecord {
     private Instant due = Instant.MAX;
     private Instant graceEnd = Instant.MIN;
     private Instant answeredAt = Instant.MIN;
-    private Instant ownFailedAt = Instant.MIN;
+    // When the proxy last counted errors that are explained: an own request's, or those of a time without a backend.
+    private Instant explainedAt = Instant.MIN;
     private Instant loginAskedAt = Instant.MIN;
     private boolean outdated;
     private boolean reached;
@@ -100,6 +101,7 @@ final class WayRecord {
         if (way.is(Trait.SHIELDED) && !next.is(Trait.SHIELDED) && next.is(Trait.OWN_CONTAINER)) {
             worked.forget();
         }
+        explainedAt = way.isIdle() && worked.any() ? now : explainedAt;
         way = next;
         changed = now;
         outdated = underWay != null;
@@ -185,13 +187,19 @@ final class WayRecord {
         return true;
     }
 
-    /** Takes the errors that were measured for the whole site. They count unless they may all be this node's own requests. */
+    /** Takes the errors that were measured for the whole site. They count unless they may all be explained. */
     void measure(Optional<VisitorErrors> measured, Instant now) {
-        errors = measured.filter(_ -> !way.isIdle()
-                && (visitors.failedWithin(OLDEST_ERRORS, now) || now.isAfter(ownFailedAt.plus(OLDEST_ERRORS))));
+        errors = measured.filter(
+                _ -> !way.isIdle() && (haveVisitorsFailed(now) || now.isAfter(explainedAt.plus(OLDEST_ERRORS))));
         if (errors.isPresent() && failure == null) {
             doubt(errors.get().most() ? Round.SECOND_OPINION : Round.DOUBT, now);
         }
+    }
+
+    /** The first readings after a change still show the time before it. */
+    private boolean haveVisitorsFailed(Instant now) {
+        return visitors.failedWithin(
+                Collections.min(List.of(OLDEST_ERRORS, Duration.between(changed.plus(LASTING), now))), now);
     }
 
     private void doubt(Round reason, Instant now) {
@@ -246,7 +254,7 @@ final class WayRecord {
             return;
         }
         answeredAt = now;
-        ownFailedAt = received.isGood() || visit.isDirect() ? ownFailedAt : now;
+        explainedAt = received.isGood() || visit.isDirect() ? explainedAt : now;
         loginAskedAt =
                 round.isOfVisitors() && !visit.isDirect() && received.kind() != Kind.NOT_SENT ? now : loginAskedAt;
         VisitAnswer answer = worked.weigh(way, visit, received);
@@ -362,11 +370,18 @@ final class WayRecord {
         if (shown.result() == Result.FAILED
                 || worked.wasDown()
                 || failing.hasLasted(unmet ? LASTING_UNMET : LASTING)
-                || (met && failing.answer().kind() == Kind.SILENT)) {
+                || hangsForAll(failing, now)) {
             worked.down(true);
             return failing.evidence(way, Result.FAILED);
         }
         return failing.evidence(way, Result.PENDING);
+    }
+
+    /** A visitor who has given up has waited long already, so one more request without an answer is enough. */
+    private boolean hangsForAll(Failure failing, Instant now) {
+        return failing.answer().kind() == Kind.SILENT
+                && visitors.failedWithin(LASTING_UNMET, now)
+                && visitors.servedAt().isBefore(now.minus(LASTING_UNMET));
     }
 
     /** HAProxy's counters take all but errors for served, so they say nothing against other failures. Traefik's count the checks of a route. */

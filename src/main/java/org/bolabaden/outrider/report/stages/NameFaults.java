@@ -66,10 +66,12 @@ final class NameFaults {
                 .toList();
     }
 
-    /** Returns the requests that peers have sent to their own containers in vain. */
+    /** Returns the requests that peers have sent to their own containers in vain. A silent peer keeps its last word. */
     List<Facts.OfName> failedAtOwners() {
-        return reported(WayEvidence.KIND::equals)
-                .filter(name -> !name.node().equals(self.value()))
+        return stages.peers().fleet().members().stream()
+                .flatMap(peer ->
+                        ofOwner(peer.node(), peer.view().map(NodeReport::faults).orElse(List.of())))
+                .filter(name -> name.fault().kind().equals(WayEvidence.KIND))
                 .toList();
     }
 

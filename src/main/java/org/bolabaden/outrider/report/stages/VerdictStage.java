@@ -110,7 +110,7 @@ public final class VerdictStage implements Stage {
         NodeState state = new StateReader(all).read();
         List<Set<String>> reports =
                 new ArrayList<>(all.peers().fleet().healthyRoutes().values());
-        reports.add(all.discovery().routing().updates());
+        reports.add(all.discovery().healthyRoutes().routes());
         updates = updates.hearing(AnnouncedUpdates.of(state.plan(), reports), state.now());
         Verdict present = Verdict.of(state, updates.excused(state.now()));
         updates = updates.after(present, state.now());

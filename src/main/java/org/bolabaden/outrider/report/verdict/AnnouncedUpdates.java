@@ -5,10 +5,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.fleet.docker.LabelRequests;
-import org.bolabaden.outrider.fleet.docker.UpdateStep;
+import org.bolabaden.outrider.fleet.docker.UpdateNote;
 import org.bolabaden.outrider.fleet.gone.Absence;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.plan.ServicePlan;
@@ -18,14 +17,11 @@ public final class AnnouncedUpdates {
     private AnnouncedUpdates() {}
 
     /** Returns the step of each name. One whose container has crashed is not updating, whatever happens to the rest of its project. */
-    public static Map<String, UpdateStep> of(Plan plan, List<Set<String>> reports) {
-        Map<String, UpdateStep> steps = new HashMap<>();
-        for (UpdateStep step : UpdateStep.values()) {
-            Set<String> requests = reports.stream().flatMap(step::requestsIn).collect(Collectors.toSet());
-            if (!requests.isEmpty()) {
-                names(plan, new LabelRequests(requests)).forEach(name -> steps.putIfAbsent(name, step));
-            }
-        }
+    public static Map<String, UpdateNote> of(Plan plan, List<Set<String>> reports) {
+        Map<String, UpdateNote> steps = new HashMap<>();
+        UpdateNote.read(reports.stream().flatMap(Set::stream))
+                .forEach((note, requests) ->
+                        names(plan, new LabelRequests(requests)).forEach(name -> steps.putIfAbsent(name, note)));
         plan.routing().gone().all().stream()
                 .filter(gone -> gone.isDown() && gone.missing().absence() == Absence.CRASHED)
                 .forEach(gone -> steps.remove(gone.service().value()));

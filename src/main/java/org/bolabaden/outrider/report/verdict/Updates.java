@@ -6,7 +6,9 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.bolabaden.outrider.fleet.docker.UpdateNote;
 import org.bolabaden.outrider.fleet.docker.UpdateStep;
+import org.bolabaden.outrider.support.cause.CauseKind;
 import org.bolabaden.outrider.support.cause.Condition;
 
 /**
@@ -22,6 +24,9 @@ public record Updates(Map<String, Update> running, Map<String, Instant> down) {
     private static final Duration WITHOUT_SUCCESSOR = Duration.ofSeconds(15);
     // The predecessor's last answer may count for nearly this long.
     private static final Duration SERVED = Duration.ofSeconds(12);
+    // An application that starts refuses connections, is slow or answers 503. Its own errors after this time are a
+    // broken release's.
+    private static final Duration OWN_ERRORS = Duration.ofSeconds(25);
     // The checks may see a stop a moment before its announcement arrives.
     private static final Duration ANNOUNCEMENT_LAG = Duration.ofSeconds(5);
 
@@ -32,20 +37,23 @@ public record Updates(Map<String, Update> running, Map<String, Instant> down) {
      * @param out whether the name is out
      * @param turned when it last went out or came back
      */
-    record Update(UpdateStep step, Instant since, boolean out, Instant turned, boolean over) {
-        Update at(UpdateStep next, Instant now) {
-            return next == step ? this : new Update(next, now, out, out ? turned : now, false);
+    record Update(UpdateNote note, Instant since, boolean out, Instant turned, boolean over) {
+        Update at(UpdateNote next, Instant now) {
+            return next.equals(note) ? this : new Update(next, now, out, out ? turned : now, false);
         }
 
-        Update seen(boolean isOut, Instant now) {
-            boolean done = step == UpdateStep.STARTED && !out && !isOut && hasLasted(turned, SERVED, now);
-            return new Update(step, since, isOut, isOut == out ? turned : now, over || done);
+        Update seen(boolean isOut, boolean broken, Instant now) {
+            boolean served = !out && !isOut && hasLasted(turned, SERVED, now);
+            boolean done =
+                    note.step() == UpdateStep.STARTED && (served || (broken && hasLasted(since, OWN_ERRORS, now)));
+            return new Update(note, since, isOut, isOut == out ? turned : now, over || done);
         }
 
         boolean excuses(Instant now) {
             return !over
                     && !(out && hasLasted(turned, UpdateGrace.LONGEST, now))
-                    && !hasLasted(since, step == UpdateStep.STOPPED ? WITHOUT_SUCCESSOR : UpdateGrace.LONGEST, now);
+                    && !hasLasted(
+                            since, note.step() == UpdateStep.STOPPED ? WITHOUT_SUCCESSOR : UpdateGrace.LONGEST, now);
         }
     }
 
@@ -54,12 +62,12 @@ public record Updates(Map<String, Update> running, Map<String, Instant> down) {
     }
 
     /** Returns the state with the steps that are announced now. */
-    public Updates hearing(Map<String, UpdateStep> announced, Instant now) {
+    public Updates hearing(Map<String, UpdateNote> announced, Instant now) {
         Map<String, Update> next = new HashMap<>();
-        announced.forEach((name, step) -> next.put(
+        announced.forEach((name, note) -> next.put(
                 name,
-                running.getOrDefault(name, new Update(step, now, false, now, false))
-                        .at(step, now)));
+                running.getOrDefault(name, new Update(note, now, false, now, false))
+                        .at(note, now)));
         return new Updates(next, down);
     }
 
@@ -75,7 +83,7 @@ public record Updates(Map<String, Update> running, Map<String, Instant> down) {
     /** Returns the state after a verdict. */
     public Updates after(Verdict verdict, Instant now) {
         Map<String, Update> next = new HashMap<>(running);
-        next.replaceAll((name, update) -> update.seen(isOut(name, verdict), now));
+        next.replaceAll((name, update) -> update.seen(isOut(name, verdict), isBroken(name, verdict), now));
         Map<String, Instant> stillDown = new HashMap<>(down);
         stillDown
                 .keySet()
@@ -95,5 +103,12 @@ public record Updates(Map<String, Update> running, Map<String, Instant> down) {
                     case UNKNOWN -> !verdict.unverified().contains(name);
                     case WELL, TROUBLE -> false;
                 };
+    }
+
+    private static boolean isBroken(String name, Verdict verdict) {
+        return verdict.causes().stream()
+                .anyMatch(cause -> cause.kind() == CauseKind.UPDATING
+                        && cause.subject().equals(name)
+                        && WayEvidence.tellsOfOwnError(cause.why()));
     }
 }

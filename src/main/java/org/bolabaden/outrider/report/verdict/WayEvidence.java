@@ -1,5 +1,6 @@
 package org.bolabaden.outrider.report.verdict;
 
+import java.util.stream.Stream;
 import org.bolabaden.outrider.support.cause.VisitorStep;
 
 /**
@@ -51,6 +52,16 @@ public record WayEvidence(
         public boolean passes() {
             return this == ANSWERED || this == SPARED;
         }
+    }
+
+    /** Words an answer. A peer's report has only these words, and no status. */
+    public static String answeredWith(int status) {
+        return "is answered with " + status;
+    }
+
+    /** Returns true if the words tell of an error that a running application gives. */
+    static boolean tellsOfOwnError(String words) {
+        return Stream.of(400, 404, 500).map(WayEvidence::answeredWith).anyMatch(words::contains);
     }
 
     /** Creates evidence that has no answer to show. */

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.bolabaden.outrider.support.json.JsonTrees;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -19,14 +20,15 @@ class ContainerNewsTest {
 
     @ParameterizedTest
     @CsvSource({
-        "kill,STOPPING,false",
+        "kill,UNDER_WAY,false",
         "kill die:1 absent,STOPPED,false",
-        "kill die:0 created,STOPPING,false",
+        "kill die:0 created,UNDER_WAY,false",
         "kill die:143 absent running,STARTED,false",
         "kill die:0 running die:1 exited,,false",
         "kill die:0 running unhealthy,,false",
         "unhealthy kill die:0 running,,false",
         "die:1 running,,false",
+        "absent kill die:0 running,STARTED,false",
         "die:1 absent absent absent absent absent,,true",
         "absent die:137 absent,,true",
         "die:1 removing,,true",
@@ -39,20 +41,20 @@ class ContainerNewsTest {
             throws IOException {
         OrderlyUpdates updates = new OrderlyUpdates();
         RemovedCrashes crashes = new RemovedCrashes();
-        List<Container> running = List.of();
+
         Map<String, ContainerState> removed = Map.of();
         Instant now = Instant.EPOCH;
         for (String word : ("running " + story).split(" ")) {
             now = now.plusSeconds(1);
             if (word.equals("kill")) {
-                updates.signalled("wiki", running, now);
-                crashes.signalled("wiki");
+                updates.signalled("wiki", now);
+                crashes.signalled("wiki", now);
             } else if (word.startsWith("die:")) {
                 updates.died("wiki", now);
                 crashes.died("wiki", Integer.parseInt(word.substring(4)), now);
             } else {
                 JsonNode list = list(word);
-                running = RunningContainers.read(list);
+                List<Container> running = RunningContainers.read(list);
                 updates.listed(list, running, now);
                 removed = crashes.listed(
                         list,
@@ -64,7 +66,9 @@ class ContainerNewsTest {
             }
         }
 
-        assertThat(updates.entries()).isEqualTo(step == null ? Set.of() : Set.of(step.entry(REQUEST)));
+        Map<UpdateNote, Set<String>> told = UpdateNote.read(updates.entries().stream());
+        assertThat(told.keySet().stream().map(UpdateNote::step).findFirst()).isEqualTo(Optional.ofNullable(step));
+        assertThat(told.values()).allMatch(Set.of(REQUEST)::equals);
         assertThat(removed.containsKey(REQUEST)).isEqualTo(crash);
     }
 

@@ -410,4 +410,29 @@ class WayRecordTest {
         }
         return results;
     }
+
+    @Test
+    void theErrorsOfAnUpdateAreNoWarningAfterIt() {
+        start(OWN);
+        record.follow(Way.pending(Facts.TRAEFIK, "shop", PAGE.host()), now);
+        run(20, SERVED);
+        record.follow(OWN, now);
+        run(2, SERVED);
+        record.count(new VisitorCounts(0, 12), now);
+
+        for (int second = 0; second < 30; second++) {
+            record.measure(ALL_FAIL, now);
+            assertThat(run(1, SERVED)).containsOnly(Result.ANSWERED);
+        }
+    }
+
+    @Test
+    void aHangThatAVisitorHasMetFailsWithTheFirstRequest() {
+        start(OWN);
+        run(10, SERVED);
+
+        record.count(new VisitorCounts(0, 1), now);
+
+        assertThat(run(1, VisitAnswer.without(Kind.SILENT, "gets no answer"))).containsOnly(Result.FAILED);
+    }
 }

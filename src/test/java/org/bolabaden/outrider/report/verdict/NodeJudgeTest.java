@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.NodeName;
 import org.bolabaden.outrider.config.registry.Registry;
+import org.bolabaden.outrider.fleet.docker.UpdateNote;
 import org.bolabaden.outrider.fleet.docker.UpdateStep;
 import org.bolabaden.outrider.fleet.gone.GoneNames;
 import org.bolabaden.outrider.fleet.routing.NameTable;
@@ -183,16 +184,16 @@ class NodeJudgeTest {
                 .isEqualTo(error);
     }
 
-    /** Each phase has its seconds, the announced step or a dash, and the evidence. */
+    /** Each phase has its seconds, the announced step or a dash, the evidence, and perhaps the update's number. */
     @ParameterizedTest
     @CsvSource({
-        "an update,10 STOPPING FAILED;2 STOPPED FAILED;100 STARTED FAILED,site is updating",
-        "a bad release,10 STOPPING FAILED;112 STARTED FAILED,1 service is down: site",
-        "a mere stop,1 STOPPING FAILED;16 STOPPED FAILED,1 service is down: site",
-        "a restart in an outage,10 - FAILED;1 STOPPING FAILED;3 STARTED PENDING;3 STARTED FAILED,1 service is down: site",
+        "an update,10 UNDER_WAY FAILED;2 STOPPED FAILED;100 STARTED FAILED,site is updating",
+        "a bad release,10 UNDER_WAY FAILED;112 STARTED FAILED,1 service is down: site",
+        "a mere stop,1 UNDER_WAY FAILED;16 STOPPED FAILED,1 service is down: site",
+        "a restart in an outage,10 - FAILED;1 UNDER_WAY FAILED;3 STARTED PENDING;3 STARTED FAILED,1 service is down: site",
         "a fault after the update,5 STARTED FAILED;15 STARTED ANSWERED;1 STARTED FAILED,1 service is down: site",
-        "a second update,100 STARTED FAILED;15 STARTED ANSWERED;1 STOPPING FAILED;100 STARTED FAILED,site is updating",
-        "endless restarts,70 STARTED FAILED;1 STOPPING FAILED;70 STARTED FAILED,1 service is down: site"
+        "a second update,100 STARTED FAILED;15 STARTED ANSWERED;100 STARTED FAILED 2,site is updating",
+        "endless restarts,70 STARTED FAILED;1 UNDER_WAY FAILED;70 STARTED FAILED,1 service is down: site"
     })
     void anOrderlyUpdateHasTwoMinutes(String story, String phases, String headline) {
         Updates updates = Updates.NONE;
@@ -203,7 +204,14 @@ class NodeJudgeTest {
             for (int second = 0; second < Integer.parseInt(words[0]); second++) {
                 now = now.plusSeconds(1);
                 updates = updates.hearing(
-                        words[1].equals("-") ? Map.of() : Map.of("site", UpdateStep.valueOf(words[1])), now);
+                        words[1].equals("-")
+                                ? Map.of()
+                                : Map.of(
+                                        "site",
+                                        new UpdateNote(
+                                                UpdateStep.valueOf(words[1]),
+                                                words.length > 3 ? Long.parseLong(words[3]) : 1)),
+                        now);
                 Verdict verdict = Verdict.of(state(PLAN, way("site", Result.valueOf(words[2]))), updates.excused(now));
                 updates = updates.after(verdict, now);
                 said = verdict.headline();
@@ -234,5 +242,19 @@ class NodeJudgeTest {
 
         assertThat(verdict.condition()).isEqualTo(expected);
         assertThat(verdict.causes().isEmpty()).isEqualTo(drained);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"500,false", "503,true"})
+    void aSuccessorThatKeepsAnsweringWithItsOwnErrorIsNoLongerUpdating(int status, boolean excused) {
+        Updates updates = Updates.NONE.hearing(Map.of("site", new UpdateNote(UpdateStep.STARTED, 1)), NOW);
+        Verdict verdict = Verdict.of(
+                state(PLAN, WayEvidence.of("site", "site", Result.FAILED, WayEvidence.answeredWith(status))),
+                Set.of("site"));
+        Instant later = NOW.plusSeconds(30);
+
+        assertThat(updates.after(verdict, NOW).excused(NOW)).contains("site");
+        assertThat(updates.after(verdict, later).excused(later).contains("site"))
+                .isEqualTo(excused);
     }
 }
