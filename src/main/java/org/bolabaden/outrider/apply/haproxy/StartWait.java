@@ -9,6 +9,8 @@ import org.bolabaden.outrider.plan.Plan;
  */
 final class StartWait {
 
+    static final String END = "set var proc.outrider_wait int(0)";
+
     private final RuntimeSocket socket;
 
     StartWait(RuntimeSocket socket) {
@@ -20,7 +22,7 @@ final class StartWait {
         if (plan.services().values().stream()
                 .anyMatch(
                         one -> one.service().port().isPresent() && one.service().isAskedAfterBoot())) {
-            socket.say("set var proc.outrider_wait int(0)");
+            socket.say(END);
         }
     }
 }

@@ -1,6 +1,5 @@
 package org.bolabaden.outrider.fleet.routing;
 
-import com.fasterxml.jackson.annotation.JsonInclude;
 import io.quarkus.runtime.annotations.RegisterForReflection;
 import java.time.Instant;
 import java.util.Comparator;
@@ -34,8 +33,8 @@ public record HolderReportJson(
         List<RankJson> ranks,
         Map<String, String> addresses,
         List<CheckedCopy> states,
-        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<NoteJson> notes,
-        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean unsure)
+        Optional<List<NoteJson>> notes,
+        Optional<Boolean> unsure)
         implements JsonRecord {
     private static final int MOST = 20_000;
     private static final int LONGEST_TEXT = 600;
@@ -165,8 +164,8 @@ public record HolderReportJson(
                                 one.getKey().node().value(),
                                 one.getValue().word()))
                         .toList(),
-                report.notes().stream().map(NoteJson::of).toList(),
-                report.unsure());
+                Optional.of(report.notes().stream().map(NoteJson::of).toList()).filter(all -> !all.isEmpty()),
+                Optional.of(true).filter(_ -> report.unsure()));
     }
 
     public HolderReport toReport() {
@@ -190,7 +189,10 @@ public record HolderReportJson(
                 ranks.stream().limit(MOST).flatMap(RankJson::read).toList(),
                 nodes,
                 checked,
-                notes.stream().limit(MOST).flatMap(NoteJson::read).toList(),
-                unsure);
+                notes.orElse(List.of()).stream()
+                        .limit(MOST)
+                        .flatMap(NoteJson::read)
+                        .toList(),
+                unsure.orElse(false));
     }
 }

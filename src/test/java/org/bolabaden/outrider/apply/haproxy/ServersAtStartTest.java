@@ -3,7 +3,10 @@ package org.bolabaden.outrider.apply.haproxy;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import java.io.IOException;
 import java.net.InetAddress;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -11,7 +14,6 @@ import org.bolabaden.outrider.apply.render.engine.Renderer;
 import org.bolabaden.outrider.apply.render.engine.TemplateException;
 import org.bolabaden.outrider.apply.render.model.ServerModel;
 import org.bolabaden.outrider.apply.render.model.TestModels;
-import org.bolabaden.outrider.plan.ServerPlan;
 import org.bolabaden.outrider.support.process.FreePorts;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -81,14 +83,15 @@ class ServersAtStartTest {
 
     @ParameterizedTest
     @EnumSource(HaproxyVersion.class)
-    void aSingleCopyOfThisNodeIsOutAfterAStartAndInAfterAReload(HaproxyVersion version) throws Exception {
+    void aSingleCopyGetsNoClientAfterAStartUntilOutriderEndsTheWaitOrReloads(HaproxyVersion version) throws Exception {
+        int port = FreePorts.next();
         ServerModel server = new ServerModel(
                 "app",
                 "127.0.0.1",
                 "127.0.0.1",
                 true,
                 false,
-                FreePorts.next(),
+                port,
                 "n1",
                 true,
                 false,
@@ -105,19 +108,38 @@ class ServersAtStartTest {
         try (HaproxyProcess haproxy = HaproxyProcess.of(version)
                 .masterWorker()
                 .section(backend(server), List.of())
+                .frontend("clients", "db")
+                .section(
+                        "frontend app",
+                        List.of("mode http", "bind 127.0.0.1:" + port, "http-request return status 200"))
                 .start()) {
-            assertThat(haproxy.server("db", "app").admin()).isEqualTo(ServerPlan.Admin.MAINT);
+            assertThat(isServed(haproxy)).isFalse();
 
+            haproxy.byHand(StartWait.END);
+            await().atMost(Duration.ofSeconds(20)).until(() -> isServed(haproxy));
+
+            long first = haproxy.read().worker().pid();
             await().atMost(Duration.ofMinutes(1))
                     .pollInterval(Duration.ofMillis(500))
                     .ignoreExceptions()
                     .until(() -> {
-                        boolean ready = haproxy.server("db", "app").admin() == ServerPlan.Admin.READY;
-                        if (!ready) {
+                        boolean reloaded = haproxy.read().worker().pid() != first;
+                        if (!reloaded) {
                             haproxy.reload();
                         }
-                        return ready;
+                        return reloaded;
                     });
+            await().atMost(Duration.ofSeconds(20)).until(() -> isServed(haproxy));
+        }
+    }
+
+    private static boolean isServed(HaproxyProcess haproxy) {
+        try (Socket client = new Socket("127.0.0.1", haproxy.port("clients"))) {
+            client.setSoTimeout(10_000);
+            client.getOutputStream().write("GET / HTTP/1.0\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
+            return client.getInputStream().read() >= 0;
+        } catch (IOException refused) {
+            return false;
         }
     }
 
