@@ -9,7 +9,8 @@ import org.bolabaden.outrider.plan.Plan;
  */
 final class StartWait {
 
-    static final String END = "set var proc.outrider_wait int(0)";
+    // HAProxy takes "set var" only in that mode, which ends with the connection.
+    static final String END = "experimental-mode on; set var proc.outrider_wait int(0)";
 
     private final RuntimeSocket socket;
 

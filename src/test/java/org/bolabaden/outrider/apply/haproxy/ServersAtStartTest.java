@@ -115,7 +115,7 @@ class ServersAtStartTest {
                 .start()) {
             assertThat(isServed(haproxy)).isFalse();
 
-            haproxy.byHand(StartWait.END);
+            haproxy.runtime().say(StartWait.END);
             await().atMost(Duration.ofSeconds(20)).until(() -> isServed(haproxy));
 
             long first = haproxy.read().worker().pid();
