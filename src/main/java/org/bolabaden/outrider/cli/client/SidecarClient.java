@@ -24,6 +24,7 @@ import org.bolabaden.outrider.support.http.UnixConnection;
 import org.bolabaden.outrider.support.json.JsonTrees;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.observe.PrintableText;
+import org.bolabaden.outrider.support.process.Build;
 import org.bolabaden.outrider.support.secret.SecretFile;
 
 /**
@@ -44,7 +45,10 @@ public final class SidecarClient {
     public SidecarClient(NodeSettings settings) {
         this.settings = settings;
         // Set before Netty is first used. Otherwise a JVM warns on standard error that Netty uses sun.misc.Unsafe.
-        System.setProperty("io.netty.noUnsafe", "true");
+        // The native executable was built with Unsafe, and its DNS check fails if that changes.
+        if (!Build.IS_NATIVE) {
+            System.setProperty("io.netty.noUnsafe", "true");
+        }
     }
 
     /** No sidecar answers at the configured address. */
