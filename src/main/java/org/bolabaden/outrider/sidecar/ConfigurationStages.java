@@ -65,7 +65,12 @@ record ConfigurationStages(
                 new RegistryStage.Start(context.settings(), read, launch.force, guard, LastDiscovered::count)));
         peers.membership().configure(registry.running());
         DrainStage drains = new DrainStage(
-                state, context.settings().node(), peers::fleet, events, clock, new ClockSteps(clock, System::nanoTime));
+                state,
+                context.settings().node(),
+                peers.drains(registry.running()),
+                events,
+                clock,
+                new ClockSteps(clock, System::nanoTime));
         ProxyFiles files = new ProxyFiles(events);
         HaproxySource haproxy = new HaproxySource(registry::running);
         RoutingStage.Inputs inputs = new RoutingStage.Inputs(

@@ -127,7 +127,7 @@ final class SecretsEverywhere implements AutoCloseable {
                   - {name: moved, webhook: {url: "http://127.0.0.1:%3$d/redirect", token_file: hook-token}, group_for: 0s}
                   - {name: open, webhook: {url: "http://127.0.0.1:%3$d/open", token_file: open-token}, group_for: 0s}
                   - {name: gone, ntfy: {url: "http://127.0.0.1:%4$d/%9$s", token_file: ntfy-token}, group_for: 0s}
-                  - {slack: {url_file: slack-url}, group_for: 0s}
+                  - {slack: {url_file: slack-url}, events: [backend_down], group_for: 0s}
                   - {discord: {url_file: discord-url}, group_for: 0s}
                   - {email: {server: "127.0.0.1:%4$d", tls: none, user: me, password_file: mail-password, from: a@example.org, to: [b@example.org]}, group_for: 0s}
                 """.formatted(

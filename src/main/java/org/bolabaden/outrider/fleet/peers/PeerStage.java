@@ -26,6 +26,7 @@ import org.bolabaden.outrider.config.registry.Stage;
 import org.bolabaden.outrider.fleet.peers.proof.PeerToken;
 import org.bolabaden.outrider.fleet.routing.PeerFacts;
 import org.bolabaden.outrider.fleet.traefik.PassedRouters;
+import org.bolabaden.outrider.health.drain.DrainSource;
 import org.bolabaden.outrider.health.drain.Drains;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.cause.CauseSource;
@@ -238,6 +239,13 @@ public final class PeerStage implements Stage, CauseSource, RetriedWrite {
     /** Returns the notices by which the nodes tell each other of their checks. */
     public CheckNotices checkNotices() {
         return checkNotices;
+    }
+
+    /** Supplies the peers' drains. A plan may be made before this stage is configured, and then gets those that were saved. */
+    public Supplier<DrainSource> drains(Configuration first) {
+        Map<NodeName, URI> wanted = PeerList.of(first.settings(), first.registry());
+        Peers saved = Peers.NONE.following(wanted, remembered, false, clock.instant());
+        return () -> settings.isEmpty() ? saved : fleet;
     }
 
     /** Publishes this node's report in the store soon, because it has changed. */
