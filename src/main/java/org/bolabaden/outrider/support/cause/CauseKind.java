@@ -48,7 +48,7 @@ public enum CauseKind implements Worded {
     VISIT(Trait.MEASURED, Trait.FAILS_CLIENTS),
     /** Some requests fail while the site answers. */
     FAILING(Trait.MEASURED),
-    /** One backend fails visitors whom the others serve. */
+    /** Requests fail at one backend of a service, while its other backends answer. */
     OUTLIER(Trait.MEASURED),
     /** All backends are slow. */
     OVERLOADED(Trait.MEASURED),
