@@ -9,9 +9,10 @@ import org.bolabaden.outrider.health.standby.RoleChecks;
  * @param code the server's status code; 0 if there is none
  * @param inScript whether a step of {@code tcp-check} has failed
  * @param expectedRole whether that step expected a role, as in {@code expect string role:master}
+ * @param expectedAnything whether that step expected bytes or a pattern, which may stand for a role
  * @param vague true if the step is unknown, because HAProxy clears its text while the next check runs
  */
-public record CheckFailure(int code, boolean inScript, boolean expectedRole, boolean vague) {
+public record CheckFailure(int code, boolean inScript, boolean expectedRole, boolean expectedAnything, boolean vague) {
     static Optional<CheckFailure> of(TableRow row) {
         String status = row.text("check_status");
         if (!status.contains("L7") || status.contains("OK")) {
@@ -23,6 +24,7 @@ public record CheckFailure(int code, boolean inScript, boolean expectedRole, boo
                 (int) row.number("check_code"),
                 inScript,
                 inScript && RoleChecks.namesRole(text),
+                inScript && (text.contains("(expect regex") || text.contains("(expect binary")),
                 text.isBlank() && status.startsWith("*") && !status.contains("STS")));
     }
 }

@@ -71,11 +71,12 @@ record ProxyReports(ActualState actual) {
             case "L4OK", "L6OK", "L7OK", "L7OKC", "PROCOK" -> ProxyReport.Answer.PASSED;
             case "L4CON", "L4TOUT" -> ProxyReport.Answer.NO_CONNECTION;
             case "L7STS", "L7RSP" -> declinedIf(row, failure -> RoleChecks.mayDeclineWith(failure.code()));
-            // HAProxy waits for the text of "expect string" until its timeout, however soon a replica has answered.
+            // HAProxy waits for what a step expects until its timeout, however soon a replica has answered.
             case "L7TOUT" ->
                 declinedIf(
                         row,
                         failure -> failure.expectedRole()
+                                || failure.expectedAnything()
                                 || (failure.vague() && !row.isHttp() && server.checkedWhereItServes()));
             case "PROCERR" -> ProxyReport.Answer.DECLINED;
             default -> ProxyReport.Answer.FAILED;

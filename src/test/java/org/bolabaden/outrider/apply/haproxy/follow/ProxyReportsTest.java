@@ -22,9 +22,12 @@ class ProxyReportsTest {
     /** The server takes the connection and never says the expected text, so each check of HAProxy's runs into its timeout. */
     @ParameterizedTest
     @CsvSource({
-        "V2_6, role:master, DECLINED, ROLE",
-        "V3_4, role:master, DECLINED, ROLE",
-        "V3_4, +PONG, FAILED, PERHAPS_ROLE"
+        "V2_6, string role:master, DECLINED, ROLE",
+        "V3_4, string role:master, DECLINED, ROLE",
+        "V2_6, rstring role:master, DECLINED, PERHAPS_ROLE",
+        "V3_4, rstring role:master, DECLINED, PERHAPS_ROLE",
+        "V3_4, binary 66, DECLINED, PERHAPS_ROLE",
+        "V3_4, string +PONG, FAILED, PERHAPS_ROLE"
     })
     void aReportStaysTheSameWhileTheNextCheckRuns(
             HaproxyVersion version, String expected, ProxyReport.Answer answer, ProxyReport.Question question)
@@ -35,7 +38,7 @@ class ProxyReportsTest {
                         .backend(
                                 "redis",
                                 "option tcp-check",
-                                "tcp-check expect string " + expected,
+                                "tcp-check expect " + expected,
                                 "server one 127.0.0.1:" + server.getLocalPort() + " check inter 300ms")
                         .frontend("in", "redis")
                         .start()) {
