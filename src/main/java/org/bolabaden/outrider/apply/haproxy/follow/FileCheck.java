@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -83,10 +84,10 @@ final class FileCheck {
     private Optional<ProxySection.Line> options(ServerState server) {
         String name = server.ref().server();
         return Optional.ofNullable(servers.get(name))
-                .or(() -> templates.entrySet().stream()
-                        .filter(one -> name.startsWith(one.getKey()))
-                        .map(Map.Entry::getValue)
-                        .findFirst());
+                .or(() -> templates.keySet().stream()
+                        .filter(name::startsWith)
+                        .max(Comparator.comparingInt(String::length))
+                        .map(templates::get));
     }
 
     private static boolean has(ProxySection.Line options, String flag) {

@@ -33,13 +33,15 @@ import org.bolabaden.outrider.support.cause.Condition;
  *
  * @param unmatched the entries of services.yaml whose names no backend has
  * @param leftOut the servers that get clients, and that no backend of the registry stands for
+ * @param unresolved the backends that are no service now, because HAProxy's resolver gives them neither a name nor a port
  */
-record FollowedServices(Registry registry, List<String> unmatched, List<ServerRef> leftOut) {
+record FollowedServices(
+        Registry registry, List<String> unmatched, List<ServerRef> leftOut, List<ServiceName> unresolved) {
     private static final int LONGEST_NAME = 240;
     private static final int MOST_NAMED = 5;
 
     static FollowedServices none(Registry written) {
-        return new FollowedServices(written, List.of(), List.of());
+        return new FollowedServices(written, List.of(), List.of(), List.of());
     }
 
     static FollowedServices of(
@@ -52,6 +54,7 @@ record FollowedServices(Registry registry, List<String> unmatched, List<ServerRe
                 .map(name -> NodeLookup.lower(name.value()))
                 .collect(Collectors.toCollection(HashSet::new));
         Set<ServerRef> leftOut = new LinkedHashSet<>();
+        List<ServiceName> unresolved = new ArrayList<>();
         backends.forEach((backend, servers) -> {
             ServiceName name = claimName(backend, names);
             BackendEntry entry = written.entries().getOrDefault(NodeLookup.lower(name.value()), BackendEntry.NONE);
@@ -63,6 +66,9 @@ record FollowedServices(Registry registry, List<String> unmatched, List<ServerRe
                 new FollowedBackend(name, servers, actual, entry, Optional.ofNullable(checks.get(backend)), schedule)
                         .service()
                         .ifPresent(service -> all.put(name, service));
+                if (!all.containsKey(name) && waitsForResolver(servers)) {
+                    unresolved.add(name);
+                }
             }
         });
         actual.backendStats().keySet().forEach(backend -> names.add(NodeLookup.lower(backend)));
@@ -76,7 +82,14 @@ record FollowedServices(Registry registry, List<String> unmatched, List<ServerRe
                         .toList(),
                 leftOut.stream()
                         .sorted(Comparator.comparing(ServerRef::toString))
-                        .toList());
+                        .toList(),
+                List.copyOf(unresolved));
+    }
+
+    /** A registry such as Consul takes dead servers out of the SRV record, and HAProxy then forgets their names and ports. */
+    private static boolean waitsForResolver(List<ServerState> servers) {
+        return servers.stream().noneMatch(ServerState::serving)
+                && servers.stream().anyMatch(server -> server.unresolved() && !server.putIntoMaintenance());
     }
 
     /** HAProxy's names may also have colons, begin with any sign, and differ only in case. */
@@ -123,6 +136,17 @@ record FollowedServices(Registry registry, List<String> unmatched, List<ServerRe
                         List.of(service));
     }
 
+    private static Cause ofUnresolved(String service, Instant now) {
+        return Cause.ofOutage(
+                CauseKind.NOT_STEERED,
+                service,
+                service + " has no server in HAProxy",
+                "HAProxy's resolver finds no server for this backend.",
+                "Start its servers, or check the DNS record that its server-template names.",
+                now,
+                List.of(service));
+    }
+
     /**
      * Returns the faults and notes for the status.
      *
@@ -131,6 +155,7 @@ record FollowedServices(Registry registry, List<String> unmatched, List<ServerRe
     List<Cause> causes(Map<String, String> seen, Instant now) {
         List<Cause> causes = new ArrayList<>();
         unmatched.forEach(name -> causes.add(ofEntry(name, seen, now)));
+        unresolved.forEach(name -> causes.add(ofUnresolved(name.value(), now)));
         if (!leftOut.isEmpty()) {
             String named =
                     leftOut.stream().limit(MOST_NAMED).map(ServerRef::toString).collect(Collectors.joining(", "));

@@ -39,6 +39,10 @@ class FollowedServicesTest {
     }
 
     private Registry followed(String sections) throws ConfigurationException {
+        return source(sections).running().registry();
+    }
+
+    private HaproxySource source(String sections) throws ConfigurationException {
         try (HaproxyProcess haproxy = HaproxyProcess.of(HaproxyVersion.V2_6)
                 .section("frontend in\n bind " + directory.resolve("in.sock") + "\n" + sections, List.of())
                 .start()) {
@@ -47,7 +51,7 @@ class FollowedServicesTest {
                     new Configuration(files.settings(), files.registry(files.settings()), Instant.EPOCH);
             HaproxySource source = new HaproxySource(() -> written);
             source.take(haproxy.read());
-            return source.running().registry();
+            return source;
         }
     }
 
@@ -108,6 +112,33 @@ class FollowedServicesTest {
                 .containsExactly(true, false);
         assertThat(backends.getFirst().wire().proxyProtocol()).isEqualTo(2);
         assertThat(backends.getLast().check().common().address()).contains("127.0.0.3");
+    }
+
+    @Test
+    void aSlotGetsTheOptionsOfItsOwnTemplate() throws Exception {
+        assertThat(followed("""
+        backend app
+          server-template app 1 127.0.0.1:81 send-proxy
+          server-template app-new 1 127.0.0.1:82
+          server-template web 1 127.0.0.1:83 send-proxy
+          server-template web2- 1 127.0.0.1:84
+        """).backends())
+                .map(backend -> backend.wire().proxyProtocol())
+                .containsExactly(1, 0, 1, 0);
+    }
+
+    @Test
+    void aBackendWhoseSrvRecordIsEmptyIsDownAndNotGone() throws Exception {
+        assertThat(source(atFreePort("""
+        resolvers names
+          nameserver one 127.0.0.1:PORT
+        backend shop
+          server-template app 3 _shop._tcp.example.org check resolvers names init-addr none
+        backend spare
+          server-template app 3 _spare._tcp.example.org disabled resolvers names init-addr none
+        """)).causes(Instant.EPOCH))
+                .singleElement()
+                .satisfies(cause -> assertThat(cause.down()).containsExactly("shop"));
     }
 
     @ParameterizedTest
