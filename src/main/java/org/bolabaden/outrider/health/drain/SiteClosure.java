@@ -27,6 +27,11 @@ public record SiteClosure(String site, Optional<String> message, String host, St
                 service.route().map(DiscoveredRoute::rule).orElse(""));
     }
 
+    /** Returns true if two hosts of one container close together. Other hosts may be other sites, as those of a shared blog are. */
+    public static boolean isOneSite(String host, String other) {
+        return host.equals(other) || host.equals("www." + other) || other.equals("www." + host);
+    }
+
     /** Returns the name of Traefik's first router that closes the service. */
     public static String router(ServiceName service) {
         return ":maintenance:" + service;

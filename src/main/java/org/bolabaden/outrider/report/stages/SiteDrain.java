@@ -22,7 +22,7 @@ import org.bolabaden.outrider.health.drain.DrainRequest;
 import org.bolabaden.outrider.health.drain.DrainTarget;
 import org.bolabaden.outrider.health.drain.SiteClosure;
 
-/** Closes a site that an operator drains by its name, together with the other routers that its container has at that host. */
+/** Closes a site that an operator drains by its name, together with the other routers that its container has at that host, with or without www. */
 record SiteDrain(Stages stages, Service site) {
 
     /**
@@ -70,7 +70,7 @@ record SiteDrain(Stages stages, Service site) {
         }
         Set<ServiceName> closed = stages.drains().inForce().closures().keySet();
         for (Service other : ofSameContainer()) {
-            if (other.route().map(DiscoveredRoute::host).equals(site.route().map(DiscoveredRoute::host))) {
+            if (SiteClosure.isOneSite(host(site), host(other))) {
                 close(other, request);
             } else if (!closed.contains(other.name())) {
                 warnings.accept(other.name()
@@ -78,6 +78,10 @@ record SiteDrain(Stages stages, Service site) {
             }
         }
         return close(site, request);
+    }
+
+    private static String host(Service service) {
+        return service.route().map(DiscoveredRoute::host).orElse("");
     }
 
     private Drain close(Service service, DrainRequest request) {
