@@ -66,7 +66,7 @@ class LongPublicFiles {
 
     private String compareSpread() throws InterruptedException {
         // HAProxy takes a standby for a primary until its first check.
-        Thread.sleep(Duration.ofSeconds(3));
+        await().atMost(Duration.ofMinutes(2)).until(() -> pair.alone.hasCheckedAll() && pair.beside.hasCheckedAll());
         Map<String, Integer> alone = new TreeMap<>();
         Map<String, Integer> beside = new TreeMap<>();
         for (int round = 0; round < ROUNDS; round++) {

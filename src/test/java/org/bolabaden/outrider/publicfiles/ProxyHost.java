@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.bolabaden.outrider.apply.haproxy.HaproxyVersion;
 import org.bolabaden.outrider.apply.haproxy.PatientSocket;
 import org.bolabaden.outrider.blackbox.Namespaces;
@@ -79,8 +80,16 @@ final class ProxyHost {
         List<String> names = List.of(rows.getFirst());
         return rows.stream()
                 .skip(1)
-                .map(row -> SETTINGS.stream().collect(Collectors.toMap(name -> name, name -> row[names.indexOf(name)])))
+                .map(row -> Stream.concat(SETTINGS.stream(), Stream.of("check_status"))
+                        .collect(Collectors.toMap(name -> name, name -> row[names.indexOf(name)])))
                 .toList();
+    }
+
+    /** Returns true if no server is up only because HAProxy has not checked it yet. */
+    boolean hasCheckedAll() throws IOException {
+        return servers().stream()
+                .noneMatch(server -> server.get("status").startsWith("UP")
+                        && server.get("check_status").contains("INI"));
     }
 
     /** Returns true if the file's first server gets no new sessions. */
