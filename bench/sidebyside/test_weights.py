@@ -1,8 +1,10 @@
-"""The queues and the judge of the part `weights`."""
+"""The queues, the judge and the chart of the part `weights`."""
 
 import math
 import unittest
+from xml.etree import ElementTree
 
+from . import weightchart
 from .weightcases import CONTENDERS, PAGE, SITUATIONS, STEERED, WINDOW
 from .weightfigures import Reading, Record, Visit, goals
 from .weights import is_starved
@@ -59,3 +61,19 @@ class JudgeTest(unittest.TestCase):
     def test_a_round_is_starved_by_many_delays_or_by_one_long_pause(self) -> None:
         punctual = [0.001] * 1000
         self.assertEqual([is_starved(punctual + more) for more in ([0.1], [0.1] * 20, [1.0])], [False, True, True])
+
+
+class ChartTest(unittest.TestCase):
+    def test_a_point_is_the_mean_of_the_good_answers_of_all_seeds(self) -> None:
+        seeds = [Record([Visit(-0.5, 50), Visit(0, 40), Visit(1, None)], []), Record([Visit(1.9, 80), Visit(WINDOW, 900)], [])]
+        self.assertEqual(weightchart.points(seeds), [(-1, 50), (1, 60)])
+
+    def test_each_contender_is_drawn_at_its_height_on_an_axis_from_zero(self) -> None:
+        times = dict(zip(CONTENDERS, (120, 60, 5000, 30), strict=True))
+        chart = ElementTree.fromstring(weightchart.svg({name: [answered_in(each)] for name, each in times.items()}))
+
+        heights = [weightchart.BOTTOM - float(line.attrib["points"].split(",")[1]) for line in chart.findall("{*}polyline")]
+        self.assertEqual([round(height / (weightchart.BOTTOM - weightchart.TOP), 2) for height in heights], [1, 0.5, 0.25])
+        words = [text.text for text in chart.findall("{*}text")]
+        self.assertEqual(words[1:6], ["0 ms", "30 ms", "60 ms", "90 ms", "120 ms"])
+        self.assertEqual(words[-3:], ["HAProxy alone", "HAProxy, tuned", "HAProxy with Outrider"])

@@ -7,7 +7,7 @@ from collections.abc import Callable
 from dataclasses import dataclass
 from pathlib import Path
 
-from . import figures, network, outrider, weightfigures, weightround
+from . import figures, network, outrider, weightchart, weightfigures, weightround
 from .processes import Missed
 from .weightcases import CONTENDERS, GIVES_UP, PAGE, RATE, SERVERS, SITUATIONS, TUNING, WINDOW, Situation
 from .weightproxies import Pool
@@ -15,6 +15,7 @@ from .weightproxies import Pool
 # A round is starved if its requests and answers are later than half a page at p99, or once as late as a check's timeout.
 LATE_AT_P99, LATE_AT_MOST = PAGE / 2, 0.5
 TRIES = 2
+CHART = Path(outrider.ROOT, "docs", "images", "slow-server.svg")
 HOW = (
     f"Each contender has {SERVERS} servers with a queue each, and gets the same {RATE} requests a second for {WINDOW} s. A page takes "
     f"{1000 * PAGE:.0f} ms on average. A request fails without a 200 in {GIVES_UP} s, and the times are those of the good answers. "
@@ -60,6 +61,9 @@ def measure(scratch: str, choice: Choice, say: Callable[[str], None]) -> str:
     note = f"Each figure is the median over these seeds: {', '.join(map(str, choice.seeds))}. {_how_late(lateness)}\n"
     tables = "\n".join([weightfigures.scores(records), weightfigures.goals(records), note])
     (kept / "tables.md").write_text(tables)
+    if weightchart.SITUATION in records:
+        CHART.write_text(weightchart.svg(records[weightchart.SITUATION]))
+        say(f"weights: the chart is drawn in {CHART}")
     return tables
 
 
