@@ -11,9 +11,10 @@ import org.bolabaden.outrider.deployment.ManualPage.Example;
 public enum ManualSection {
     SIDECAR_ALONE("README.md", "The sidecar alone", "sh console"),
     FLEET("README.md", "A fleet", "sh yaml console"),
-    MAKE_THE_FLEET("docs/get-started.md", "Make the fleet", "sh sh sh text"),
+    MAKE_THE_FLEET("docs/get-started.md", "Make the fleet", "sh sh text"),
     START_A_CONTAINER("docs/get-started.md", "Start a container", "yaml sh sh"),
     FAILOVER("docs/get-started.md", "See a failover", "sh sh text sh"),
+    THIRD_HOST("docs/get-started.md", "A third host", "sh"),
     COPIES("docs/deploy.md", "Run several copies", "yaml"),
     UPDATE("docs/deploy.md", "Update a container", "sh console"),
     MAINTENANCE("docs/deploy.md", "Close a site for maintenance", "console"),

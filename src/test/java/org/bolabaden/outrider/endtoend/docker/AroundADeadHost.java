@@ -63,6 +63,7 @@ class AroundADeadHost {
         hosts.internet().publish(NODES);
         hosts.internet().records().addresses(List.of(ROUTER), List.of(FLOATING));
         reader.follow(node(1), ManualSection.MAKE_THE_FLEET);
+        reader.follow(node(1), ManualSection.THIRD_HOST);
         Files.writeString(
                 Files.createDirectory(checkout.directory().resolve("wiki")).resolve("compose.yaml"),
                 ManualSection.START_A_CONTAINER.file());

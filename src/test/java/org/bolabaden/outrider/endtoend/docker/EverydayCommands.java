@@ -136,6 +136,7 @@ class EverydayCommands {
         IntStream.rangeClosed(1, 3).forEach(number -> nodes.add(hosts.up(number)));
         hosts.internet().publish(nodes);
         reader.follow(nodes.getFirst(), ManualSection.MAKE_THE_FLEET);
+        reader.follow(nodes.getFirst(), ManualSection.THIRD_HOST);
         nodes.forEach(node -> node.sh("""
                 docker tag nginx:1.29 site:0
                 printf 'FROM site:0\\nENV VERSION=1\\n' | docker build -q -t site:1 -

@@ -105,8 +105,10 @@ class OneCommandAHost {
     @Order(1)
     void threeCommandsAndAComposeFileGiveASiteOverTlsAtAllThreeHosts() throws IOException {
         ManualSection fleet = ManualSection.MAKE_THE_FLEET;
-        assertThat(fleet.steps()).hasSize(3).allMatch(step -> step.lines().count() == 1);
+        assertThat(fleet.steps()).hasSize(2).allMatch(step -> step.lines().count() == 1);
         System.out.print(reader.follow(node(1), fleet).getLast());
+        assertThat(ManualSection.THIRD_HOST.steps()).hasSize(1).allMatch(step -> step.lines().count() == 1);
+        reader.follow(node(1), ManualSection.THIRD_HOST);
 
         Files.writeString(
                 Files.createDirectory(checkout.directory().resolve("wiki")).resolve("compose.yaml"),

@@ -76,7 +76,7 @@ class OverWireGuard {
         List<String> keys = both.stream()
                 .map(host -> reader.type(host, steps.getFirst()).strip())
                 .toList();
-        String first = ManualSection.WIREGUARD.file();
+        String first = ManualSection.WIREGUARD.file().replace("198.51.100.12", "203.0.113.2");
         String second =
                 first.replace("0.1/24", "0.2/24").replace("113.2:", "113.1:").replace("0.2/32", "0.1/32");
         for (int index = 0; index < 2; index++) {

@@ -50,7 +50,8 @@ final class VisitedFleet implements AutoCloseable {
         hosts.internet().publish(nodes);
         List<String> steps = ManualSection.MAKE_THE_FLEET.steps();
         type(node(1), steps.getFirst() + " --profiles 'edge redis' " + options);
-        steps.subList(1, 3).forEach(step -> type(node(1), step));
+        type(node(1), steps.getLast());
+        type(node(1), ManualSection.THIRD_HOST.steps().getFirst());
         start(node(1), "wiki");
         start(node(2), "wiki");
         start(node(2), "blog");
