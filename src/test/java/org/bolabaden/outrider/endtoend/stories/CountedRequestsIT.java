@@ -192,9 +192,15 @@ class CountedRequestsIT {
                     .as(service + " by " + query)
                     .isCloseTo(sent(service, scrapes), withinPercentage(5)));
         }
-        Map<String, Double> errors = prometheus.byService(panels.get("fleet: Errors"), end);
-        rates.assertThat(errors).containsOnlyKeys(host("faulty"));
-        rates.assertThat(errors.get(host("faulty"))).isCloseTo(sent(host("faulty"), scrapes), withinPercentage(5));
+        String errors = panels.get("fleet: Errors");
+        // A HAProxy that waits for a processor can miss its 500 ms for a connection. It then tries again, and no visitor fails.
+        rates.assertThat(prometheus.ask(errors, end))
+                .map(series -> series.at("/metric/service").asText() + " "
+                        + series.at("/metric/kind").asText())
+                .filteredOn(error -> !error.matches("stream (retry|redispatch)"))
+                .containsExactly(host("faulty") + " http_5xx");
+        rates.assertThat(prometheus.byService(errors, end).get(host("faulty")))
+                .isCloseTo(sent(host("faulty"), scrapes), withinPercentage(5));
         rates.assertAll();
     }
 
