@@ -2,6 +2,7 @@
 # shellcheck shell=bash
 
 NATIVE_KIT=${XDG_CACHE_HOME:-$HOME/.cache}/native-kit
+KEPT_EXECUTABLES=${OUTRIDER_CACHE:-$HOME/.cache/outrider}/native
 
 # Prints the home of a GraalVM, a Mandrel or the kit that ./verify --all prepared; fails when there is none.
 find_graalvm() {
@@ -22,6 +23,27 @@ with_graalvm() { # GRAALVM_HOME COMMAND...
     if [ -x "$home/jdk/bin/javac" ]; then jdk=$home/jdk; fi
     # A quarter of the memory, because the machine may be shared (4 GB were the most that a build took).
     GRAALVM_HOME=$home JAVA_HOME=$jdk NI_RAM_PERCENT=${NI_RAM_PERCENT:-25} "$@"
+}
+
+# Prints a name that changes with all that the executable is made of: the sources, the libraries' versions, the compiler and its JDK.
+executable_key() { # GRAALVM_HOME
+    {
+        find pom.xml src/main/java src/main/resources -type f -print0 | LC_ALL=C sort -z | xargs -0 sha256sum
+        "$1/bin/native-image" --version
+        cat "$1/release" "$1/jdk/release" 2>/dev/null || true
+        uname -m
+    } | sha256sum | cut -c 1-32
+}
+
+# Puts the executable of that name into target/, and fails if the cache has none.
+take_kept_executable() { # KEY
+    [ -x "$KEPT_EXECUTABLES/$1" ] && install -D "$KEPT_EXECUTABLES/$1" target/outrider
+}
+
+# Keeps target/outrider under that name, and removes those that are more than a day old.
+keep_executable() { # KEY
+    install -D target/outrider "$KEPT_EXECUTABLES/$1.$$" && mv "$KEPT_EXECUTABLES/$1.$$" "$KEPT_EXECUTABLES/$1" &&
+        find "$KEPT_EXECUTABLES" -type f -mtime +0 -delete
 }
 
 # OUTRIDER_NATIVE_KIT_SETUP names a script that assembles a native-image in a directory, where no GraalVM or Mandrel can be had.

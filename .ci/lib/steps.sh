@@ -65,9 +65,23 @@ need_graalvm() {
     graalvm=$(find_graalvm) || refuse "$NO_GRAALVM, or test the JVM build with --jvm"
 }
 
-# Builds the native executable at a low priority, so that the tests get the processors first. The options are for the builder's own JVM, and
-# do not change the executable: with less inlining, that JVM spends less of its time on compiling the builder.
+# Makes the native executable and its package. The compiler runs only if the cache has no executable of the very same sources.
 build_image() {
+    local key
+    key=$(executable_key "$graalvm") || return
+    if take_kept_executable "$key"; then
+        say "the sources have not changed, so the executable comes from $KEPT_EXECUTABLES"
+        ./mvnw cyclonedx:makeBom jdeb:jdeb@default -Dnative
+    else
+        compile_image || return
+        # A source that was edited since javac ran is not in this executable.
+        if is_current target/outrider.jar src/main; then keep_executable "$key"; fi
+    fi
+}
+
+# Runs at a low priority, so that the tests get the processors first. The options are for the builder's own JVM, and
+# do not change the executable: with less inlining, that JVM spends less of its time on compiling the builder.
+compile_image() {
     local builder=(+UseTransparentHugePages MaxInlineLevel=6 FreqInlineSize=120 InlineSmallCode=800 LoopOptsCount=5)
     with_graalvm "$graalvm" nice -n 15 ./mvnw cyclonedx:makeBom quarkus:build jdeb:jdeb@default -Dnative \
         -Dquarkus.native.additional-build-args-append="$(IFS=, && echo "${builder[*]/#/-J-XX:}")"
