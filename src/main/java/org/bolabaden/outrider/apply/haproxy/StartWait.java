@@ -5,7 +5,7 @@ import org.bolabaden.outrider.plan.Plan;
 
 /**
  * Ends the wait of a HAProxy that has started anew. Its file may name a {@code single} copy that was replaced while the host was off, so
- * {@code builtin:haproxy-tcp} refuses such a port's clients for 30 s, or until it follows a plan.
+ * the built-in templates refuse its clients for 30 s, or until it follows a plan.
  */
 final class StartWait {
 
@@ -20,9 +20,7 @@ final class StartWait {
 
     /** Takes a plan that the worker was proven to follow. It is told each time, since a restarted container may have the same pid. */
     void followed(Plan plan) throws IOException {
-        if (plan.services().values().stream()
-                .anyMatch(
-                        one -> one.service().port().isPresent() && one.service().isAskedAfterBoot())) {
+        if (plan.services().values().stream().anyMatch(one -> one.service().isAskedAfterBoot())) {
             socket.say(END);
         }
     }

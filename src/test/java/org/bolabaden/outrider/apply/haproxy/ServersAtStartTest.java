@@ -85,29 +85,9 @@ class ServersAtStartTest {
     @EnumSource(HaproxyVersion.class)
     void aSingleCopyGetsNoClientAfterAStartUntilOutriderEndsTheWaitOrReloads(HaproxyVersion version) throws Exception {
         int port = FreePorts.next();
-        ServerModel server = new ServerModel(
-                "app",
-                "127.0.0.1",
-                "127.0.0.1",
-                true,
-                false,
-                port,
-                "n1",
-                true,
-                false,
-                true,
-                false,
-                "ready",
-                100,
-                100,
-                "",
-                false,
-                "",
-                "test",
-                true);
         try (HaproxyProcess haproxy = HaproxyProcess.of(version)
                 .masterWorker()
-                .section(backend(server), List.of())
+                .section(backend(singleCopyAt(port)), List.of())
                 .frontend("clients", "db")
                 .section(
                         "frontend app",
@@ -133,13 +113,63 @@ class ServersAtStartTest {
         }
     }
 
+    @ParameterizedTest
+    @EnumSource(HaproxyVersion.class)
+    void aSingleSiteWaitsLikeAPortAndNeedsNoOutriderToLetItsServerIn(HaproxyVersion version) throws Exception {
+        int port = FreePorts.next();
+        String text = new Renderer().render("builtin:haproxy-http", TestModels.site(singleCopyAt(port), "db"));
+        String sections = "defaults outrider:http\n  mode http\n  timeout connect 5s\n  timeout server 5s\n"
+                + text.substring(text.indexOf(".if !defined(HAPROXY_MWORKER_REEXEC)"));
+        try (HaproxyProcess haproxy = HaproxyProcess.of(version)
+                .masterWorker()
+                .section(sections, List.of())
+                .frontend("clients", "db")
+                .section(
+                        "frontend app",
+                        List.of("mode http", "bind 127.0.0.1:" + port, "http-request return status 200"))
+                .start()) {
+            assertThat(answer(haproxy)).contains(" 503");
+
+            haproxy.runtime().say(StartWait.END);
+            await().atMost(Duration.ofSeconds(20)).until(() -> answer(haproxy).contains(" 200"));
+        }
+    }
+
+    private static ServerModel singleCopyAt(int port) {
+        return new ServerModel(
+                "app",
+                "127.0.0.1",
+                "127.0.0.1",
+                true,
+                false,
+                port,
+                "n1",
+                true,
+                false,
+                true,
+                false,
+                "ready",
+                100,
+                100,
+                "",
+                false,
+                "",
+                "test",
+                true);
+    }
+
     private static boolean isServed(HaproxyProcess haproxy) {
+        return !answer(haproxy).isEmpty();
+    }
+
+    /** Returns the beginning of the answer; empty if the client is refused. */
+    private static String answer(HaproxyProcess haproxy) {
         try (Socket client = new Socket("127.0.0.1", haproxy.port("clients"))) {
             client.setSoTimeout(10_000);
             client.getOutputStream().write("GET / HTTP/1.0\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
-            return client.getInputStream().read() >= 0;
+            return new String(client.getInputStream().readNBytes(12), StandardCharsets.US_ASCII);
         } catch (IOException refused) {
-            return false;
+            return "";
         }
     }
 

@@ -18,6 +18,17 @@ public final class TestModels {
 
     /** A model of these services, each with that server. */
     public static TemplateModel model(ServerModel server, String... services) {
+        return model(
+                List.of(),
+                List.of(services).stream().map(name -> service(name, server)).toList());
+    }
+
+    /** A model of one http service with that server. */
+    public static TemplateModel site(ServerModel server, String name) {
+        return model(List.of(service(name, server)), List.of());
+    }
+
+    private static TemplateModel model(List<ServiceModel> http, List<ServiceModel> tcp) {
         return new TemplateModel(
                 "1.0",
                 "abc",
@@ -40,8 +51,8 @@ public final class TestModels {
                         ""),
                 new TraefikModel(
                         "", "", "", false, true, "", true, 1, true, false, TraefikRouters.OFFERED_MIDDLEWARES, "", ""),
-                List.of(),
-                List.of(services).stream().map(name -> service(name, server)).toList(),
+                http,
+                tcp,
                 List.of(),
                 HopModel.NONE,
                 MaintenanceModel.NONE);
