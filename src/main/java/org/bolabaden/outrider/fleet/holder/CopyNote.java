@@ -11,7 +11,7 @@ public record CopyNote(Kind kind, Place place, CopyId id) {
         RUNS,
         /** The container was refused while the holder's node could not record that. */
         REFUSED,
-        /** The container was served while other nodes had another holder. */
+        /** The container was served while other nodes had another holder, or may have had one. */
         SERVED_TOO
     }
 

@@ -127,6 +127,11 @@ public record Holder(
                 || (!place.isPort() && copies.takesTurns() && one.copies().takesTurns());
     }
 
+    /** Returns true for a container of a {@code single} holder's project on any node. Its name changes when it gets a second port. */
+    boolean hasSingleProjectOf(Contender one) {
+        return copies.isSingle() && id.covers(one.id().renamed(_ -> node()));
+    }
+
     public List<CopyId> sortedRefused() {
         return refused.stream().sorted(Comparator.comparing(CopyId::toString)).toList();
     }

@@ -15,7 +15,7 @@ import org.bolabaden.outrider.config.registry.Turn;
 /**
  * One step of the routing decision: it merges the peers' records with the stored ones, and adds what this node may decide.
  *
- * @param ledger what has to be on the disk before the report is told
+ * @param ledger the records to store
  * @param checked the results of this node's checks
  */
 public record HolderDecision(
@@ -79,12 +79,18 @@ public record HolderDecision(
         return ledger.holders().values().stream();
     }
 
+    /** Returns true if this node hears no peer, and has not caught up with them since its boot or the loss of its records. */
+    boolean isAlone() {
+        return ledger.knowledge() != HolderLedger.Knowledge.INFORMED
+                && fleet.peers().stream().noneMatch(fleet::hears);
+    }
+
     public HolderReport report() {
         List<Holder> agreed = holders().filter(Holder::isAgreed).toList();
         List<CopyNote> own = ledger.notes().stream()
                 .filter(note -> note.id().node().equals(fleet.self()))
                 .toList();
-        boolean unsure = ledger.waits() || ledger.knowledge() != HolderLedger.Knowledge.INFORMED;
+        boolean unsure = ledger.isUnsure();
         return agreed.isEmpty() && ledger.ranks().isEmpty() && !unsure
                 ? HolderReport.EMPTY
                 : new HolderReport(agreed, ledger.ranks(), ledger.addresses(), turns().toTell(agreed), own, unsure);

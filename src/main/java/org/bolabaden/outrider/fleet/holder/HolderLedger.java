@@ -146,6 +146,11 @@ public record HolderLedger(
         return notes.stream().anyMatch(note -> note.says(kind, place, one));
     }
 
+    /** Returns true if the peers may have newer records. */
+    boolean isUnsure() {
+        return waits || knowledge != Knowledge.INFORMED;
+    }
+
     boolean hasHeardAPeer() {
         return knowledge == Knowledge.INFORMED || hasReturned();
     }

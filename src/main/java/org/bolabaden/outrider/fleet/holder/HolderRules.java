@@ -66,8 +66,8 @@ record HolderRules(
                         .filter(other -> other.isAgreed() || other.place().compareTo(first.place()) < 0)
                         .filter(other -> other.standing() != Holder.Standing.FORGOTTEN
                                 && (!other.hasEnded() || wasRefused(other, sibling)))
-                        .filter(other ->
-                                other.hasCopy(sibling) && contenders.word(other).takesTurns()))
+                        .filter(other -> (other.hasCopy(sibling) || other.hasSingleProjectOf(sibling))
+                                && contenders.word(other).takesTurns()))
                 .map(Holder::node)
                 .findFirst()
                 .orElse(first.node());

@@ -26,16 +26,19 @@ record OwnNotes(HolderLedger before, HolderDecision now) {
             return true;
         }
         Holder holder = now.ledger().holders().get(note.place());
-        return holder != null
-                && !holder.id().covers(note.id())
-                && switch (note.kind()) {
-                    case RUNS -> false;
-                    case REFUSED -> !now.contenders().hasLeft(holder, note.id());
-                    case SERVED_TOO ->
-                        now.contenders()
+        if (holder == null) {
+            return false;
+        }
+        boolean holds = holder.id().covers(note.id());
+        return switch (note.kind()) {
+            case RUNS -> false;
+            case REFUSED -> !holds && !now.contenders().hasLeft(holder, note.id());
+            case SERVED_TOO ->
+                (!holds || now.ledger().isUnsure())
+                        && now.contenders()
                                 .at(note.place())
                                 .anyMatch(one -> one.exists() && note.id().covers(one.id()));
-                };
+        };
     }
 
     private Stream<CopyNote> added(Holder holder) {
@@ -53,7 +56,8 @@ record OwnNotes(HolderLedger before, HolderDecision now) {
                 !own.place().isPort() && own.id().application().project().isPresent();
             case REFUSED -> own.runs() && now.contenders().isRival(holder, own) && isUnrecorded(holder, own);
             case SERVED_TOO ->
-                own.runs() && holder.standing() == Holder.Standing.HOLDS && now.refuses(holder, own) && wasServed(own);
+                holder.standing() == Holder.Standing.HOLDS
+                        && (now.refuses(holder, own) ? wasServed(holder, own) : isServedAlone(holder, own));
         };
     }
 
@@ -66,8 +70,17 @@ record OwnNotes(HolderLedger before, HolderDecision now) {
                 : now.contenders().waitsForACopy(holder, own);
     }
 
-    private boolean wasServed(Contender own) {
+    /** Two holders of one term have begun without knowing of each other, even if a boot has come between. */
+    private boolean wasServed(Holder holder, Contender own) {
         Holder last = before.holders().get(own.place());
-        return last != null && !before.waits() && last.standing() == Holder.Standing.HOLDS && last.is(own);
+        return last != null
+                && last.standing() == Holder.Standing.HOLDS
+                && last.is(own)
+                && ((own.runs() && !before.waits()) || (last.isAgreed() && last.term() == holder.term()));
+    }
+
+    /** This is noted in advance, since the node may boot again before it hears of another holder. */
+    private boolean isServedAlone(Holder holder, Contender own) {
+        return own.runs() && holder.copies().isSingle() && !now.ledger().waits() && now.isAlone();
     }
 }

@@ -43,11 +43,8 @@ record RivalCauses(HolderDecision decision, Holder holder, Instant since) {
     }
 
     private Optional<Cause> served(Contender one) {
-        FleetView fleet = decision.fleet();
-        boolean alone = decision.ledger().knowledge() != HolderLedger.Knowledge.INFORMED
-                && fleet.peers().stream().noneMatch(fleet::hears);
-        if (alone
-                && one.node().equals(fleet.self())
+        if (decision.isAlone()
+                && one.node().equals(decision.fleet().self())
                 && (one.copies().isSingle() || decision.ledger().knowledge() == HolderLedger.Knowledge.LOST)) {
             return Optional.of(byOwnRecord());
         }

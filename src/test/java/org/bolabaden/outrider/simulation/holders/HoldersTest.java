@@ -222,6 +222,94 @@ class HoldersTest {
         assertThat(fleet.hosts).allMatch(host -> host.causes().isEmpty());
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void copiesThatBeganDuringAPartitionAreAnErrorAlsoIfARebootMendsTheLink(boolean startsLate) {
+        fleet.settle();
+        fleet.cutOff(node(2));
+        up(1, "shop", SINGLE);
+        Database other = up(2, "shop", SINGLE);
+
+        node(2).powerOff();
+        other.runs = !startsLate;
+        fleet.mend();
+        other.runs = true;
+
+        assertThat(writes()).containsOnly("shop@node1");
+        assertThat(fleet.hosts).allMatch(host -> host.reports(CauseKind.TWO_COPIES));
+    }
+
+    @Test
+    void aReplacedCopyThatWasServedAloneIsAnErrorAlsoIfARebootMendsTheLink() {
+        fleet = fleetOf(2);
+        up(1, "shop", SINGLE);
+        node(1).powerOff();
+        up(2, "shop", SINGLE);
+        node(2).forget("db");
+        fleet.cutOff(node(1));
+        node(1).powerOn();
+        fleet.pass(Duration.ofSeconds(30));
+        assertThat(writes()).containsExactly("shop@node1", "shop@node2");
+
+        node(1).powerOff();
+        fleet.mend();
+
+        assertThat(writes()).containsOnly("shop@node2");
+        assertThat(fleet.hosts).allMatch(host -> host.reports(CauseKind.TWO_COPIES));
+    }
+
+    @Test
+    void aRefusedCopyThatIsRecreatedWithoutTheLabelStaysRefused() {
+        List.of(up(1, "shop", SINGLE), up(2, "shop", SINGLE)).forEach(fleet::down);
+
+        up(2, "shop", "pool");
+
+        assertThat(writes()).containsOnly("");
+    }
+
+    @Test
+    void aRefusedCopyStaysRefusedIfItsUpdateBeginsAndEndsBeforeTheHoldersDoes() {
+        Database shop = up(1, "shop", SINGLE);
+        fleet.down(up(2, "shop", SINGLE));
+        fleet.pass(Duration.ofMinutes(5));
+        fleet.down(shop);
+        fleet.pass(Duration.ofHours(1));
+
+        up(2, "shop", SINGLE);
+        assertThat(writes()).containsOnly("");
+        up(1, "shop", SINGLE);
+        assertThat(writes()).containsOnly("shop@node1");
+    }
+
+    @Test
+    void aRefusedCopyThatGetsAnotherPortBeforeTheHolderDoesIsRefusedThereToo() {
+        Database shop = up(1, "shop", SINGLE);
+        fleet.down(up(2, "shop", SINGLE));
+
+        up(2, "shop", SINGLE, "5432,9187");
+        assertThat(writes(9187)).containsOnly("");
+        fleet.down(shop);
+        up(1, "shop", SINGLE, "5432,9187");
+        assertThat(writes(9187)).containsOnly("shop@node1");
+    }
+
+    @Test
+    void aLoneNodeThatHasBootedUpdatesAndRenamesItsDatabaseAndItsSite() {
+        fleet = fleetOf(2);
+        Database shop = up(1, "shop", SINGLE);
+        shop.hasSite = true;
+        fleet.settle();
+        fleet.hosts.forEach(DatabaseHost::powerOff);
+        node(1).powerOn();
+        fleet.down(shop);
+
+        up(1, "store", SINGLE).hasSite = true;
+        fleet.pass(Duration.ofSeconds(30));
+
+        assertThat(writes()).startsWith("store@node1");
+        assertThat(writes(Database.SITE)).startsWith("store@node1");
+    }
+
     @Test
     void anotherProjectOnTheHoldersNodeGetsNoVisitorOfItsSite() {
         Database empty = up(1, "shop2", SINGLE, "5433:5432");

@@ -27,6 +27,8 @@ final class WritingClients {
     static final String SECOND_COPY = "a write reaches a second copy";
     static final String SPLIT = "two copies take writes";
     private static final int EPISODES = 6;
+    /** A lone node has no link, and no other node has its records. */
+    private static final Set<Disturbance> NEED_A_PEER = Set.of(Disturbance.LINK_CUT, Disturbance.STATE_LOST);
 
     private final Random random;
     private final DatabaseFleet fleet;
@@ -73,7 +75,8 @@ final class WritingClients {
         random = new Random(new SplittableRandom(seed).nextLong());
         word = List.of("single", "one-at-a-time", "single", "one-at-a-time", "pool")
                 .get((int) (seed % 5));
-        fleet = new DatabaseFleet(2 + random.nextInt(3), seed, planted, _ -> write());
+        int several = 2 + random.nextInt(3);
+        fleet = new DatabaseFleet(seed % 7 == 0 ? 1 : several, seed, planted, _ -> write());
         withData = up(any(fleet.hosts), "shop");
         story.add("seed %d: %d nodes, and %s is %s".formatted(seed, fleet.hosts.size(), withData, word));
     }
@@ -119,6 +122,9 @@ final class WritingClients {
     }
 
     private void happen(Disturbance what, DatabaseHost host) {
+        if (fleet.hosts.size() == 1 && NEED_A_PEER.contains(what)) {
+            return;
+        }
         story.add(what + " " + host.name);
         switch (what) {
             case CRASH_OR_START -> host.containers.forEach(one -> one.runs = random.nextBoolean());
