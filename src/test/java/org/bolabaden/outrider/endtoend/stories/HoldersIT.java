@@ -39,13 +39,14 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Two installed nodes each have a copy of a {@code one-at-a-time} ledger and of a {@code single} vault, and each copy asks by all four kinds
- * of label. Birch has the holders. Alder begins with the last release that kept none.
+ * of label. Birch has the holders. Alder begins with the last release that kept none, and then runs the one that held them by majorities.
  */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @GuardsOrWrites
 class HoldersIT {
     private static final Application LEDGER = new Application("ledger", "one-at-a-time", 7000, 9301);
     private static final Application VAULT = new Application("vault", "single", 7001, 9302);
+    private static final Application SAFE = new Application("safe", "single", 7002, 9303);
     private static final String NO_CONTAINER = "no container";
 
     private static Fleet fleet;
@@ -194,11 +195,24 @@ class HoldersIT {
 
     @Test
     @Order(2)
+    void aFleetMixedWithTheReleaseOfMajoritiesServesTheSingleSitesAndPortsOfBothNodes() {
+        alder.outrider().stop();
+        alder.outrider().program(ReleasedProgram.command("633e50a")).start();
+        alder.serveContainers(SAFE.published());
+        SAFE.runOn(alder);
+
+        awaitAnswers(SAFE, "alder");
+        awaitAnswers(VAULT, "birch");
+    }
+
+    @Test
+    @Order(3)
     void afterTheUpgradeAllNamesAndKeptConnectionsFollowOneTurn() {
         alder.outrider().stop();
         alder.outrider().program(Artefact.command()).start();
         awaitWords("/api/v1/overview", "ledger has a copy that stands in");
         awaitAnswers(LEDGER, "birch");
+        awaitAnswers(SAFE, "alder");
 
         firstLedger.close();
         awaitAnswers(LEDGER, "alder");
@@ -219,7 +233,7 @@ class HoldersIT {
     }
 
     @Test
-    @Order(3)
+    @Order(4)
     void aDrainPassesTheTurnAndLeavesTheSingleHolderServingBesideItsRefusedCopy() throws IOException {
         VAULT.runOn(alder);
         awaitWords(
@@ -241,7 +255,7 @@ class HoldersIT {
     }
 
     @Test
-    @Order(4)
+    @Order(5)
     void noCopyStandsInForACrashedHolderUntilItIsForgottenAndThenTheOldOneIsRefused() {
         birch.docker().runOutOfMemory("vault");
         firstVault.close();
@@ -263,7 +277,7 @@ class HoldersIT {
     }
 
     @Test
-    @Order(5)
+    @Order(6)
     void afterABootTheHoldersNodeAsksForHalfAMinuteAndThenGoesByItsOwnRecord() {
         fleet.nodes().forEach(node -> node.outrider().stop());
         for (FleetNode node : fleet.nodes()) {
@@ -289,7 +303,7 @@ class HoldersIT {
     }
 
     @Test
-    @Order(6)
+    @Order(7)
     void anUpdateOfASingleSiteNeedsNoOutriderToFinish() {
         runNotes(alder, "notes", "");
         awaitNotes("alder");
@@ -309,7 +323,7 @@ class HoldersIT {
     }
 
     @Test
-    @Order(7)
+    @Order(8)
     void theSameRouterWithAnotherRuleIsARival() {
         runNotes(birch, "notes", " && !PathPrefix(`/admin`)");
 
@@ -322,7 +336,7 @@ class HoldersIT {
     }
 
     @Test
-    @Order(8)
+    @Order(9)
     void aSecondProjectThatTraefikMixesInIsAnErrorAndDoesNotOutliveTheHolder() {
         runNotes(alder, "notes2", "");
         awaitWords("/api/v1/overview", "two copies of notes.example.org have had clients");
@@ -356,7 +370,7 @@ class HoldersIT {
     }
 
     @Test
-    @Order(9)
+    @Order(10)
     void withoutHaproxyTheNodesGoOnServingAndSayThatSessionsMayLast() {
         fleet.nodes().forEach(node -> node.haproxy().kill());
 
