@@ -32,11 +32,14 @@ record RivalCauses(HolderDecision decision, Holder holder, Instant since) {
             return Optional.of(twoCopies(
                     one, "was served while its node did not know of " + holder.id() + ", and is refused now"));
         }
-        if (!holder.place().isByOwnLabel()
-                && one.node().equals(holder.node())
-                && contenders().anyMatch(other -> holder.is(other) && other.runs())) {
+        if (!holder.place().isByOwnLabel() && one.node().equals(holder.node())) {
+            // A rival whose router outranks the holder's is closed, and the holder with it.
             return Optional.of(
-                    twoCopies(one, "has the rule of " + holder.id() + ", and Traefik may give visitors to either"));
+                    contenders().anyMatch(other -> holder.is(other) && other.runs())
+                            ? twoCopies(
+                                    one,
+                                    "has the rule of " + holder.id() + ", and Traefik may give visitors to either")
+                            : down(one));
         }
         // Another application at a port has a cause of its own.
         return holder.place().isPort() && !holder.hasCopy(one) ? Optional.empty() : Optional.of(secondCopy(one));
@@ -63,8 +66,8 @@ record RivalCauses(HolderDecision decision, Holder holder, Instant since) {
                 name() + " is down: the copy on " + one.node() + " is refused",
                 words().state(),
                 "If " + one.id() + " has the data, remove any other copy"
-                        + (decision.canBeForgotten(holder) ? " and type " + words().forget() : "") + ". If not, start "
-                        + holder.id() + " again.",
+                        + (decision.canBeForgotten(holder) ? " and type " + words().forget() : "")
+                        + ". If not, remove it and run " + holder.id() + ".",
                 since,
                 List.of(name()));
     }
