@@ -161,9 +161,9 @@ class AMonthOfUpkeep {
         assertThat(redeploy(first, 1, "3", "wikki"))
                 .contains("500", "stays out", "the image was wiki:2")
                 .doesNotContain("is back");
-        assertThat(type(second, 0, "outrider drains"))
+        eventually(() -> assertThat(type(second, 0, "outrider drains"))
                 .contains("its release failed")
-                .doesNotContain("until");
+                .doesNotContain("until"));
         assertThat(redeploy(first, 0, "2", "wiki")).contains("answers, and is back");
 
         awaitWell();
