@@ -36,20 +36,16 @@ import org.bolabaden.outrider.support.observe.Event;
  * </ul>
  */
 public final class NoticeTracker {
-    private static final int BRIEF_TIMES_TO_TELL = 3;
-    private static final Duration BRIEF_KEPT = Duration.ofHours(1);
-    // Problems and events beyond these limits are only counted. A mass failure of 1,000 backends fits, and gives one
+    // Problems beyond this limit are only counted. A mass failure of 1,000 backends fits, and gives one
     // message of counts and some names.
     private static final int MOST_PROBLEMS = 10_000;
-    private static final int MOST_NEWS = 200;
     // What a node logs of itself while its owner reboots it.
     private static final Set<String> OF_A_REBOOT =
             Set.of("traefik_down", "haproxy_down", "isolated", AlarmType.UNCLEAN_STOP.word());
 
     private final String node;
     private final Map<NoticeKey, Notice> notices = new LinkedHashMap<>();
-    private final Map<NoticeKey, Counted> news = new LinkedHashMap<>();
-    private final Map<NoticeKey, Counted> briefs = new LinkedHashMap<>();
+    private final PastEvents past = new PastEvents();
     private final WaitingAlarms waiting = new WaitingAlarms();
     private final WaitingEvents ofUpdates = new WaitingEvents();
     private Deliveries deliveries;
@@ -57,26 +53,6 @@ public final class NoticeTracker {
     private ReceiverRules rules;
     private MessageRateLimit allowance;
     private Optional<Instant> waitingSince = Optional.empty();
-    private long missed;
-
-    /**
-     * An event or brief fault with the number of times that it occurred.
-     *
-     * @param notice the last occurrence
-     */
-    private record Counted(Notice notice, int times) {
-        static Counted again(Counted before, Counted one) {
-            return new Counted(one.notice(), before.times() + 1);
-        }
-
-        boolean isForgotten(Instant now) {
-            return times < BRIEF_TIMES_TO_TELL && !notice.since().isAfter(now.minus(BRIEF_KEPT));
-        }
-
-        MessageLine item(MessageLine.Kind kind) {
-            return notice.item(kind, times);
-        }
-    }
 
     /** Creates the tracker for a receiver that has been told nothing yet. */
     public NoticeTracker(String node, ReceiverRules rules, Instant now) {
@@ -109,7 +85,7 @@ public final class NoticeTracker {
             case CLOSES -> closes(NoticeKey.of(event), at, event.reason());
             case CLOSES_WITH_NEWS, NEWS -> {
                 if (!closes(NoticeKey.of(event), at, event.reason()) && rules.isTold(event)) {
-                    news(event, at);
+                    past.addNews(event, at);
                 }
             }
             case FORGETS -> forgets(event, at);
@@ -164,8 +140,7 @@ public final class NoticeTracker {
 
     private void dropUntold(Predicate<Notice> needless) {
         notices.values().removeIf(notice -> notice.told().isEmpty() && needless.test(notice));
-        news.values().removeIf(one -> needless.test(one.notice()));
-        briefs.values().removeIf(one -> needless.test(one.notice()));
+        past.drop((_, notice) -> needless.test(notice));
     }
 
     /** Compares the faults with what the peers that answer say about the same receiver. Call it before {@link #due}. */
@@ -175,10 +150,7 @@ public final class NoticeTracker {
                 .forEach((key, notice) -> deliveries
                         .compared(key, notice, now)
                         .ifPresentOrElse(next -> notices.put(key, next), () -> notices.remove(key)));
-        List.of(news, briefs)
-                .forEach(all -> all.entrySet()
-                        .removeIf(one ->
-                                deliveries.hasNews(one.getKey(), one.getValue().notice())));
+        past.drop(deliveries::hasNews);
         dropUntold(notice -> notice.alarm().filter(this::isKnownSymptom).isPresent());
         unfinished = rules.readByPeople() ? deliveries.unfinished(notices, now) : Set.of();
         waitFrom(now);
@@ -202,7 +174,7 @@ public final class NoticeTracker {
     /** Makes a message of that event, whatever the receiver selects, unless another message waits already. */
     public void ensureMessage(Event event, Instant at) {
         if (waitingSince.isEmpty()) {
-            news(event, at);
+            past.addNews(event, at);
             waitFrom(at);
         }
     }
@@ -261,7 +233,7 @@ public final class NoticeTracker {
 
     /** Records that a number of events were dropped before they reached the tracker. */
     public void missed(long events, Instant at) {
-        missed += events;
+        past.miss(events);
         waitFrom(at);
     }
 
@@ -297,7 +269,7 @@ public final class NoticeTracker {
         } else if (notices.size() < MOST_PROBLEMS) {
             notices.put(subject, Notice.open(event, at));
         } else {
-            missed++;
+            past.miss(1);
         }
     }
 
@@ -320,7 +292,7 @@ public final class NoticeTracker {
     /** Ends all faults of the event's service. One that the receiver was not told of leaves no trace. */
     private void forgets(Event event, Instant at) {
         Predicate<NoticeKey> ofService = subject -> subject.service().equals(event.service());
-        briefs.keySet().removeIf(ofService);
+        past.dropBriefs(ofService);
         notices.entrySet()
                 .removeIf(one ->
                         ofService.test(one.getKey()) && one.getValue().told().isEmpty());
@@ -328,19 +300,9 @@ public final class NoticeTracker {
                 (subject, notice) -> ofService.test(subject) ? notice.forgotten(at, event.reason()) : notice);
     }
 
-    private void news(Event event, Instant at) {
-        NoticeKey subject = NoticeKey.of(event);
-        if (news.containsKey(subject) || news.size() < MOST_NEWS) {
-            news.merge(subject, new Counted(Notice.open(event, at), 1), Counted::again);
-        } else {
-            missed++;
-        }
-    }
-
     private void brief(NoticeKey subject, Notice over, Instant at) {
-        briefs.values().removeIf(brief -> brief.isForgotten(at));
-        if (!isDown(subject) && (briefs.containsKey(subject) || briefs.size() < MOST_NEWS)) {
-            briefs.merge(subject, new Counted(over, 1), Counted::again);
+        if (!isDown(subject)) {
+            past.addBrief(subject, over, at);
         }
     }
 
@@ -350,11 +312,9 @@ public final class NoticeTracker {
     }
 
     private boolean isWorthAMessage() {
-        return missed > 0
-                || !news.isEmpty()
+        return past.areWorthAMessage()
                 || notices.entrySet().stream()
-                        .anyMatch(one -> one.getValue().isUntold() && !endsLater(one.getKey(), one.getValue()))
-                || briefs.values().stream().anyMatch(brief -> brief.times() >= BRIEF_TIMES_TO_TELL);
+                        .anyMatch(one -> one.getValue().isUntold() && !endsLater(one.getKey(), one.getValue()));
     }
 
     /**
@@ -407,11 +367,8 @@ public final class NoticeTracker {
                 item(notice, now).ifPresent(items::add);
             }
         });
-        news.values().forEach(counted -> items.add(counted.item(MessageLine.Kind.NEWS)));
-        briefs.values().stream()
-                .filter(brief -> !brief.isForgotten(now))
-                .forEach(brief -> items.add(brief.item(MessageLine.Kind.BRIEF)));
-        return new Message(node, now, items, open, missed, heldBack(now), false);
+        items.addAll(past.items(now));
+        return new Message(node, now, items, open, past.missed(), heldBack(now), false);
     }
 
     private Optional<MessageLine> item(Notice notice, Instant now) {
@@ -446,11 +403,7 @@ public final class NoticeTracker {
         notices.replaceAll((subject, notice) ->
                 !endsLater(subject, notice) && item(notice, now).isPresent() ? sent(subject, notice, now) : notice);
         notices.entrySet().removeIf(one -> one.getValue().isOver() && !endsLater(one.getKey(), one.getValue()));
-        List.of(news, briefs)
-                .forEach(all -> all.forEach((subject, one) -> deliveries.sentNews(subject, one.notice(), now)));
-        news.clear();
-        briefs.clear();
-        missed = 0;
+        past.told((subject, notice) -> deliveries.sentNews(subject, notice, now));
         waitingSince = Optional.empty();
         allowance = allowance.spent(now, rules.pace().mostPerHour());
     }
