@@ -130,6 +130,10 @@ record Way(
         return application.containers().stream().findFirst().filter(_ -> is(Trait.SHIELDED) && !isIdle());
     }
 
+    boolean isFrontPage(OwnVisit request) {
+        return application.frontPage().equals(Optional.of(request));
+    }
+
     boolean is(Trait trait) {
         return traits.contains(trait);
     }

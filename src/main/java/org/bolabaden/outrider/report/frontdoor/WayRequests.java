@@ -1,0 +1,123 @@
+package org.bolabaden.outrider.report.frontdoor;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.Collections;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.bolabaden.outrider.report.frontdoor.VisitAnswer.Kind;
+import org.bolabaden.outrider.report.verdict.WayEvidence;
+import org.jspecify.annotations.Nullable;
+
+/** The requests of one way: which is due, which is under way, and why they are sent. Time is an argument. Not thread-safe. */
+final class WayRequests {
+    private static final Duration BETWEEN_LOGINS = Duration.ofMinutes(1);
+
+    private final Deque<OwnVisit> unsent = new ArrayDeque<>();
+    // Where each request's redirects have led. Asking there spares the application all but one request.
+    private final Map<OwnVisit, OwnVisit> landings = new HashMap<>();
+    private Round round = Round.CHANGE;
+    private Instant due = Instant.MAX;
+    private Instant answeredAt = Instant.MIN;
+    private Instant loginAskedAt = Instant.MIN;
+    private @Nullable OwnVisit underWay;
+    private boolean outdated;
+
+    Round round() {
+        return round;
+    }
+
+    void continueAs(Round next) {
+        round = next;
+    }
+
+    Instant answeredAt() {
+        return answeredAt;
+    }
+
+    /** Has the round begin by that time, unless a request is under way whose answer will count. */
+    void begin(Round next, Instant at) {
+        round = next;
+        due = underWay != null && !outdated ? due : Collections.min(List.of(due, at));
+    }
+
+    void sendAt(Instant time) {
+        due = time;
+    }
+
+    void sendNoMore() {
+        due = Instant.MAX;
+    }
+
+    /** Drops the rest of the round, so that the next request is its first again. */
+    void startOver() {
+        unsent.clear();
+        landings.clear();
+    }
+
+    /** Starts over, and ignores the answer to the request that is under way. */
+    void outdate() {
+        outdated = underWay != null;
+        startOver();
+    }
+
+    void landed(OwnVisit visit, VisitAnswer answer) {
+        answer.followed().forEach(page -> landings.put(visit, page));
+    }
+
+    boolean mayAskLogin(Instant now) {
+        return now.isAfter(loginAskedAt.plus(BETWEEN_LOGINS));
+    }
+
+    boolean isDue(Instant now) {
+        return underWay == null && !now.isBefore(due);
+    }
+
+    /** Returns true while a request is under way, or should be by that time. */
+    boolean awaitAnswer(Instant time) {
+        return underWay != null || isDue(time);
+    }
+
+    /** Returns true while a request is under way, or is planned for any time. */
+    boolean areOpen() {
+        return underWay != null || !due.equals(Instant.MAX);
+    }
+
+    boolean isRoundUnfinished() {
+        return !unsent.isEmpty();
+    }
+
+    /** Takes the round's next request, or the first of those if the round begins. */
+    Optional<OwnVisit> send(List<OwnVisit> ofRound) {
+        due = Instant.MAX;
+        if (unsent.isEmpty()) {
+            unsent.addAll(ofRound);
+        }
+        underWay = unsent.poll();
+        return Optional.ofNullable(underWay)
+                .map(visit -> round == Round.REST ? landings.getOrDefault(visit, visit) : visit);
+    }
+
+    /** Returns the request that is under way, unless the way has changed since it was sent. */
+    Optional<OwnVisit> underWay() {
+        return Optional.ofNullable(underWay).filter(_ -> !outdated);
+    }
+
+    /** Ends the request that is under way, and returns it if its answer counts. */
+    Optional<OwnVisit> answered(VisitAnswer answer, Instant now) {
+        Optional<OwnVisit> sent = underWay();
+        underWay = null;
+        outdated = false;
+        sent.ifPresent(visit -> {
+            answeredAt = now;
+            if (round.isOfVisitors() && !visit.isDirect() && answer.kind() != Kind.NOT_SENT) {
+                loginAskedAt = now;
+            }
+        });
+        return sent;
+    }
+}
