@@ -24,8 +24,10 @@ final class Copy {
         this.page = new Visit(page.method(), false, page.host(), PORT, page.path(), Map.of());
         Path home =
                 node.write("sites/" + container.name() + "/start.sh", script).getParent();
+        // The kernel sends SIGHUP and SIGCONT to a frozen program when its process group loses its parent.
         program = node.application(
                 container.name(),
+                "setsid",
                 "env",
                 "-C",
                 home.toString(),
