@@ -103,13 +103,12 @@ test_native() {
 }
 
 test_acceptance() {
-    local stories=(black_box -Doutrider.artefact=native -Doutrider.test.processes=2 -Doutrider.test.run=acceptance)
     if [ "$EUID" != 0 ]; then
         summary+=("acceptance left out: a network of its own needs root")
         return
     fi
-    test_stage acceptance "${stories[@]}" -Dit.test=$ACCEPTANCE
-    test_stage seed "${stories[@]}" -Dit.test=SeedStories
+    test_stage acceptance black_box -Doutrider.artefact=native -Doutrider.test.processes=2 -Doutrider.test.run=acceptance \
+        -Dit.test=$ACCEPTANCE,SeedStories
 }
 
 # Builds what the stories of a long run start, and sets story_options.
