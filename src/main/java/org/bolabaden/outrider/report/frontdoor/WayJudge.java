@@ -72,7 +72,8 @@ record WayJudge(
         if (way.is(Trait.NEVER_ASKED)) {
             return errors.filter(VisitorErrors::answered).isPresent();
         }
-        return way.isPort() || (way.is(Trait.SHIELDED) && !reached && requests.answeredAt().isAfter(changed));
+        return way.isPort()
+                || (way.is(Trait.SHIELDED) && !reached && requests.answeredAt().isAfter(changed));
     }
 
     /** Returns true if a request fails that has not proved itself, while visitors are served. */
@@ -148,7 +149,10 @@ record WayJudge(
 
     private WayEvidence withoutAnswer() {
         WayEvidence known = way.known();
-        if (requests.areOpen() && known.result() != Result.FAILED && known.result() != Result.UNVERIFIED && !way.isIdle()) {
+        if (requests.areOpen()
+                && known.result() != Result.FAILED
+                && known.result() != Result.UNVERIFIED
+                && !way.isIdle()) {
             return shown.result() == Result.FAILED ? shown : pending();
         }
         if (way.visit().isPresent()) {

@@ -147,7 +147,8 @@ final class WayRecord {
             if (grown.failed() * 3 > grown.served()) {
                 doubt(Round.DOUBT, now);
             }
-        } else if (grown.served() > grown.failed() && now.minus(WayJudge.LASTING).isAfter(failure.first())) {
+        } else if (grown.served() > grown.failed()
+                && now.minus(WayJudge.LASTING).isAfter(failure.first())) {
             // The counters are seconds old, and may at first still show visitors from before the failure.
             failure = failure.beside(failure.served() + grown.served());
         } else if (visitors.keepFailing(WayJudge.SOME, now)) {

@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.bolabaden.outrider.report.frontdoor.VisitAnswer.Kind;
-import org.bolabaden.outrider.report.verdict.WayEvidence;
 import org.jspecify.annotations.Nullable;
 
 /** The requests of one way: which is due, which is under way, and why they are sent. Time is an argument. Not thread-safe. */

@@ -107,7 +107,9 @@ class OneCommandAHost {
         ManualSection fleet = ManualSection.MAKE_THE_FLEET;
         assertThat(fleet.steps()).hasSize(2).allMatch(step -> step.lines().count() == 1);
         System.out.print(reader.follow(node(1), fleet).getLast());
-        assertThat(ManualSection.THIRD_HOST.steps()).hasSize(1).allMatch(step -> step.lines().count() == 1);
+        assertThat(ManualSection.THIRD_HOST.steps())
+                .hasSize(1)
+                .allMatch(step -> step.lines().count() == 1);
         reader.follow(node(1), ManualSection.THIRD_HOST);
 
         Files.writeString(

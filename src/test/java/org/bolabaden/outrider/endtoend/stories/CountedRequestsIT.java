@@ -193,7 +193,8 @@ class CountedRequestsIT {
                     .isCloseTo(sent(service, scrapes), withinPercentage(5)));
         }
         String errors = panels.get("fleet: Errors");
-        // A HAProxy that waits for a processor can miss its 500 ms for a connection. It then tries again, and no visitor fails.
+        // A HAProxy that waits for a processor can miss its 500 ms for a connection. It then tries again, and no
+        // visitor fails.
         rates.assertThat(prometheus.ask(errors, end))
                 .map(series -> series.at("/metric/service").asText() + " "
                         + series.at("/metric/kind").asText())
