@@ -233,7 +233,7 @@ class AMonthOfUpkeep {
         assertThat(onlookers.messages())
                 .satisfiesExactly(
                         crash -> assertThat(crash).contains("chat.example.org is down", "137"),
-                        allClear -> assertThat(allClear).contains("over", "chat.example.org"));
+                        allClear -> assertThat(allClear).contains("chat.example.org is back"));
         assertVisitorsGot(200, "the crash of the chat");
     }
 }
