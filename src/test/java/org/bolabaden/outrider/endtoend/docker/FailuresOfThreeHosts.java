@@ -224,6 +224,27 @@ class FailuresOfThreeHosts {
     }
 
     @Test
+    void everyNodeFollowsAFailoverOfTheProtectedSentinels() throws Exception {
+        nodes.awaitWell();
+        DockerHost primary = nodes.three().stream()
+                .filter(node -> leadsTo(node, node))
+                .findFirst()
+                .orElseThrow();
+
+        primary.sh("docker kill bolabaden-redis-1");
+
+        for (DockerHost node : nodes.three()) {
+            await().until(() -> nodes.redis(node, "SET after failover").startsWith("OK") && !leadsTo(node, primary));
+        }
+        primary.sh("docker start bolabaden-redis-1");
+        nodes.awaitWell();
+    }
+
+    private boolean leadsTo(DockerHost entry, DockerHost server) {
+        return nodes.redis(entry, "CLIENT INFO").contains(" laddr=" + server.address() + ":");
+    }
+
+    @Test
     void theBundlesContainersCrashInTurn() throws Exception {
         DockerHost node = nodes.node(2);
         for (String what : List.of("outrider", "haproxy", "traefik", "sentinel", "redis")) {
