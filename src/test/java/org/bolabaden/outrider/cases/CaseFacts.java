@@ -110,7 +110,7 @@ final class CaseFacts {
                 .map(route -> container.running()
                         && LabelAdapter.read(container.labels()).http().routers().values().stream()
                                 .flatMap(router -> router.rule().stream())
-                                .anyMatch(rule -> rule.answer(route.host(), route.path()) == Rule.Answer.YES))
+                                .anyMatch(rule -> rule.answer(route.askedName(), route.path()) == Rule.Answer.YES))
                 .orElseGet(() -> container.publishes(backend.address().port()));
     }
 }

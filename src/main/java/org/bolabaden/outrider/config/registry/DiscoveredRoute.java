@@ -3,6 +3,7 @@ package org.bolabaden.outrider.config.registry;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import org.bolabaden.outrider.support.names.ClaimedHost;
 import org.bolabaden.outrider.support.names.HostName;
 
 /**
@@ -11,7 +12,7 @@ import org.bolabaden.outrider.support.names.HostName;
  *
  * @param router the router's name in the owners' Traefik
  * @param rule the router's rule, in the syntax of Traefik 3
- * @param host the host name in requests to the owners
+ * @param host the host whose requests the owners serve
  * @param path a path that the rule matches, for links
  * @param guard which kind of middleware may answer in place of the application
  * @param http2 whether the route needs HTTP/2 all the way, as gRPC does
@@ -27,7 +28,7 @@ import org.bolabaden.outrider.support.names.HostName;
 public record DiscoveredRoute(
         String router,
         String rule,
-        String host,
+        ClaimedHost host,
         String path,
         RouteGuard guard,
         boolean http2,
@@ -42,7 +43,7 @@ public record DiscoveredRoute(
     public static final String BESIDE_THE_USERS = ":shared";
 
     public DiscoveredRoute {
-        HostName.requireValid(host);
+        HostName.requireValid(host.text());
         variants = List.copyOf(variants);
         apart = List.copyOf(apart);
     }
@@ -51,5 +52,10 @@ public record DiscoveredRoute(
     public String link() {
         // The path of a whole host is only that of its check.
         return variants.getFirst().scheme().word() + "://" + host + (rule.contains("Path") ? path : "/");
+    }
+
+    /** Returns the host name in Outrider's own requests to the route. */
+    public String askedName() {
+        return host.text();
     }
 }

@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.bolabaden.outrider.support.names.ClaimedHost;
 import org.bolabaden.outrider.support.names.Endpoint;
 
 /**
@@ -101,9 +102,9 @@ public record Forwarding(
      * @param rule the route's rule for this host only, in the syntax of Traefik 3
      * @param tlsOptions the owner's TLS options, if they are not the default ones and no router of this node names the host
      */
-    public record Closed(String host, String rule, EdgeScheme scheme, int priority, Optional<String> tlsOptions) {
+    public record Closed(ClaimedHost host, String rule, EdgeScheme scheme, int priority, Optional<String> tlsOptions) {
         /** Refuses requests, and leaves the host's TLS options alone. */
-        public Closed(String host, String rule, EdgeScheme scheme, int priority) {
+        public Closed(ClaimedHost host, String rule, EdgeScheme scheme, int priority) {
             this(host, rule, scheme, priority, Optional.empty());
         }
     }

@@ -33,6 +33,7 @@ import org.bolabaden.outrider.fleet.discovery.services.TcpNames;
 import org.bolabaden.outrider.fleet.ownership.NameOwners;
 import org.bolabaden.outrider.fleet.ownership.NodeStates;
 import org.bolabaden.outrider.fleet.traefik.HopRouters;
+import org.bolabaden.outrider.support.names.ClaimedHost;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.names.HostResolver;
 
@@ -125,7 +126,7 @@ public final class PassedNames {
     private static Stream<String> httpsHosts(NodeOffers nodeOffers) {
         return Stream.concat(
                 nodeOffers.routes().stream().filter(TcpNames::servesHttps).map(OfferedRoute::host),
-                nodeOffers.home().stream().filter(TcpNames::servesHttps).map(NodeOffers.HomeRouter::host));
+                nodeOffers.home().stream().filter(TcpNames::servesHttps).map(NodeOffers.HomeRouter::host)).map(ClaimedHost::text);
     }
 
     /**

@@ -62,7 +62,7 @@ record RequestRouters(DiscoveredState state, List<LocalOnlyRouter> home, AskedRe
         return own().stream()
                 .flatMap(said -> said.routes().stream())
                 .filter(label ->
-                        label.host().equals(request.host()) && label.gone().isEmpty())
+                        label.host().covers(request.host()) && label.gone().isEmpty())
                 .flatMap(label -> label.variant(scheme).stream()
                         .map(variant -> new Candidate(
                                 Rule.asWritten(label.rule()),
@@ -100,7 +100,7 @@ record RequestRouters(DiscoveredState state, List<LocalOnlyRouter> home, AskedRe
 
     private Stream<Candidate> refused(EdgeScheme scheme) {
         return state.shared().registry().forwarding().closed().stream()
-                .filter(closed -> closed.host().equals(request.host()) && closed.scheme() == scheme)
+                .filter(closed -> closed.host().covers(request.host()) && closed.scheme() == scheme)
                 .map(closed -> new Candidate(
                         Rule.asWritten(closed.rule()),
                         closed.priority(),
@@ -120,7 +120,7 @@ record RequestRouters(DiscoveredState state, List<LocalOnlyRouter> home, AskedRe
     private Stream<Candidate> atHome(EdgeScheme scheme) {
         return home.stream()
                 .flatMap(router -> router.forPeers().stream()
-                        .filter(part -> part.host().equals(request.host())
+                        .filter(part -> part.host().covers(request.host())
                                 && part.schemes().contains(scheme))
                         .map(part -> {
                             Rule rule = Rule.readOrGuess(router.rule());
@@ -152,7 +152,7 @@ record RequestRouters(DiscoveredState state, List<LocalOnlyRouter> home, AskedRe
 
     private Stream<SharedRoute> shared() {
         return state.shared().routes().stream()
-                .filter(route -> route.route().host().equals(request.host()));
+                .filter(route -> route.route().host().covers(request.host()));
     }
 
     private Optional<NodeOffers> own() {

@@ -81,7 +81,7 @@ record TlsOptionsCauses(NodeName self, Map<NodeName, NodeOffers> offers, Instant
         return said.routes().stream()
                 .filter(route -> route.gone().isEmpty())
                 .flatMap(route -> route.variant(EdgeScheme.HTTPS).stream()
-                        .map(variant -> new Use(route.host(), node, variant.tlsOptions())))
+                        .map(variant -> new Use(route.host().text(), node, variant.tlsOptions())))
                 .filter(use -> !use.options.isEmpty());
     }
 

@@ -25,6 +25,7 @@ import org.bolabaden.outrider.fleet.ownership.NameOwners;
 import org.bolabaden.outrider.fleet.ownership.Ownership;
 import org.bolabaden.outrider.fleet.ownership.Refusal;
 import org.bolabaden.outrider.fleet.ownership.UnaskedPool;
+import org.bolabaden.outrider.support.names.ClaimedHost;
 
 /**
  * Settles conflicts over service names and ports between pools, which are the copies of one container across the nodes.
@@ -51,7 +52,7 @@ public final class ContainerContest {
                         hostOwners.served().stream().flatMap(List::stream),
                         hostOwners.refused().stream().map(Refusal::claim))
                 .filter(claim -> claim.source() == Claim.Source.TRAEFIK)
-                .map(Claim::host)
+                .map(Claim::host).map(ClaimedHost::text)
                 .collect(Collectors.toSet());
         registry.services()
                 .values()

@@ -14,6 +14,7 @@ import org.bolabaden.outrider.fleet.ownership.Claim;
 import org.bolabaden.outrider.fleet.ownership.NameOwners;
 import org.bolabaden.outrider.fleet.ownership.Ownership;
 import org.bolabaden.outrider.fleet.ownership.Refusal;
+import org.bolabaden.outrider.support.names.ClaimedHost;
 
 /**
  * Which containers get the host name in their {@code outrider.http} label. {@link NameOwners} decides that, also
@@ -32,7 +33,7 @@ public record PublishedHosts(Map<NodeName, List<PublishedService>> offers, List<
     }
 
     static PublishedHosts of(Map<NodeName, List<PublishedService>> offers, Ownership ownership) {
-        Set<String> hosts = claims(offers).map(Claim::host).collect(Collectors.toSet());
+        Set<ClaimedHost> hosts = claims(offers).map(Claim::host).collect(Collectors.toSet());
         Set<Claim> served = ownership.served().stream().flatMap(List::stream).collect(Collectors.toSet());
         Map<NodeName, List<PublishedService>> owned = new TreeMap<>(offers);
         owned.replaceAll((node, services) -> services.stream()
@@ -67,7 +68,7 @@ public record PublishedHosts(Map<NodeName, List<PublishedService>> offers, List<
                         || (refusal.claim().source() == Claim.Source.OUTRIDER
                                 && refusal.kind() != Refusal.Kind.WRITTEN))
                 .map(refusal -> new NotReached(
-                        refusal.claim().description(), refusal.claim().host(), refusal.reason()))
+                        refusal.claim().description(), refusal.claim().host().text(), refusal.reason()))
                 .toList();
     }
 

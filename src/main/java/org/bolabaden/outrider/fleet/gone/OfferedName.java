@@ -26,7 +26,7 @@ public record OfferedName(Kind kind, String host, int port, String asker) {
     }
 
     public static OfferedName of(OfferedRoute route) {
-        return new OfferedName(Kind.ROUTE, route.host(), 0, route.router());
+        return new OfferedName(Kind.ROUTE, route.host().text(), 0, route.router());
     }
 
     public static OfferedName of(NameClaim claim) {

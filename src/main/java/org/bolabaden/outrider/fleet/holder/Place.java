@@ -46,7 +46,7 @@ public record Place(Kind kind, String host, String detail) implements Comparable
     /** Returns the place of a service that containers' labels have made. */
     public static Place of(Service service) {
         return service.route()
-                .map(route -> route(route.host(), route.rule()))
+                .map(route -> route(route.host().text(), route.rule()))
                 .orElseGet(() -> service.port().isPresent()
                         ? port(service.port().getAsInt())
                         : site(service.name().value()));

@@ -13,6 +13,7 @@ import org.bolabaden.outrider.config.registry.Copies;
 import org.bolabaden.outrider.config.registry.EdgeScheme;
 import org.bolabaden.outrider.config.registry.NodeName;
 import org.bolabaden.outrider.config.registry.RouteGuard;
+import org.bolabaden.outrider.support.names.ClaimedHost;
 
 /**
  * A node's statement that one of its containers serves a host.
@@ -22,7 +23,7 @@ import org.bolabaden.outrider.config.registry.RouteGuard;
  * @param gone when the container went; empty while it runs
  */
 public record Claim(
-        String host,
+        ClaimedHost host,
         NodeName node,
         Source source,
         Requests requests,
@@ -96,8 +97,7 @@ public record Claim(
     /** The claim of a container with the label {@code outrider.http}. */
     public static Claim published(String host, NodeName node, Instant since, Optional<Instant> gone) {
         Requests all = new Requests("", true, Map.of());
-        return new Claim(
-                host, node, Source.OUTRIDER, all, "the label outrider.http", Guard.NONE, Copies.UNSAID, since, gone);
+        return new Claim(new ClaimedHost(host), node, Source.OUTRIDER, all, "the label outrider.http", Guard.NONE, Copies.UNSAID, since, gone);
     }
 
     /** Returns the part of this claim that is about that scheme. */

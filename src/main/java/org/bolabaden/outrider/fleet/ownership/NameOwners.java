@@ -40,7 +40,7 @@ public record NameOwners(Registry files, NodeStates nodes) {
                 .forEach((host, all) -> {
                     List<Claim> allowed = new ArrayList<>();
                     all.forEach(claim -> forbidden(claim).ifPresentOrElse(refused::add, () -> allowed.add(claim)));
-                    Ownership ofHost = new HostContest(allowed, listed(host), nodes).decide();
+                    Ownership ofHost = new HostContest(allowed, listed(host.text()), nodes).decide();
                     served.addAll(ofHost.served());
                     refused.addAll(ofHost.refused());
                 });
@@ -65,7 +65,7 @@ public record NameOwners(Registry files, NodeStates nodes) {
     }
 
     private Optional<Refusal> forbidden(Claim claim) {
-        String host = claim.host();
+        String host = claim.host().text();
         if (!isLeftToLabels(host)) {
             return Optional.of(Refusal.of(claim, Kind.WRITTEN, "services.yaml does not leave " + host + " to labels"));
         }

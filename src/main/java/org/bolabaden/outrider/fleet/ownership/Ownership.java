@@ -10,6 +10,7 @@ import java.util.function.BinaryOperator;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.config.registry.NodeName;
+import org.bolabaden.outrider.support.names.ClaimedHost;
 
 /**
  * The claims that serve their hosts, and those that were refused.
@@ -50,7 +51,7 @@ public record Ownership(List<List<Claim>> served, List<Refusal> refused) {
 
     /** Returns the claims by Traefik's labels, to the hosts that no container has won by {@code outrider.http}. */
     public Ownership ofTraefik() {
-        Set<String> taken = served.stream()
+        Set<ClaimedHost> taken = served.stream()
                 .map(List::getFirst)
                 .filter(claim -> claim.source() == Claim.Source.OUTRIDER)
                 .map(Claim::host)

@@ -107,7 +107,7 @@ record FleetContenders(
                                         .map(route -> new Offer(
                                                 node.getKey(),
                                                 OfferedName.of(route),
-                                                Place.route(route.host(), route.rule()),
+                                                Place.route(route.host().text(), route.rule()),
                                                 ApplicationId.of(route.router()),
                                                 route.copies(),
                                                 route.since(),

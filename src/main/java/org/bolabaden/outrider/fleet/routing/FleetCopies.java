@@ -77,7 +77,7 @@ final class FleetCopies {
 
     private static Set<String> requests(Stream<Claim> claims) {
         return claims.map(claim ->
-                        request(claim.node(), claim.host(), claim.requests().rule()))
+                        request(claim.node(), claim.host().text(), claim.requests().rule()))
                 .collect(Collectors.toCollection(HashSet::new));
     }
 
@@ -124,7 +124,7 @@ final class FleetCopies {
     private FleetCopy ofRoute(NodeName node, OfferedRoute route) {
         Optional<ServiceName> service = Optional.ofNullable(routes.get(node + " " + route.key()))
                 .or(() -> Optional.ofNullable(routes.get(route.host() + " " + route.rule())));
-        boolean lost = refused.contains(request(node, route.host(), route.rule()));
+        boolean lost = refused.contains(request(node, route.host().text(), route.rule()));
         return new FleetCopy(node, OfferedName.of(route), route.rule(), route.whole(), route.gone(), lost, service);
     }
 

@@ -34,7 +34,7 @@ final class FleetRequests {
         this.fleet = fleet;
         this.labelled = labelled;
         this.refusedByHost = owners.ownership().refused().stream()
-                .collect(Collectors.groupingBy(refusal -> refusal.claim().host()));
+                .collect(Collectors.groupingBy(refusal -> refusal.claim().host().text()));
         this.passed = passed.stream().collect(Collectors.toMap(PassedName::name, name -> name));
     }
 
@@ -65,7 +65,7 @@ final class FleetRequests {
     private Optional<String> refusalOfOwn(Router router, String host) {
         return fleet.own().stream()
                 .flatMap(own -> refusedByHost.containsKey(host) ? own.routes().stream() : Stream.empty())
-                .filter(route -> route.host().equals(host) && route.router().equals(router.shortName()))
+                .filter(route -> route.host().text().equals(host) && route.router().equals(router.shortName()))
                 .flatMap(route -> refusal(fleet.self(), host, route.rule()).stream())
                 .findFirst();
     }
@@ -82,14 +82,14 @@ final class FleetRequests {
         Stream<WantedName> shared = offers.routes().stream()
                 .filter(route -> route.gone().isEmpty())
                 .flatMap(route -> rows(
-                        route.host(),
+                        route.host().text(),
                         route.variants().keySet(),
                         node,
                         route.router(),
-                        refusal(node, route.host(), route.rule())));
+                        refusal(node, route.host().text(), route.rule())));
         Stream<WantedName> home = offers.home().stream()
                 .flatMap(router ->
-                        rows(router.host(), router.schemes(), node, "for " + router.host(), Optional.of(atHome(node))));
+                        rows(router.host().text(), router.schemes(), node, "for " + router.host(), Optional.of(atHome(node))));
         Stream<WantedName> names = offers.passed().claims().stream().map(claim -> ofPassed(node, claim));
         return Stream.of(shared, home, names).flatMap(Function.identity());
     }

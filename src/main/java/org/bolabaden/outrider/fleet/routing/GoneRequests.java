@@ -64,7 +64,7 @@ record GoneRequests(GoneNames gone, Map<NodeName, NodeOffers> offers) {
         return Stream.ofNullable(offers.get(one.node()))
                 .flatMap(node -> node.routes().stream())
                 .filter(route ->
-                        route.host().equals(name.host()) && route.router().equals(name.asker()))
+                        route.host().text().equals(name.host()) && route.router().equals(name.asker()))
                 .findFirst()
                 .map(route -> route.variants().keySet().stream().map(FleetRequests::port))
                 .orElseGet(() -> Stream.of(NameTable.HTTP, NameTable.HTTPS));

@@ -100,7 +100,7 @@ record GuardedNames(Map<SniName, List<Hold>> holds) {
             said.routes().stream()
                     .filter(GuardedNames::isStoppedAndGuarded)
                     .forEach(route -> add.accept(
-                            forVisitors(route.host()),
+                            forVisitors(route.host().text()),
                             new Hold(node, Optional.empty(), 0, route.since(), true, route.gone())));
         });
         return new GuardedNames(holds);
@@ -128,7 +128,7 @@ record GuardedNames(Map<SniName, List<Hold>> holds) {
         if (claim.isGuarded()) {
             return Optional.empty();
         }
-        return holdsAgainst(forVisitors(claim.host()), claim.node(), claim.since())
+        return holdsAgainst(forVisitors(claim.host().text()), claim.node(), claim.since())
                 .filter(hold -> hold.since().isBefore(claim.since()))
                 .filter(hold -> hold.passed()
                         .filter(kind ->

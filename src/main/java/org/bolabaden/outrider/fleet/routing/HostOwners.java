@@ -79,10 +79,10 @@ public record HostOwners(Map<Claim, OfferedRoute> routes, Ownership ownership, M
     private static Optional<Refusal> secondCopy(
             Claim claim, Optional<OfferedRoute> route, Holdings holdings, NodeStates nodes) {
         Place place =
-                route.isPresent() ? Place.route(claim.host(), claim.requests().rule()) : Place.site(claim.host());
+                route.isPresent() ? Place.route(claim.host().text(), claim.requests().rule()) : Place.site(claim.host().text());
         CopyId id = new CopyId(
                 nodes.present(claim.node()),
-                ApplicationId.of(route.map(OfferedRoute::router).orElse(claim.host())));
+                ApplicationId.of(route.map(OfferedRoute::router).orElse(claim.host().text())));
         return holdings.refusal(place, id).map(why -> Refusal.of(claim, Refusal.Kind.SECOND_COPY, why.reason()));
     }
 

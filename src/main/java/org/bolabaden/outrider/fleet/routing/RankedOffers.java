@@ -79,7 +79,7 @@ record RankedOffers(FleetOffers all, List<Rank> ranks) {
             offers.routes()
                     .forEach(one -> all.add(new ClaimInLine(
                             new Rank.Of(node, one.key()),
-                            one.host(),
+                            one.host().text(),
                             one.copies().takesTurns() ? "" : one.application() + one.protection(),
                             false,
                             one.since())));

@@ -5,6 +5,7 @@ import java.util.Optional;
 import org.bolabaden.outrider.config.registry.DiscoveredRoute;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.ServiceName;
+import org.bolabaden.outrider.support.names.ClaimedHost;
 
 /**
  * The part of a drain that gives a site's visitors the maintenance page. The drain of a node or a backend has none, and neither has one
@@ -23,7 +24,7 @@ public record SiteClosure(String site, Optional<String> message, String host, St
         return new SiteClosure(
                 site.value(),
                 message,
-                service.route().map(DiscoveredRoute::host).orElse(""),
+                service.route().map(DiscoveredRoute::host).map(ClaimedHost::text).orElse(""),
                 service.route().map(DiscoveredRoute::rule).orElse(""));
     }
 

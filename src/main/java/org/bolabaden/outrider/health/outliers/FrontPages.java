@@ -125,7 +125,7 @@ record FrontPages(Instant asked, Map<BackendId, String> failing, Set<BackendId> 
     private static Check request(Service service, Backend backend) {
         List<HostPattern> hosts = backend.url().isEmpty() ? service.hosts() : List.of();
         Optional<String> host = service.route()
-                .map(DiscoveredRoute::host)
+                .map(DiscoveredRoute::askedName)
                 .or(() -> backend.wire().host())
                 .or(() -> hosts.stream()
                         .map(pattern -> HostPattern.sample(pattern.text()))
@@ -138,7 +138,7 @@ record FrontPages(Instant asked, Map<BackendId, String> failing, Set<BackendId> 
                         host,
                         service.route()
                                 .map(route -> Hops.ofLastHop(
-                                        route.host(),
+                                        route.askedName(),
                                         route.variants().getFirst().terms(),
                                         route.mark()))
                                 .orElse(Map.of())),

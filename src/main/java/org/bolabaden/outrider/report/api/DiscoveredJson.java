@@ -184,7 +184,7 @@ public final class DiscoveredJson {
                         .toList(),
                 status.unserved().stream()
                         .map(one -> new Refused(
-                                one.requests().host(),
+                                one.requests().host().text(),
                                 ShownRule.of(one.requests().rule()),
                                 one.requests().scheme().word(),
                                 one.node().value(),

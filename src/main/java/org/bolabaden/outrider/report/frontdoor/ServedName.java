@@ -64,7 +64,7 @@ record ServedName(String service, String host, String path, boolean written, Set
             DiscoveredRoute route = service.route().get();
             return Stream.of(new ServedName(
                     name,
-                    route.host(),
+                    route.askedName(),
                     route.path(),
                     false,
                     both(route.here().secure(), route.here().plain())));

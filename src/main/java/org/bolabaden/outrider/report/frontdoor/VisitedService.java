@@ -58,11 +58,10 @@ record VisitedService(Service service, List<Backend> serving, String path, Optio
     private static String scope(DiscoveredRoute own, Map<String, List<Service>> byHost) {
         return RouterChain.scope(
                 own.rule(),
-                byHost.getOrDefault(own.host(), List.of()).stream()
+                byHost.getOrDefault(own.host().text(), List.of()).stream()
                         .flatMap(other -> other.route().stream())
                         .map(DiscoveredRoute::rule),
-                own.host(),
-                own.path());
+                own.askedName(), own.path());
     }
 
     /** Returns true if a check of the user's asks for a page every few seconds, so that the evidence does not age. */
@@ -148,7 +147,7 @@ record VisitedService(Service service, List<Backend> serving, String path, Optio
         OwnVisit request = visit.following(hasWrittenPage() ? Optional.empty() : scope);
         Optional<OwnVisit> frontPage = service.route()
                 .filter(route -> !route.path().equals(path) && route.guard() == RouteGuard.NONE)
-                .filter(route -> !Rule.readOrGuess(route.rule()).isExactPath(route.host(), route.path()))
+                .filter(route -> !Rule.readOrGuess(route.rule()).isExactPath(route.askedName(), route.path()))
                 .map(route -> visit.following(scope).at(route.path()));
         return way.asking(request)
                 .endingAt(new Application("", List.of(), List.of(), frontPage))

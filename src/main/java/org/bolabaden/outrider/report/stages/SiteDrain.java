@@ -21,6 +21,7 @@ import org.bolabaden.outrider.health.drain.DrainRefusedException;
 import org.bolabaden.outrider.health.drain.DrainRequest;
 import org.bolabaden.outrider.health.drain.DrainTarget;
 import org.bolabaden.outrider.health.drain.SiteClosure;
+import org.bolabaden.outrider.support.names.ClaimedHost;
 
 /** Closes a site that an operator drains by its name, together with the other routers that its container has at that host, with or without www. */
 record SiteDrain(Stages stages, Service site) {
@@ -81,7 +82,7 @@ record SiteDrain(Stages stages, Service site) {
     }
 
     private static String host(Service service) {
-        return service.route().map(DiscoveredRoute::host).orElse("");
+        return service.route().map(DiscoveredRoute::host).map(ClaimedHost::text).orElse("");
     }
 
     private Drain close(Service service, DrainRequest request) {

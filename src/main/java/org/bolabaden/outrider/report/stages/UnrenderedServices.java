@@ -18,6 +18,7 @@ import org.bolabaden.outrider.config.registry.Section;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.support.files.FileContent;
 import org.bolabaden.outrider.support.files.FileVersion;
+import org.bolabaden.outrider.support.names.ClaimedHost;
 import org.bolabaden.outrider.support.observe.LastResult;
 
 /**
@@ -44,7 +45,7 @@ public final class UnrenderedServices {
                 .filter(service -> needs(service, output.template(), templates))
                 .filter(service -> !inHaproxy.contains(service.name().value()))
                 .filter(service -> !named.contains(service.route()
-                        .map(DiscoveredRoute::host)
+                        .map(DiscoveredRoute::host).map(ClaimedHost::text)
                         .orElse(service.name().value())
                         .toLowerCase(Locale.ROOT)))
                 .map(service -> service.name().value())

@@ -19,7 +19,7 @@ public final class ServiceHosts {
     /** Returns the host names of a service, without its patterns. */
     public static Stream<String> of(Service service) {
         return service.route()
-                .map(route -> Stream.of(route.host()))
+                .map(route -> Stream.of(route.host().text()))
                 .orElseGet(() -> service.hosts().stream()
                         .filter(host -> service.section() == Section.HTTP && !host.isWild())
                         .map(HostPattern::text));

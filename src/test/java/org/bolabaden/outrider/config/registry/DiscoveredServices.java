@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.stream.Stream;
+import org.bolabaden.outrider.support.names.ClaimedHost;
 
 /** Builds a service that containers' labels gave to the Traefik of some nodes, with good defaults. */
 public final class DiscoveredServices {
@@ -173,7 +174,7 @@ public final class DiscoveredServices {
         DiscoveredRoute route = new DiscoveredRoute(
                 "app",
                 rule,
-                host,
+                new ClaimedHost(host),
                 path,
                 RouteGuard.NONE,
                 http2,

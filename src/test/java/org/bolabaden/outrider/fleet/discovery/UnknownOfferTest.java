@@ -9,7 +9,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
-import org.bolabaden.outrider.config.registry.Forwarding;
 import org.bolabaden.outrider.config.registry.NodeSettings;
 import org.bolabaden.outrider.config.registry.ServiceName;
 import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
@@ -56,7 +55,7 @@ class UnknownOfferTest {
 
         assertThat(shared.registry().services()).containsOnlyKeys(new ServiceName("shop.example.org"));
         assertThat(shared.registry().forwarding().closed())
-                .extracting(Forwarding.Closed::host)
+                .extracting(one -> one.host().text())
                 .containsOnly("blog.example.org");
         assertThat(shared.unserved()).singleElement().asString().contains(key + "); upgrade this node");
     }

@@ -14,6 +14,7 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Copies;
 import org.bolabaden.outrider.config.registry.EdgeScheme;
 import org.bolabaden.outrider.config.registry.RouteGuard;
+import org.bolabaden.outrider.support.names.ClaimedHost;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -61,7 +62,7 @@ class ClaimTest {
     void twoRulesForTheWholeHostCompeteHoweverTheyAreWritten() {
         Claim.Requests all = new Claim.Requests(SHOP + "/", true, Map.of(EdgeScheme.HTTPS, 30));
         Claim other = new Claim(
-                SHOP,
+                new ClaimedHost(SHOP),
                 BIRCH,
                 Claim.Source.TRAEFIK,
                 all,

@@ -17,6 +17,7 @@ import org.bolabaden.outrider.config.registry.NodeName;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.RouteGuard;
 import org.bolabaden.outrider.config.registry.ServedHost;
+import org.bolabaden.outrider.support.names.ClaimedHost;
 
 /** Builds a claim with good defaults: an open container for all of shop.example.org, by Traefik's labels. */
 public final class Claims {
@@ -112,6 +113,6 @@ public final class Claims {
 
     Claim build() {
         Claim.Requests requests = new Claim.Requests(host + path, path.isEmpty(), Map.copyOf(priorities));
-        return new Claim(host, node, Claim.Source.TRAEFIK, requests, application, guard, copies, at(minute), gone);
+        return new Claim(new ClaimedHost(host), node, Claim.Source.TRAEFIK, requests, application, guard, copies, at(minute), gone);
     }
 }

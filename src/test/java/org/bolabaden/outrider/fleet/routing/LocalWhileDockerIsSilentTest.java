@@ -6,7 +6,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.fleet.discovery.offers.OfferedRoute;
 import org.bolabaden.outrider.fleet.discovery.offers.Offers;
 import org.bolabaden.outrider.fleet.discovery.own.JudgedTraefik;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
@@ -47,6 +46,6 @@ class LocalWhileDockerIsSilentTest {
     }
 
     private static Stream<String> shared(Routing decided) {
-        return decided.report().offers().orElseThrow().routes().stream().map(OfferedRoute::host);
+        return decided.report().offers().orElseThrow().routes().stream().map(one -> one.host().text());
     }
 }

@@ -82,7 +82,7 @@ final class ServedNames {
         return service.route()
                 .map(route -> route.variants().stream()
                         .filter(variant -> variant.scheme() == EdgeScheme.HTTPS)
-                        .map(variant -> route.host()))
+                        .map(variant -> route.host().text()))
                 // A star for part of the first label is widened to the whole label, which covers it.
                 .orElseGet(
                         () -> service.hosts().stream().map(host -> host.text().replaceFirst("^[^.]*\\*[^.]*", "*")));

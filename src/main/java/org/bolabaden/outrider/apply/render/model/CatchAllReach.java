@@ -11,6 +11,7 @@ import org.bolabaden.outrider.fleet.traefik.model.EntryPointTls;
 import org.bolabaden.outrider.fleet.traefik.model.TlsOptions;
 import org.bolabaden.outrider.fleet.traefik.model.UnnamedHosts;
 import org.bolabaden.outrider.plan.Plan;
+import org.bolabaden.outrider.support.names.ClaimedHost;
 import org.bolabaden.outrider.support.names.HostName;
 
 /**
@@ -54,6 +55,6 @@ record CatchAllReach(boolean any, String except) {
                         .map(DiscoveredRoute::host),
                 plan.forwarding().closed().stream()
                         .filter(one -> one.tlsOptions().isPresent())
-                        .map(Forwarding.Closed::host));
+                        .map(Forwarding.Closed::host)).map(ClaimedHost::text);
     }
 }

@@ -154,13 +154,13 @@ final class EdgeRouters {
         boolean dead = areDead(others);
         boolean onlyHere = variant.edges().isEmpty() && !hasLostAllCopies(plan);
         RuleForms.OfRoute tls =
-                forms.ofRoute(route.host(), variant, entryPoint, onlyHere, settings.certificateResolver());
+                forms.ofRoute(route.host().text(), variant, entryPoint, onlyHere, settings.certificateResolver());
         return new EdgeRouter(
                 untaken(name(plan.service(), route, variant)),
                 new HopRules(
                         route.rule(),
                         variant.except(),
-                        List.of(route.host()),
+                        List.of(route.host().text()),
                         variant.terms(),
                         variant.guard(),
                         forwarding.peers(),
@@ -172,7 +172,7 @@ final class EdgeRouters {
                 tls.own(),
                 tls.options(),
                 tls.form(),
-                places.stream().anyMatch(place -> place.url().startsWith("https:")) ? route.host() : "",
+                places.stream().anyMatch(place -> place.url().startsWith("https:")) ? route.askedName() : "",
                 caFile(plan.service()),
                 listener.map(own -> request(own, plan, route, variant, dead)).orElse(""),
                 route.http2(),
@@ -194,7 +194,7 @@ final class EdgeRouters {
     private static String request(
             Forwarding.Listener listener, ServicePlan plan, DiscoveredRoute route, RouteVariant variant, boolean dead) {
         Service service = plan.service();
-        String pool = service.name().value().equals(route.host())
+        String pool = service.name().value().equals(route.host().text())
                 ? HopNames.byHost(variant.scheme())
                 : HopNames.ofPool(service.name(), variant.scheme());
         NodeName first = service.turn()

@@ -202,7 +202,7 @@ final class HopModels {
     private static HopModel.Refusal refusal(
             Forwarding.Closed closed, EdgeEntryPoint entryPoint, boolean byRouter, RuleForms forms) {
         Optional<RuleForms.OfRoute> tls = byRouter
-                ? closed.tlsOptions().map(options -> forms.ofRefusal(closed.host(), options, entryPoint))
+                ? closed.tlsOptions().map(options -> forms.ofRefusal(closed.host().text(), options, entryPoint))
                 : Optional.empty();
         String mark =
                 FileContent.of(closed.rule() + closed.scheme()).fingerprint().substring(0, 8);
@@ -213,7 +213,7 @@ final class HopModels {
                         : closed.rule()
                                 .replace(
                                         "Host(`" + closed.host() + "`)",
-                                        "HostRegexp(`(?i)^" + Quoting.regex(closed.host()) + "[.]?$`)"),
+                                        "HostRegexp(`(?i)^" + Quoting.regex(closed.host().text()) + "[.]?$`)"),
                 closed.priority(),
                 entryPoint.entryPoint(),
                 entryPoint.tls() || (byRouter && closed.scheme() == EdgeScheme.HTTPS),

@@ -22,6 +22,7 @@ import org.bolabaden.outrider.fleet.traefik.model.UnnamedHosts;
 import org.bolabaden.outrider.health.drain.SiteClosure;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.plan.ServicePlan;
+import org.bolabaden.outrider.support.names.ClaimedHost;
 import org.bolabaden.outrider.support.names.HostName;
 
 /**
@@ -73,7 +74,7 @@ record MaintenanceModels(
     private Stream<Entrance> entrances(ServiceName name, SiteClosure closure) {
         ServicePlan planned = plan.services().get(name);
         if (planned == null) {
-            return HostName.isValid(closure.host()) && OfferLimits.isRule(closure.rule(), closure.host())
+            return HostName.isValid(closure.host()) && OfferLimits.isRule(closure.rule(), new ClaimedHost(closure.host()))
                     ? Stream.of(EdgeScheme.values()).flatMap(scheme -> ofRemoved(closure, scheme).stream())
                     : Stream.empty();
         }
@@ -87,12 +88,12 @@ record MaintenanceModels(
 
     private Optional<Entrance> ofLabels(DiscoveredRoute route, RouteVariant variant) {
         String rule =
-                narrowed(route.rule(), openAbove(route.host(), route.rule(), variant.scheme(), variant.priority()));
+                narrowed(route.rule(), openAbove(route.host().text(), route.rule(), variant.scheme(), variant.priority()));
         return EdgeEntryPoint.of(variant.scheme(), route.here(), settings.traefik())
                 .map(at -> {
                     RuleForms.OfRoute tls = beside.forms()
                             .ofRoute(
-                                    route.host(),
+                                    route.host().text(),
                                     variant,
                                     at,
                                     variant.edges().isEmpty(),
@@ -142,7 +143,7 @@ record MaintenanceModels(
     /** Returns the rules of the host's other applications that rank above a closed one. */
     private Stream<String> openAbove(String host, String rule, EdgeScheme scheme, int priority) {
         Stream<String> labelled = open().flatMap(service -> service.route().stream())
-                .filter(other -> other.host().equals(host) && !other.rule().equals(rule))
+                .filter(other -> other.host().text().equals(host) && !other.rule().equals(rule))
                 .filter(other -> other.variants().stream()
                         .anyMatch(variant -> variant.scheme() == scheme && variant.priority() > priority))
                 .map(DiscoveredRoute::rule);
@@ -156,7 +157,7 @@ record MaintenanceModels(
     /** Returns the rules of the hosts that usually win over the service's patterns by their priority. */
     private Stream<String> namesBelowPatternsOf(Service service) {
         return open().flatMap(other -> other.route()
-                        .map(route -> Stream.of(new HostPattern(route.host())))
+                        .map(route -> Stream.of(new HostPattern(route.host().text())))
                         .orElseGet(() -> other.hosts().stream()))
                 .filter(host ->
                         !host.isWild() && service.hosts().stream().anyMatch(own -> own.isWild() && own.overlaps(host)))

@@ -11,6 +11,7 @@ import org.bolabaden.outrider.config.registry.DiscoveryRules;
 import org.bolabaden.outrider.fleet.discovery.offers.EdgeFacts;
 import org.bolabaden.outrider.fleet.discovery.offers.OfferedRoute;
 import org.bolabaden.outrider.fleet.discovery.own.EdgeSettings;
+import org.bolabaden.outrider.support.names.ClaimedHost;
 
 /**
  * Finds the settings of this node's Traefik that will fail for visitors who come through another node, by either hop,
@@ -103,7 +104,7 @@ public record EdgeAdvice(EdgeSettings edge, boolean tlsChallenge, boolean hasRes
         return fleet.offers().values().stream()
                 .flatMap(said -> said.routes().stream())
                 .filter(route -> route.gone().isEmpty() && route.allowed().isEmpty())
-                .map(OfferedRoute::host)
+                .map(OfferedRoute::host).map(ClaimedHost::text)
                 .filter(host -> PRIVATE_NAME.matcher(host).matches() && rules.takes(host) && !rules.lists(host))
                 .distinct()
                 .map(host -> host

@@ -51,7 +51,7 @@ public record HopAdvice(HopChoices fleet) {
                                         + remedy(variant.getKey())
                                         + HeaderHopJudge.orHarmless(
                                                 variant.getValue().needs()),
-                                List.of(route.host()),
+                                List.of(route.host().text()),
                                 List.of())));
     }
 

@@ -85,7 +85,7 @@ record HopQuestions(HopChoices choices) {
                         choices.offersOf(entryPoint).routes().stream()
                                 .filter(route -> route.gone().isEmpty()
                                         && route.variant(entryPoint.scheme()).isPresent())
-                                .map(OfferedRoute::host)
+                                .map(OfferedRoute::askedName)
                                 .distinct()
                                 .toList()));
         if (!hosts.isEmpty()) {

@@ -9,6 +9,7 @@ import org.bolabaden.outrider.config.registry.EdgeScheme;
 import org.bolabaden.outrider.config.registry.Forwarding;
 import org.bolabaden.outrider.fleet.discovery.links.NodeEntryPoint;
 import org.bolabaden.outrider.fleet.discovery.offers.OfferedRoute;
+import org.bolabaden.outrider.support.names.ClaimedHost;
 
 /**
  * The PROXY hop from this node to its own Traefik, on which a new visitor of a sticky container gets the node's cookie. The
@@ -40,7 +41,7 @@ public record OwnHop(HopChoices hops) {
 
     /** The label of one copy counts for all. A node that is alone has no hop. */
     private Predicate<OfferedRoute> takesTurns() {
-        Set<String> hosts = hops.offers().values().stream()
+        Set<ClaimedHost> hosts = hops.offers().values().stream()
                 .flatMap(offers -> offers.routes().stream())
                 .filter(route -> route.copies().standsIn())
                 .map(OfferedRoute::host)

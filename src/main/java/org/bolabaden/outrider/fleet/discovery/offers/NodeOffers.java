@@ -11,6 +11,7 @@ import org.bolabaden.outrider.config.registry.EntryPoints;
 import org.bolabaden.outrider.config.registry.NodeMark;
 import org.bolabaden.outrider.fleet.discovery.links.Links;
 import org.bolabaden.outrider.fleet.discovery.passthrough.PassedOffers;
+import org.bolabaden.outrider.support.names.ClaimedHost;
 
 /**
  * The description of a node's Traefik that the node sends to its peers. Immutable.
@@ -125,13 +126,13 @@ public record NodeOffers(
      * @param schemes the schemes of the entry points at which it listens
      * @param tlsOptions the TLS options that it gives the host; empty for the default ones, or if other nodes cannot apply them
      */
-    public record HomeRouter(String host, int priority, String rule, Set<EdgeScheme> schemes, String tlsOptions) {
+    public record HomeRouter(ClaimedHost host, int priority, String rule, Set<EdgeScheme> schemes, String tlsOptions) {
         public HomeRouter {
             schemes = Set.copyOf(schemes);
         }
 
         /** Describes a router without TLS options of its own. */
-        public HomeRouter(String host, int priority, String rule, Set<EdgeScheme> schemes) {
+        public HomeRouter(ClaimedHost host, int priority, String rule, Set<EdgeScheme> schemes) {
             this(host, priority, rule, schemes, "");
         }
     }

@@ -4,6 +4,7 @@ import java.util.regex.Pattern;
 import org.bolabaden.outrider.config.registry.AddressRange;
 import org.bolabaden.outrider.fleet.traefik.model.Protocol;
 import org.bolabaden.outrider.fleet.traefik.model.Rule;
+import org.bolabaden.outrider.support.names.ClaimedHost;
 import org.bolabaden.outrider.support.names.HostName;
 
 /** Validates offers, whose texts go into the proxies' files of every node. Pure. */
@@ -21,7 +22,7 @@ public final class OfferLimits {
      * host.
      */
     public static boolean canBe(OfferedRoute route) {
-        return isFullName(route.host())
+        return isFullName(route.host().text())
                 && isRule(route.rule(), route.host())
                 && isName(route.router())
                 && route.path().stream().allMatch(OfferLimits::isPath)
@@ -37,16 +38,16 @@ public final class OfferLimits {
     }
 
     public static boolean canBe(NodeOffers.HomeRouter router) {
-        return HostName.isValid(router.host())
+        return HostName.isValid(router.host().text())
                 && isPriority(router.priority())
                 && (router.rule().isEmpty() || isRule(router.rule(), router.host()));
     }
 
     /** Returns true if Traefik accepts the rule, and the rule takes no other host's requests. */
-    public static boolean isRule(String rule, String host) {
+    public static boolean isRule(String rule, ClaimedHost host) {
         return isName(rule)
                 && Rule.fault(rule, Protocol.HTTP).isEmpty()
-                && Rule.asWritten(rule).isRestrictedTo(host);
+                && Rule.asWritten(rule).isRestrictedTo(host.text());
     }
 
     public static boolean isPath(String text) {

@@ -11,6 +11,7 @@ import org.bolabaden.outrider.config.registry.EdgeScheme;
 import org.bolabaden.outrider.config.registry.RouteGuard;
 import org.bolabaden.outrider.fleet.ownership.Claim;
 import org.bolabaden.outrider.fleet.traefik.model.LabelAdapter;
+import org.bolabaden.outrider.support.names.ClaimedHost;
 
 /**
  * The requests for one host that a node's Traefik serves, and offers to serve for the other nodes.
@@ -34,7 +35,7 @@ public record OfferedRoute(
         String service,
         int port,
         String rule,
-        String host,
+        ClaimedHost host,
         boolean whole,
         Optional<String> path,
         RouteGuard guard,
@@ -58,7 +59,7 @@ public record OfferedRoute(
             String service,
             int port,
             String rule,
-            String host,
+            ClaimedHost host,
             boolean whole,
             Optional<String> path,
             RouteGuard guard,
@@ -138,6 +139,11 @@ public record OfferedRoute(
     /** Returns the key that identifies the route as long as a node has it. */
     public String key() {
         return host + " " + router;
+    }
+
+    /** Returns the host name in Outrider's own requests to the route. */
+    public String askedName() {
+        return host.text();
     }
 
     /** The host in a {@link #key}. */

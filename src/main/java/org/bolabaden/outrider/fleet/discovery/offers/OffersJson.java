@@ -14,6 +14,7 @@ import org.bolabaden.outrider.config.registry.EdgeScheme;
 import org.bolabaden.outrider.config.registry.EntryPoints;
 import org.bolabaden.outrider.fleet.discovery.passthrough.PassedJson;
 import org.bolabaden.outrider.fleet.discovery.passthrough.PassedOffers;
+import org.bolabaden.outrider.support.names.ClaimedHost;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.names.HostName;
 
@@ -59,7 +60,7 @@ public final class OffersJson {
     }
 
     private static void write(NodeOffers.HomeRouter router, ObjectNode into) {
-        into.put("host", router.host()).put("priority", router.priority()).put("rule", router.rule());
+        into.put("host", router.host().text()).put("priority", router.priority()).put("rule", router.rule());
         router.schemes().stream().sorted().map(EdgeScheme::word).forEach(into.putArray("schemes")::add);
         if (!router.tlsOptions().isEmpty()) {
             into.put("tls_options", router.tlsOptions());
@@ -98,7 +99,7 @@ public final class OffersJson {
 
     private static NodeOffers.HomeRouter home(JsonNode from) {
         return new NodeOffers.HomeRouter(
-                from.path("host").asText(),
+                new ClaimedHost(from.path("host").asText()),
                 from.path("priority").asInt(),
                 from.path("rule").asText(),
                 Stream.of(EdgeScheme.values())

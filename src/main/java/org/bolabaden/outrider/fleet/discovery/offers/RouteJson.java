@@ -16,6 +16,7 @@ import org.bolabaden.outrider.config.registry.EdgeScheme;
 import org.bolabaden.outrider.config.registry.RouteGuard;
 import org.bolabaden.outrider.fleet.ownership.NamedGuard;
 import org.bolabaden.outrider.support.files.JsonKeys;
+import org.bolabaden.outrider.support.names.ClaimedHost;
 import org.bolabaden.outrider.support.observe.PrintableText;
 
 /**
@@ -40,7 +41,7 @@ public final class RouteJson {
     private RouteJson() {}
 
     public static void write(OfferedRoute route, ObjectNode into) {
-        into.put("host", route.host())
+        into.put("host", route.host().text())
                 .put("router", route.router())
                 .put("service", route.service())
                 .put("port", route.port())
@@ -118,7 +119,7 @@ public final class RouteJson {
                     from.path("service").asText(),
                     from.path("port").asInt(),
                     from.path("rule").asText(),
-                    from.path("host").asText(),
+                    new ClaimedHost(from.path("host").asText()),
                     from.path("whole").asBoolean(),
                     from.path("conditional").asBoolean()
                             ? Optional.empty()

@@ -4,6 +4,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.bolabaden.outrider.config.registry.EdgeScheme;
 import org.bolabaden.outrider.fleet.traefik.model.Rule;
+import org.bolabaden.outrider.support.names.ClaimedHost;
 
 /**
  * A router for visitors that takes hosts which it does not name, such as a catch-all.
@@ -23,11 +24,11 @@ public record WideRouter(String router, Optional<Rule> rule, int priority, EdgeS
     }
 
     /** Returns this router restricted to that host; empty if it takes none of the host's requests. */
-    public Optional<NodeOffers.HomeRouter> at(String host) {
-        if (rule.filter(known -> !known.mayTake(host)).isPresent()) {
+    public Optional<NodeOffers.HomeRouter> at(ClaimedHost host) {
+        if (rule.filter(known -> !known.mayTake(host.text())).isPresent()) {
             return Optional.empty();
         }
-        String taken = rule.map(known -> known.restrictedTo(host).text()).orElse("");
+        String taken = rule.map(known -> known.restrictedTo(host.text()).text()).orElse("");
         return Optional.of(new NodeOffers.HomeRouter(host, priority, taken, Set.of(scheme)));
     }
 }

@@ -29,6 +29,7 @@ import org.bolabaden.outrider.fleet.traefik.model.Rule;
 import org.bolabaden.outrider.fleet.traefik.model.TlsOptions;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikService;
+import org.bolabaden.outrider.support.names.ClaimedHost;
 
 /** Sorts the routers of one configuration into those that are offered and those that are not shared. Used once. */
 final class OfferCollector {
@@ -145,8 +146,7 @@ final class OfferCollector {
     private void keep(Router router, Set<String> hosts, String why) {
         List<NodeOffers.HomeRouter> routers = entryPoint(router).stream()
                 .flatMap(entryPoint -> hosts.stream()
-                        .map(host -> new NodeOffers.HomeRouter(
-                                host,
+                        .map(host -> new NodeOffers.HomeRouter(new ClaimedHost(host),
                                 router.priority(),
                                 local.ofHost(host).isEmpty()
                                         ? restricted(router, host).orElse("")
@@ -185,8 +185,7 @@ final class OfferCollector {
                 router.shortName(),
                 target.name().replaceFirst("@.*", ""),
                 target.port(),
-                rule.text(),
-                host,
+                rule.text(), new ClaimedHost(host),
                 rule instanceof Rule.Matcher,
                 CheckPath.of(rule, host, local.names().checks(), router.shortName())
                         .filter(path ->
@@ -273,6 +272,6 @@ final class OfferCollector {
     }
 
     private static Optional<String> restricted(Router router, String host) {
-        return router.rule().map(rule -> rule.restrictedTo(host).text()).filter(text -> OfferLimits.isRule(text, host));
+        return router.rule().map(rule -> rule.restrictedTo(host).text()).filter(text -> OfferLimits.isRule(text, new ClaimedHost(host)));
     }
 }

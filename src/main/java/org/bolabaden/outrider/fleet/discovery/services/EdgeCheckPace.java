@@ -32,7 +32,7 @@ public record EdgeCheckPace(Map<ServiceName, Duration> least) {
                 .collect(Collectors.toMap(
                         route -> share(route, self), route -> route.owners().size(), Integer::sum));
         return new EdgeCheckPace(routes.stream()
-                .filter(route -> rules.of(route.route().host()).check().isEmpty())
+                .filter(route -> rules.of(route.route().host().text()).check().isEmpty())
                 .collect(Collectors.toUnmodifiableMap(
                         SharedRoute::name,
                         route -> share(route, self).multipliedBy(sharing.getOrDefault(share(route, self), 1)))));

@@ -15,6 +15,7 @@ import org.bolabaden.outrider.fleet.discovery.offers.OfferedRoute;
 import org.bolabaden.outrider.fleet.discovery.offers.OfferedVariant;
 import org.bolabaden.outrider.fleet.discovery.offers.WideRouter;
 import org.bolabaden.outrider.fleet.traefik.model.TlsOptions;
+import org.bolabaden.outrider.support.names.ClaimedHost;
 
 /**
  * The routers that all nodes report for one host.
@@ -29,13 +30,13 @@ record HostOffers(
         List<NodeOffers.HomeRouter> wide) {
 
     /** Groups the nodes' offers by host. */
-    static Map<String, HostOffers> byHost(NodeName self, Map<NodeName, NodeOffers> offers) {
+    static Map<ClaimedHost, HostOffers> byHost(NodeName self, Map<NodeName, NodeOffers> offers) {
         List<WideRouter> wide = Optional.ofNullable(offers.get(self))
                 .flatMap(NodeOffers::facts)
                 .map(EdgeFacts::wide)
                 .orElse(List.of());
-        Map<String, HostOffers> all = new TreeMap<>();
-        Function<String, HostOffers> of = host -> all.computeIfAbsent(
+        Map<ClaimedHost, HostOffers> all = new TreeMap<>();
+        Function<ClaimedHost, HostOffers> of = host -> all.computeIfAbsent(
                 host,
                 first -> new HostOffers(
                         new TreeMap<>(),

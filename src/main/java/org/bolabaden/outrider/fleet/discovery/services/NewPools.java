@@ -52,7 +52,7 @@ public record NewPools(Map<String, Instant> told) {
             Set<String> names = new HashSet<>(labelled);
             Map<String, UnaskedPool> pools = new TreeMap<>();
             for (SharedRoute route : routes) {
-                String host = route.route().host();
+                String host = route.route().host().text();
                 names.add(host);
                 // A copy that has ended stays an owner for a while, as after a move, and shares no visitors. The last
                 // route of a node even counts as present, since its Traefik may only have lost Docker.

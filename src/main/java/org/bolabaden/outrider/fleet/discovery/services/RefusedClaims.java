@@ -11,6 +11,7 @@ import org.bolabaden.outrider.fleet.discovery.offers.LocalOnlyRouter;
 import org.bolabaden.outrider.fleet.discovery.offers.OfferedRoute;
 import org.bolabaden.outrider.fleet.ownership.Claim;
 import org.bolabaden.outrider.fleet.ownership.Refusal;
+import org.bolabaden.outrider.support.names.ClaimedHost;
 import org.bolabaden.outrider.support.observe.ShownRule;
 
 /** Works out what this node must do about routes whose node was not accepted as an owner of their host name. Pure. */
@@ -30,7 +31,7 @@ public record RefusedClaims(NodeName self, List<SharedRoute> routes, List<Refusa
      * Removes the routes of other nodes for which this node has no router, so that they do not affect the priorities of
      * its other routers.
      */
-    void removeFrom(Map<String, HostOffers> hosts) {
+    void removeFrom(Map<ClaimedHost, HostOffers> hosts) {
         refused.stream()
                 .filter(refusal -> !refusal.claim().node().equals(self))
                 .filter(refusal -> switch (refusal.kind()) {
@@ -91,7 +92,7 @@ public record RefusedClaims(NodeName self, List<SharedRoute> routes, List<Refusa
                                 route.router(),
                                 ShownRule.of(route.rule()),
                                 refusal.reason(),
-                                List.of(route.host()),
+                                List.of(route.host().text()),
                                 List.of())));
     }
 }

@@ -34,9 +34,9 @@ public final class RouteClaims {
         offersByNode.values().forEach(offers -> closed.addAll(offers.closed()));
         Map<Claim, OfferedRoute> claims = new LinkedHashMap<>();
         offersByNode.forEach((node, offers) -> offers.routes().stream()
-                .filter(route -> !closed.contains(route.host()))
+                .filter(route -> !closed.contains(route.host().text()))
                 .filter(route -> route.gone()
-                        .filter(gone -> StoppedClaims.isOver(gone, now) && !awaited.test(node, route.host()))
+                        .filter(gone -> StoppedClaims.isOver(gone, now) && !awaited.test(node, route.host().text()))
                         .isEmpty())
                 .forEach(route -> claims.putIfAbsent(claim(node, route), route)));
         return claims;
@@ -45,7 +45,7 @@ public final class RouteClaims {
     private static Claim claim(NodeName node, OfferedRoute route) {
         Map<EdgeScheme, Integer> priorities = new EnumMap<>(EdgeScheme.class);
         route.variants().forEach((scheme, variant) -> priorities.put(scheme, variant.priority()));
-        boolean all = route.whole() || Rule.asWritten(route.rule()).reach(route.host()) == Reach.ALL;
+        boolean all = route.whole() || Rule.asWritten(route.rule()).reach(route.host().text()) == Reach.ALL;
         return new Claim(
                 route.host(),
                 node,

@@ -38,7 +38,7 @@ record RouteService(
         NodeSettings settings, DiscoveryRules rules, HopChoices hops, Map<String, OwnContainer> containers) {
 
     Service of(SharedRoute shared, List<RouteVariant> variants) {
-        ServedHost wanted = rules.of(shared.route().host());
+        ServedHost wanted = rules.of(shared.route().host().text());
         Map<BackendId, Backend> backends = new LinkedHashMap<>();
         shared.owners().forEach((node, own) -> {
             if (node.equals(hops.self())
@@ -75,10 +75,10 @@ record RouteService(
         Backend through = EdgeBackend.of(
                 new EdgeBackend.Asked(
                         name,
-                        own.host(),
+                        own.askedName(),
                         own.path()
                                 .filter(path -> own.whole()
-                                        || !Rule.asWritten(own.rule()).isExactPath(own.host(), path)),
+                                        || !Rule.asWritten(own.rule()).isExactPath(own.askedName(), path)),
                         own.variant(own.mainScheme()).orElseThrow().needs().terms(),
                         own.login(),
                         wanted.check()
@@ -99,7 +99,7 @@ record RouteService(
     }
 
     private static boolean takes(OfferedRoute route, String path) {
-        return Rule.asWritten(route.rule()).answer(route.host(), path.replaceFirst("[?].*", "")) != Rule.Answer.NO;
+        return Rule.asWritten(route.rule()).answer(route.askedName(), path.replaceFirst("[?].*", "")) != Rule.Answer.NO;
     }
 
     private DiscoveredRoute route(SharedRoute shared, List<RouteVariant> variants) {

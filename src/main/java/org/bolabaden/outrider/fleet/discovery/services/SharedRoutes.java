@@ -22,6 +22,7 @@ import org.bolabaden.outrider.fleet.ownership.Claim;
 import org.bolabaden.outrider.fleet.ownership.NameOwners;
 import org.bolabaden.outrider.fleet.ownership.Ownership;
 import org.bolabaden.outrider.fleet.ownership.Refusal;
+import org.bolabaden.outrider.support.names.ClaimedHost;
 
 /**
  * The routes that all nodes serve: one named route for each group of twins that {@link NameOwners} lets serve. Pure,
@@ -43,13 +44,13 @@ public record SharedRoutes(List<SharedRoute> routes, List<Refusal> refused) {
      */
     public static SharedRoutes of(Map<Claim, OfferedRoute> offered, Ownership owners, Registry files) {
         Ownership ownership = owners.ofTraefik();
-        Map<String, List<Refusal>> refused = ownership.refused().stream()
+        Map<ClaimedHost, List<Refusal>> refused = ownership.refused().stream()
                 .collect(Collectors.groupingBy(refusal -> refusal.claim().host()));
-        Map<String, Copies> copies = copies(ownership);
+        Map<ClaimedHost, Copies> copies = copies(ownership);
         Set<ServiceName> taken = new HashSet<>(files.services().keySet());
         List<SharedRoute> routes = new ArrayList<>();
         for (List<Claim> twins : oldestFirst(ownership)) {
-            String host = twins.getFirst().host();
+            ClaimedHost host = twins.getFirst().host();
             ServiceName name = name(offer(oldest(twins), offered), taken);
             taken.add(name);
             Copies said = Objects.requireNonNull(copies.get(host));
@@ -61,7 +62,7 @@ public record SharedRoutes(List<SharedRoute> routes, List<Refusal> refused) {
                                     .anyMatch(refusal -> refusal.kind() == Refusal.Kind.SECOND_COPY
                                             && refusal.claim().hasRuleOf(twins.getFirst()))
                             ? twins.stream().map(Claim::node).toList()
-                            : files.discovery().of(host).nodes(),
+                            : files.discovery().of(host.text()).nodes(),
                     said));
         }
         routes.sort(Comparator.comparing(SharedRoute::name));
@@ -69,8 +70,8 @@ public record SharedRoutes(List<SharedRoute> routes, List<Refusal> refused) {
     }
 
     /** Returns each host's setting for copies. The strictest setting of any owner holds for all routes of the host. */
-    private static Map<String, Copies> copies(Ownership ownership) {
-        Map<String, Copies> copies = new HashMap<>();
+    private static Map<ClaimedHost, Copies> copies(Ownership ownership) {
+        Map<ClaimedHost, Copies> copies = new HashMap<>();
         ownership.served().stream()
                 .flatMap(List::stream)
                 .forEach(claim -> copies.merge(claim.host(), claim.copies(), Copies::stricter));
@@ -125,8 +126,8 @@ public record SharedRoutes(List<SharedRoute> routes, List<Refusal> refused) {
     /** Names a route's service: by the host alone if the route takes all of it, and else by host and router. */
     private static ServiceName name(OfferedRoute route, Set<ServiceName> taken) {
         String router = route.router().replaceFirst("@[^@]*$", "").replaceAll("[^A-Za-z0-9.-]", "-");
-        if (route.whole() && !taken.contains(new ServiceName(route.host()))) {
-            return new ServiceName(route.host());
+        if (route.whole() && !taken.contains(new ServiceName(route.host().text()))) {
+            return new ServiceName(route.host().text());
         }
         return Optional.of(shortened(route.host() + "_" + router))
                 .filter(name -> !taken.contains(name))

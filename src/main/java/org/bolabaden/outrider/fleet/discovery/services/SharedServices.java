@@ -28,6 +28,7 @@ import org.bolabaden.outrider.fleet.discovery.own.OwnContainer;
 import org.bolabaden.outrider.fleet.ownership.NameOwners;
 import org.bolabaden.outrider.fleet.ownership.NodeStates;
 import org.bolabaden.outrider.fleet.ownership.Refusal;
+import org.bolabaden.outrider.support.names.ClaimedHost;
 
 /**
  * The result of adding the discovered routes to the registry: one service for each shared route, beside those of
@@ -65,7 +66,7 @@ public record SharedServices(
             NodeSettings settings, Registry files, Input known, HopChoices hops, SharedRoutes all) {
         NameOwners owners = new NameOwners(files, known.nodes());
         RefusedClaims refused = new RefusedClaims(hops.self(), all.routes(), all.refused());
-        Map<String, HostOffers> hosts = HostOffers.byHost(hops.self(), hops.offers());
+        Map<ClaimedHost, HostOffers> hosts = HostOffers.byHost(hops.self(), hops.offers());
         refused.removeFrom(hosts);
         TcpNames tcp = TcpNames.of(hops.self(), hops.offers(), hosts);
         List<Unserved> yielded = new ArrayList<>();
@@ -95,7 +96,7 @@ public record SharedServices(
             }
         }
         Stream<Forwarding.Closed> shadows = hosts.entrySet().stream()
-                .filter(host -> !host.getValue().home().isEmpty() && owners.isLeftToLabels(host.getKey()))
+                .filter(host -> !host.getValue().home().isEmpty() && owners.isLeftToLabels(host.getKey().text()))
                 .flatMap(host -> new HomeShadows(hops.self(), host.getValue()).closed());
         List<Forwarding.Closed> closed = distinct(Stream.concat(
                         unserved.stream().map(Unserved::requests),
@@ -109,7 +110,7 @@ public record SharedServices(
 
     /** Adds the TLS options that the host has at its owners, if this node defines them and they ask for no client certificate. */
     private static Forwarding.Closed withOwnersOptions(
-            Forwarding.Closed closed, Map<String, HostOffers> hosts, HopChoices hops) {
+            Forwarding.Closed closed, Map<ClaimedHost, HostOffers> hosts, HopChoices hops) {
         if (closed.scheme() != EdgeScheme.HTTPS) {
             return closed;
         }

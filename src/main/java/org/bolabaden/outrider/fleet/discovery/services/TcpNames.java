@@ -12,6 +12,7 @@ import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers;
 import org.bolabaden.outrider.fleet.discovery.offers.OfferedRoute;
 import org.bolabaden.outrider.fleet.discovery.passthrough.NameClaim;
 import org.bolabaden.outrider.fleet.discovery.passthrough.SniName;
+import org.bolabaden.outrider.support.names.ClaimedHost;
 
 /**
  * The hosts whose connections belong to a TCP router at this node's entry point for visitors. Traefik prefers any HTTPS router that names a
@@ -19,14 +20,14 @@ import org.bolabaden.outrider.fleet.discovery.passthrough.SniName;
  */
 public record TcpNames(Set<String> hosts) {
 
-    static TcpNames of(NodeName self, Map<NodeName, NodeOffers> offers, Map<String, HostOffers> http) {
+    static TcpNames of(NodeName self, Map<NodeName, NodeOffers> offers, Map<ClaimedHost, HostOffers> http) {
         Set<String> hosts = new HashSet<>();
         offers.forEach((node, nodeOffers) -> nodeOffers.passed().claims().stream()
                 .filter(claim -> claim.name().port() == SniName.VISITORS)
                 .filter(claim -> node.equals(self)
                         ? claim.kind() == NameClaim.Kind.TCP
                         : claim.standing() != NameClaim.Standing.OWN
-                                && Optional.ofNullable(http.get(claim.name().host()))
+                                && Optional.ofNullable(http.get(new ClaimedHost(claim.name().host())))
                                         .filter(host -> outranks(host, claim, self))
                                         .isEmpty())
                 .forEach(claim -> hosts.add(claim.name().host())));
@@ -51,8 +52,8 @@ public record TcpNames(Set<String> hosts) {
         return route.gone().isEmpty() && route.variant(EdgeScheme.HTTPS).isPresent();
     }
 
-    boolean take(String host, EdgeScheme scheme) {
-        return scheme == EdgeScheme.HTTPS && hosts.contains(host);
+    boolean take(ClaimedHost host, EdgeScheme scheme) {
+        return scheme == EdgeScheme.HTTPS && hosts.contains(host.text());
     }
 
     /**
@@ -61,7 +62,7 @@ public record TcpNames(Set<String> hosts) {
     Stream<Unserved> unserved(NodeName self, SharedRoute shared) {
         OfferedRoute route = shared.route();
         return shared.owners().keySet().stream()
-                .filter(node -> !node.equals(self) && servesHttps(route) && hosts.contains(route.host()))
+                .filter(node -> !node.equals(self) && servesHttps(route) && hosts.contains(route.host().text()))
                 .limit(1)
                 .map(node -> new Unserved(
                         new Forwarding.Closed(route.host(), route.rule(), EdgeScheme.HTTPS, 0),

@@ -16,6 +16,7 @@ import org.bolabaden.outrider.fleet.routing.PlannedRouting;
 import org.bolabaden.outrider.fleet.traefik.model.EntryPointTls;
 import org.bolabaden.outrider.fleet.traefik.model.Rule;
 import org.bolabaden.outrider.plan.Plan;
+import org.bolabaden.outrider.support.names.ClaimedHost;
 import org.junit.jupiter.api.Test;
 
 /** Outrider's catch-all and its refusing routers, beside hosts that have other TLS options than the default ones. */
@@ -27,7 +28,7 @@ class OtherTlsOptionsTest {
             new Forwarding(
                     Optional.empty(),
                     List.of(new Forwarding.Closed(
-                            "shop.example.org", SHOP, EdgeScheme.HTTPS, 9, Optional.of("modern@file"))),
+                            new ClaimedHost("shop.example.org"), SHOP, EdgeScheme.HTTPS, 9, Optional.of("modern@file"))),
                     List.of(),
                     "",
                     EntryPoints.UNKNOWN,

@@ -139,7 +139,7 @@ class HopChoicesQuestionsTest {
 
     @Test
     void haproxyIsTriedWithEachLivingHostOfTheOwnerOnce() {
-        OfferedRoute api = route(SHOP.host(), SHOP.rule() + " && PathPrefix(`/api`)", "api", 80, NOW);
+        OfferedRoute api = route(SHOP.host().text(), SHOP.rule() + " && PathPrefix(`/api`)", "api", 80, NOW);
         fleet.has(2, entryPoint(NODES), route("old.example.org").gone(NOW), SHOP, api);
         fleet.reachesByProxy(2);
 

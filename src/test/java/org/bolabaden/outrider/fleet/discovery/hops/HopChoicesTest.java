@@ -15,7 +15,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import org.bolabaden.outrider.config.registry.EdgeScheme;
-import org.bolabaden.outrider.config.registry.Forwarding;
 import org.bolabaden.outrider.config.registry.NodeName;
 import org.bolabaden.outrider.config.registry.RouteVariant;
 import org.bolabaden.outrider.config.registry.Service;
@@ -93,7 +92,7 @@ class HopChoicesTest {
     private void isRefused(String... reason) throws Exception {
         assertThat(shared().registry().services()).isEmpty();
         assertThat(shared().registry().forwarding().closed())
-                .extracting(Forwarding.Closed::host)
+                .extracting(one -> one.host().text())
                 .containsExactly(SHOP);
         assertThat(shared().unserved())
                 .singleElement()

@@ -29,7 +29,7 @@ class MissedRoutesTest {
     private List<String> served() {
         return last.routes().stream()
                 .filter(route -> route.gone().isEmpty())
-                .map(OfferedRoute::host)
+                .map(one -> one.host().text())
                 .toList();
     }
 
@@ -52,10 +52,10 @@ class MissedRoutesTest {
     @Test
     void aRouteIsGoneWhenTwoLooksInARowLackIt() {
         look(1, DOCKER, WIKI);
-        assertThat(served()).containsExactly(SHOP.host(), WIKI.host());
+        assertThat(served()).containsExactly(SHOP.host().text(), WIKI.host().text());
 
         look(2, DOCKER, WIKI);
-        assertThat(served()).containsExactly(WIKI.host());
+        assertThat(served()).containsExactly(WIKI.host().text());
         assertThat(last.routes()).hasSize(2);
 
         look(602, DOCKER, WIKI);
@@ -67,7 +67,7 @@ class MissedRoutesTest {
         for (int second = 1; second < 600; second++) {
             look(second, Set.of("file"));
         }
-        assertThat(served()).containsExactly(SHOP.host(), WIKI.host());
+        assertThat(served()).containsExactly(SHOP.host().text(), WIKI.host().text());
 
         look(601, Set.of("file"));
         assertThat(served()).isEmpty();

@@ -9,6 +9,7 @@ import static org.bolabaden.outrider.fleet.discovery.services.SharedServicesFixt
 import java.util.Set;
 import org.bolabaden.outrider.config.registry.EdgeScheme;
 import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers.HomeRouter;
+import org.bolabaden.outrider.support.names.ClaimedHost;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -53,7 +54,7 @@ class OfferLimitsTest {
 
     @Test
     void aRouterAtHomeNeedsAValidHostAndPriority() {
-        assertThat(OfferLimits.canBe(new HomeRouter("no host", 10, "", Set.of(EdgeScheme.HTTPS))))
+        assertThat(OfferLimits.canBe(new HomeRouter(new ClaimedHost("no host"), 10, "", Set.of(EdgeScheme.HTTPS))))
                 .isFalse();
         assertThat(OfferLimits.canBe(kept(ADMIN, Integer.MAX_VALUE))).isFalse();
     }

@@ -20,6 +20,7 @@ import org.bolabaden.outrider.fleet.discovery.services.SharedRoute;
 import org.bolabaden.outrider.fleet.discovery.services.SharedRoutes;
 import org.bolabaden.outrider.fleet.ownership.NodeStates;
 import org.bolabaden.outrider.fleet.routing.HostOwners;
+import org.bolabaden.outrider.support.names.ClaimedHost;
 
 /** Routes as nodes offer them, with good defaults. The fleet has node1 at 10.8.0.1 and node2 at 10.8.0.2. */
 public final class Offers {
@@ -46,7 +47,7 @@ public final class Offers {
                 router,
                 port,
                 rule,
-                host,
+                new ClaimedHost(host),
                 !rule.contains("Path"),
                 Optional.of("/"),
                 RouteGuard.NONE,
@@ -58,7 +59,7 @@ public final class Offers {
     }
 
     public static OfferedRoute since(OfferedRoute route, Instant first) {
-        return route(route.host(), route.rule(), route.service(), route.port(), first, priority(route));
+        return route(route.host().text(), route.rule(), route.service(), route.port(), first, priority(route));
     }
 
     /** Returns the route as one whose copies serve one at a time. */
@@ -91,7 +92,7 @@ public final class Offers {
     /** Returns the offers with a router that the node does not share. */
     public static NodeOffers keeping(NodeOffers said, String host, String rule, int priority) {
         return with(
-                said, List.of(new NodeOffers.HomeRouter(host, priority, rule, Set.of(EdgeScheme.HTTPS))), said.facts());
+                said, List.of(new NodeOffers.HomeRouter(new ClaimedHost(host), priority, rule, Set.of(EdgeScheme.HTTPS))), said.facts());
     }
 
     /**

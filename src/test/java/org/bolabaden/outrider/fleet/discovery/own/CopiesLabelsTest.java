@@ -58,7 +58,7 @@ class CopiesLabelsTest {
         assertThat(offered)
                 .hasSize(3)
                 .allMatch(route ->
-                        (route.copies() == Copies.ONE_AT_A_TIME) == route.host().equals("a.example.org"));
+                        (route.copies() == Copies.ONE_AT_A_TIME) == route.host().text().equals("a.example.org"));
         for (OfferedRoute route : offered) {
             ObjectNode json = JsonNodeFactory.instance.objectNode();
             RouteJson.write(route, json);
@@ -70,7 +70,7 @@ class CopiesLabelsTest {
     void thisNodeOnlyKeepsTheHostAtHome() {
         Judged judged = judge("this-node-only");
 
-        assertThat(judged.offered()).extracting(OfferedRoute::host).containsExactly("b.example.org");
+        assertThat(judged.offered()).extracting(one -> one.host().text()).containsExactly("b.example.org");
         assertThat(judged.home())
                 .hasSize(2)
                 .allMatch(home -> home.reason().contains("app@docker sets X-Outrider-Copies"));

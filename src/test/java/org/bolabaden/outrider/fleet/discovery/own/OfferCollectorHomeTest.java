@@ -108,7 +108,7 @@ class OfferCollectorHomeTest {
                 "api", "(" + HOST + " || Host(`node1.example.org`)) && PathPrefix(`/api`)", "service: api@internal");
 
         assertThat(onlyRouterAtHome(traefik).forPeers())
-                .extracting(HomeRouter::host, HomeRouter::rule)
+                .extracting(one -> one.host().text(), HomeRouter::rule)
                 .containsExactly(
                         tuple("a.example.org", HOST + " && PathPrefix(`/api`)"), tuple("node1.example.org", ""));
     }

@@ -20,7 +20,6 @@ import org.bolabaden.outrider.config.registry.NodeName;
 import org.bolabaden.outrider.config.registry.NodeSettings;
 import org.bolabaden.outrider.config.registry.RouteGuard;
 import org.bolabaden.outrider.fleet.discovery.offers.LocalOnlyRouter;
-import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers;
 import org.bolabaden.outrider.fleet.discovery.offers.OfferedRoute;
 import org.bolabaden.outrider.fleet.discovery.offers.Offers;
 import org.bolabaden.outrider.fleet.discovery.offers.RouteJson;
@@ -76,7 +75,7 @@ class OfferRulesTest {
                 .offered()
                 .getFirst();
 
-        assertThat(route.host()).isEqualTo("shop.example.org");
+        assertThat(route.host().text()).isEqualTo("shop.example.org");
         assertThat(route.path()).hasValue("/api");
         assertThat(route.port()).isEqualTo(8080);
         assertThat(route.variants()).containsOnlyKeys(EdgeScheme.HTTPS);
@@ -115,7 +114,7 @@ class OfferRulesTest {
     void ofSeveralHostsEachIsARouteOfItsOwn() {
         assertThat(judge(router("Host(`a.example.org`) || Host(`b.example.org`)", "websecure"))
                         .offered())
-                .extracting(OfferedRoute::host)
+                .extracting(one -> one.host().text())
                 .containsExactly("a.example.org", "b.example.org");
     }
 
@@ -171,7 +170,7 @@ class OfferRulesTest {
         assertThat(judged.kept()).containsExactlyInAnyOrder("own.example.org app@docker", "b.example.org appx1@docker");
         assertThat(judged.home())
                 .flatExtracting(LocalOnlyRouter::forPeers)
-                .extracting(NodeOffers.HomeRouter::host)
+                .extracting(one -> one.host().text())
                 .containsExactly("own.example.org");
     }
 
@@ -235,11 +234,11 @@ class OfferRulesTest {
         assertThat(judged.offered().size() + judged.home().size()).isPositive();
         judged.offered().forEach(route -> {
             Rule reach = Rule.asWritten(route.rule());
-            assertThat(reach.hosts()).isEqualTo(Set.of(route.host()));
+            assertThat(reach.hosts()).isEqualTo(Set.of(route.host().text()));
             assertThat(reach.takesUnnamedHosts()).isFalse();
             route.path()
                     .ifPresent(
-                            path -> assertThat(reach.answer(route.host(), path)).isNotEqualTo(Rule.Answer.NO));
+                            path -> assertThat(reach.answer(route.host().text(), path)).isNotEqualTo(Rule.Answer.NO));
         });
     }
 

@@ -22,6 +22,7 @@ import org.bolabaden.outrider.config.registry.Forwarding;
 import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers.HomeRouter;
 import org.bolabaden.outrider.fleet.discovery.offers.OfferedRoute;
 import org.bolabaden.outrider.fleet.discovery.services.SharedServicesFixture.Report;
+import org.bolabaden.outrider.support.names.ClaimedHost;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -32,7 +33,7 @@ class HomeShadowsTest {
     private static final HomeRouter DASHBOARD = kept(ADMIN, 50);
 
     private static List<Forwarding.Closed> closed(Report... reports) {
-        return new HomeShadows(HERE, HostOffers.byHost(HERE, fleet(reports)).get(SHOP))
+        return new HomeShadows(HERE, HostOffers.byHost(HERE, fleet(reports)).get(new ClaimedHost(SHOP)))
                 .closed()
                 .toList();
     }
@@ -44,12 +45,12 @@ class HomeShadowsTest {
     @Test
     void aPathThatStaysAtHomeElsewhereDoesNotFallToTheOpenRouterHere() {
         assertThat(closed(node1(PAGES), node2().keeping(DASHBOARD)))
-                .containsExactly(new Forwarding.Closed(SHOP, ADMIN, EdgeScheme.HTTPS, 49));
+                .containsExactly(new Forwarding.Closed(new ClaimedHost(SHOP), ADMIN, EdgeScheme.HTTPS, 49));
     }
 
     @Test
     void aRouterBelowTheCatchAllIsRefusedOnlyForItsTlsOptions() {
-        HomeRouter modern = new HomeRouter(SHOP, 4, WHOLE, Set.of(EdgeScheme.HTTPS), "modern@file");
+        HomeRouter modern = new HomeRouter(new ClaimedHost(SHOP), 4, WHOLE, Set.of(EdgeScheme.HTTPS), "modern@file");
 
         assertThat(refuses(node1().catching(catchAll(5)), node2().keeping(modern)))
                 .isTrue();

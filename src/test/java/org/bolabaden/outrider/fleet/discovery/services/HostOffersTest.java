@@ -22,6 +22,7 @@ import org.bolabaden.outrider.fleet.discovery.offers.OfferedRoute;
 import org.bolabaden.outrider.fleet.discovery.offers.Offers;
 import org.bolabaden.outrider.fleet.discovery.offers.WideRouter;
 import org.bolabaden.outrider.fleet.traefik.model.Rule;
+import org.bolabaden.outrider.support.names.ClaimedHost;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -45,7 +46,7 @@ class HostOffersTest {
 
     /** An unshared router for all of the host, as which a catch-all that names the host is reported too. */
     private static HomeRouter unshared(int priority) {
-        return new HomeRouter(HOST, priority, SITE.rule(), Set.of(EdgeScheme.HTTPS));
+        return new HomeRouter(new ClaimedHost(HOST), priority, SITE.rule(), Set.of(EdgeScheme.HTTPS));
     }
 
     private void has(int node, WideRouter wide, HomeRouter... home) {
@@ -65,7 +66,7 @@ class HostOffersTest {
     }
 
     private HostOffers host() {
-        return HostOffers.byHost(HERE, offers).get(HOST);
+        return HostOffers.byHost(HERE, offers).get(new ClaimedHost(HOST));
     }
 
     @Test

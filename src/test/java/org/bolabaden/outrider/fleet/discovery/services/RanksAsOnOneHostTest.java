@@ -21,6 +21,7 @@ import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers;
 import org.bolabaden.outrider.fleet.discovery.offers.OfferedRoute;
 import org.bolabaden.outrider.fleet.discovery.offers.Offers;
 import org.bolabaden.outrider.fleet.traefik.model.Rule;
+import org.bolabaden.outrider.support.names.ClaimedHost;
 
 /** A node's labels and Outrider's routers together choose the container that one Traefik with all labels would choose. */
 @Tag("untimed")
@@ -113,7 +114,7 @@ class RanksAsOnOneHostTest {
         RouterPriorities priorities = RouterPriorities.of(
                 Offers.HERE,
                 EdgeScheme.HTTPS,
-                HostOffers.byHost(Offers.HERE, offers).get(HOST));
+                HostOffers.byHost(Offers.HERE, offers).get(new ClaimedHost(HOST)));
         List<Written> routers = new ArrayList<>();
         for (SharedRoute shared : RouterPrioritiesTest.shared(offers)) {
             Label label = labels.stream()

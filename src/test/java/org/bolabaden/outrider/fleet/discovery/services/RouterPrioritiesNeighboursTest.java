@@ -27,6 +27,7 @@ import org.bolabaden.outrider.fleet.discovery.offers.OfferedRoute;
 import org.bolabaden.outrider.fleet.discovery.offers.Offers;
 import org.bolabaden.outrider.fleet.discovery.offers.WideRouter;
 import org.bolabaden.outrider.fleet.discovery.services.SharedServicesFixture.Report;
+import org.bolabaden.outrider.support.names.ClaimedHost;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -60,7 +61,7 @@ class RouterPrioritiesNeighboursTest {
         Map<NodeName, NodeOffers> offers = fleet(reports);
         return new Ranking(
                 RouterPriorities.of(
-                        HERE, EdgeScheme.HTTPS, HostOffers.byHost(HERE, offers).get(SHOP)),
+                        HERE, EdgeScheme.HTTPS, HostOffers.byHost(HERE, offers).get(new ClaimedHost(SHOP))),
                 Offers.shared(offers, NOW).stream()
                         .filter(shared -> shared.owners().values().stream()
                                 .anyMatch(route -> route.router().equals(PAGES.router())))

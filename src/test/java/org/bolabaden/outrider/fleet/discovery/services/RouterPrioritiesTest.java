@@ -21,6 +21,7 @@ import org.bolabaden.outrider.config.registry.RouteVariant;
 import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers;
 import org.bolabaden.outrider.fleet.discovery.offers.OfferedRoute;
 import org.bolabaden.outrider.fleet.discovery.offers.Offers;
+import org.bolabaden.outrider.support.names.ClaimedHost;
 import org.junit.jupiter.api.Test;
 
 /** Our routers for a name among those of labels. */
@@ -39,7 +40,7 @@ class RouterPrioritiesTest {
 
     private static RouterPriorities here(Map<NodeName, NodeOffers> offers) {
         HostOffers host =
-                HostOffers.byHost(HERE, offers).getOrDefault(HOST, new HostOffers(Map.of(), Map.of(), List.of()));
+                HostOffers.byHost(HERE, offers).getOrDefault(new ClaimedHost(HOST), new HostOffers(Map.of(), Map.of(), List.of()));
         return RouterPriorities.of(HERE, EdgeScheme.HTTPS, host);
     }
 

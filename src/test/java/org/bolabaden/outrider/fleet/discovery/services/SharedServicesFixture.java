@@ -37,6 +37,7 @@ import org.bolabaden.outrider.fleet.discovery.passthrough.PassedJson;
 import org.bolabaden.outrider.fleet.ownership.NodeStates;
 import org.bolabaden.outrider.fleet.routing.HostOwners;
 import org.bolabaden.outrider.fleet.traefik.model.Rule;
+import org.bolabaden.outrider.support.names.ClaimedHost;
 
 /** Builds what three nodes report for shop.example.org, and what node1 makes of it. */
 public final class SharedServicesFixture {
@@ -150,7 +151,7 @@ public final class SharedServicesFixture {
     }
 
     public static HomeRouter kept(String rule, int priority, EdgeScheme scheme) {
-        return new HomeRouter(SHOP, priority, rule, Set.of(scheme));
+        return new HomeRouter(new ClaimedHost(SHOP), priority, rule, Set.of(scheme));
     }
 
     /** A router for HTTPS that takes every request for every host. */
