@@ -78,6 +78,8 @@ public enum CauseKind implements Worded {
     COPIES,
     /** Containers have newly become a pool. */
     POOL,
+    /** A pattern of hosts is not shared, because services.yaml does not name it. */
+    PATTERN,
     /** Copies have different logins or allowlists. */
     GUARDS,
     /** A login is set up wrongly. */

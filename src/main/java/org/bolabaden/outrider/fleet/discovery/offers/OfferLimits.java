@@ -2,6 +2,7 @@ package org.bolabaden.outrider.fleet.discovery.offers;
 
 import java.util.regex.Pattern;
 import org.bolabaden.outrider.config.registry.AddressRange;
+import org.bolabaden.outrider.fleet.traefik.model.HostPatterns;
 import org.bolabaden.outrider.fleet.traefik.model.Protocol;
 import org.bolabaden.outrider.fleet.traefik.model.Rule;
 import org.bolabaden.outrider.support.names.ClaimedHost;
@@ -22,9 +23,10 @@ public final class OfferLimits {
      * host.
      */
     public static boolean canBe(OfferedRoute route) {
-        return isFullName(route.host().text())
+        return route.host().isFull()
                 && isRule(route.rule(), route.host())
-                && isName(route.router())
+                && (!route.host().isPattern() || HostPatterns.example(Rule.asWritten(route.rule()), route.host()).isPresent())
+ && isName(route.router())
                 && route.path().stream().allMatch(OfferLimits::isPath)
                 && route.variants().values().stream().allMatch(OfferLimits::canBe);
     }
@@ -47,7 +49,7 @@ public final class OfferLimits {
     public static boolean isRule(String rule, ClaimedHost host) {
         return isName(rule)
                 && Rule.fault(rule, Protocol.HTTP).isEmpty()
-                && Rule.asWritten(rule).isRestrictedTo(host.text());
+                && HostPatterns.isRestricted(Rule.asWritten(rule), host);
     }
 
     public static boolean isPath(String text) {
@@ -60,10 +62,8 @@ public final class OfferLimits {
 
     /** Returns true if the text is a host name with a domain. */
     public static boolean isFullName(String host) {
-        return host.indexOf('.') > 0
-                && HostName.isValid(host)
-                && !HostName.isAddress(host)
-                && Character.isLetterOrDigit(host.charAt(0));
+        ClaimedHost claimed = new ClaimedHost(host);
+ return claimed.isFull() && !claimed.isPattern();
     }
 
     private static boolean isPriority(int priority) {

@@ -170,11 +170,7 @@ public sealed interface Rule {
         return new HostRestriction(host).of(this);
     }
 
-    /** Returns true if the rule has the form that {@link #restrictedTo} returns. */
-    default boolean isRestrictedTo(String host) {
-        return Matcher.of("host", List.of(host))
-                .equals(this instanceof All all ? all.parts().getFirst() : this);
-    }
+    
 
     /** Returns true if the rule looks at the client's address. */
     default boolean usesClientIp() {

@@ -9,6 +9,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.bolabaden.outrider.support.names.ClaimedHost;
 
 /**
  * Rewrites a rule so that it takes the same requests without naming their hosts, and reads such a rule back. Pure.
@@ -93,8 +94,7 @@ public final class UnnamedHosts {
     /** Returns true if a rule in that text is for the host, by name or by one of these patterns. */
     public static boolean hasRuleFor(String host, String text) {
         String spelt = host.replace(".", "[.]");
-        return Stream.of(
-                        "Host(`" + host + "`)",
+ return Stream.of(HostPatterns.matcher(new ClaimedHost(host)).text(),
                         dotted(host),
                         pattern(host),
                         "(?:" + spelt + "|",
