@@ -13,6 +13,7 @@ import org.bolabaden.outrider.support.names.HostName;
  * @param router the router's name in the owners' Traefik
  * @param rule the router's rule, in the syntax of Traefik 3
  * @param host the host whose requests the owners serve
+ * @param askedName the host name in Outrider's own requests; for a pattern, one of the names that the rule takes
  * @param path a path that the rule matches, for links
  * @param guard which kind of middleware may answer in place of the application
  * @param http2 whether the route needs HTTP/2 all the way, as gRPC does
@@ -28,7 +29,7 @@ import org.bolabaden.outrider.support.names.HostName;
 public record DiscoveredRoute(
         String router,
         String rule,
-        ClaimedHost host,
+        ClaimedHost host, String askedName,
         String path,
         RouteGuard guard,
         boolean http2,
@@ -43,7 +44,7 @@ public record DiscoveredRoute(
     public static final String BESIDE_THE_USERS = ":shared";
 
     public DiscoveredRoute {
-        HostName.requireValid(host.text());
+        HostName.requireValid(askedName);
         variants = List.copyOf(variants);
         apart = List.copyOf(apart);
     }
@@ -51,11 +52,8 @@ public record DiscoveredRoute(
     /** Returns a URL at which a client reaches the route. */
     public String link() {
         // The path of a whole host is only that of its check.
-        return variants.getFirst().scheme().word() + "://" + host + (rule.contains("Path") ? path : "/");
+        return variants.getFirst().scheme().word() + "://" + askedName + (rule.contains("Path") ? path : "/");
     }
 
-    /** Returns the host name in Outrider's own requests to the route. */
-    public String askedName() {
-        return host.text();
-    }
+    
 }

@@ -3,6 +3,8 @@ package org.bolabaden.outrider.config.registry;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.support.names.ClaimedHost;
 
 /**
  * The settings in services.yaml for services that are discovered in container labels.
@@ -57,6 +59,18 @@ public record DiscoveryRules(
     /** Returns the settings for a host, or the defaults if it has none. */
     public ServedHost of(String host) {
         return hosts.getOrDefault(host.toLowerCase(Locale.ROOT), ServedHost.STANDARD);
+    }
+
+    /** Returns true if services.yaml has an entry for that host. A pattern is shared only then. */
+    public boolean hasEntry(ClaimedHost host) {
+        return hosts.containsKey(host.text());
+    }
+
+    /** Returns the entries of {@link #names} that keep names local, without their {@code !}. */
+    public Stream<String> excluded() {
+        return names.stream()
+                .filter(DiscoveryRules::isExcluded)
+                .map(name -> name.substring(1).toLowerCase(Locale.ROOT));
     }
 
     /** Returns whether the host name is shared, so that every node serves it when any node has it. */

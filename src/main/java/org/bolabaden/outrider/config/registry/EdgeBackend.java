@@ -17,6 +17,9 @@ public final class EdgeBackend {
     // The status codes that show that an application or its login has answered: all but 502 to 504, which Traefik sends
     // when it cannot reach the application.
     private static final StatusRanges ANSWERED = StatusRanges.parse("100-501,505-599");
+    // A proxy for previews answers 502 or 503 for a name that it does not know. Its ports tell whether it is dead.
+    private static final StatusRanges IN_TIME = StatusRanges.parse("100-503,505-599");
+
     // 401 passes too, because a login answers before the application does.
     private static final StatusRanges HEALTHY_OR_LOGIN = StatusRanges.parse("200-399,401");
 
@@ -34,6 +37,7 @@ public final class EdgeBackend {
      *     a client address
      * @param terms how the route depends on the client's address, which decides the request's X-Outrider-List header
      * @param login whether a login may answer in place of the application
+     * @param madeUp whether the host is a name of a pattern that the application may not know
      * @param check the check that services.yaml sets for the host; empty if there is none
      * @param detour whether the request goes to a third node's Traefik, which must forward it to the owner
      * @param mark this node's mark
@@ -43,7 +47,7 @@ public final class EdgeBackend {
             String host,
             Optional<String> path,
             AddressTerms terms,
-            boolean login,
+            boolean login, boolean madeUp,
             Optional<Check.Http> check,
             boolean detour,
             Optional<NodeMark> mark) {
@@ -127,7 +131,7 @@ public final class EdgeBackend {
                         own.map(check -> check.request().followRedirects()).orElse(false)),
                 own.map(Check.Http::expect)
                         .map(expected -> asked.login() ? orLogin(expected) : expected)
-                        .orElse(Check.Http.Expectation.of(ANSWERED, Optional.empty())),
+                        .orElse(Check.Http.Expectation.of(asked.madeUp() ? IN_TIME : ANSWERED, Optional.empty())),
                 Optional.empty(),
                 HttpVersion.HTTP_1_1);
     }

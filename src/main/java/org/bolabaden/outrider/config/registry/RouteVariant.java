@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.stream.Stream;
 
 /**
  * How this node forwards the requests of a discovered route at one of its two entry points.
@@ -67,6 +68,11 @@ public record RouteVariant(
     public record Guard(int priority, AddressTerms terms, List<String> except) {
         public Guard {
             except = List.copyOf(except);
+        }
+
+        /** Returns this guard without the requests of those rules too. */
+        public Guard without(List<String> others) {
+            return new Guard(priority, terms, Stream.concat(except.stream(), others.stream()).toList());
         }
     }
 }

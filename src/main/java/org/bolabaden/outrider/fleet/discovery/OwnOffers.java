@@ -106,7 +106,7 @@ public final class OwnOffers {
                 registry.nameOf(settings.node()), registry.discovery(), NodeAddresses.of(settings, registry, resolved));
         OfferRules.Judged judged = last.filter(known -> known.isBy(files, resolved) && known.isOfTheSameAs(reading))
                 .map(Judgement::judged)
-                .orElseGet(() -> rules.judge(traefik, edge, stopped.now()));
+                .orElseGet(() -> rules.judge(traefik, reading.version(), edge, stopped.now()));
         Set<String> providers =
                 traefik.http().routers().values().stream().map(Router::provider).collect(Collectors.toSet());
         MissedRoutes.Read seen = missed.after(routes(), judged.offered(), providers, stopped);
@@ -126,7 +126,7 @@ public final class OwnOffers {
                         .filter(OfferLimits::canBe)
                         .toList(),
                 reading.advice().edge().readTimeout(),
-                Optional.of(facts.with(links).with(mark))));
+                Optional.of(facts.with(links).with(mark).with(judged.patterns()))));
         // Unchanged offers keep their object, so that later comparisons succeed by identity.
         return new OwnOffers(
                 mark,

@@ -8,6 +8,7 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.EdgeScheme;
 import org.bolabaden.outrider.config.registry.Forwarding;
 import org.bolabaden.outrider.config.registry.NodeName;
+import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.fleet.discovery.RequestTaker.OfService;
 import org.bolabaden.outrider.fleet.discovery.RequestTaker.OtherRouter;
 import org.bolabaden.outrider.fleet.discovery.offers.LocalOnlyRouter;
@@ -85,6 +86,7 @@ record RequestRouters(DiscoveredState state, List<LocalOnlyRouter> home, AskedRe
 
     private Stream<Candidate> ofOtherNodes(EdgeScheme scheme) {
         return shared().filter(route -> !route.owners().containsKey(self()) || route.isGone())
+.filter(route -> !isExcepted(route, scheme))
                 .flatMap(route -> route.owners().values().stream()
                         .flatMap(owner -> owner.variant(scheme).stream())
                         .map(OfferedVariant::priority)
@@ -96,6 +98,15 @@ record RequestRouters(DiscoveredState state, List<LocalOnlyRouter> home, AskedRe
                                 route.route().login(),
                                 new OfService(route.name())))
                         .stream());
+    }
+
+    private boolean isExcepted(SharedRoute route, EdgeScheme scheme) {
+        return route.route().host().isPattern()
+                && state.shared().registry().service(route.name()).flatMap(Service::route).stream()
+                        .flatMap(served -> served.variants().stream())
+                        .filter(variant -> variant.scheme() == scheme)
+                        .flatMap(variant -> variant.except().stream())
+                        .anyMatch(rule -> request.by(Rule.asWritten(rule)) == Rule.Answer.YES);
     }
 
     private Stream<Candidate> refused(EdgeScheme scheme) {
@@ -111,7 +122,7 @@ record RequestRouters(DiscoveredState state, List<LocalOnlyRouter> home, AskedRe
 
     private String why(Forwarding.Closed closed) {
         return state.shared().unserved().stream()
-                .filter(one -> one.requests().equals(closed))
+                .filter(one -> one.requests().equals(closed) || (closed.host().isPattern() && closed.rule().startsWith(one.requests().rule())))
                 .map(one -> "is served by " + one.node() + " alone: " + one.reason())
                 .findFirst()
                 .orElse("is local only on another node; 'outrider discovered' there says why");

@@ -19,10 +19,12 @@ import org.bolabaden.outrider.config.registry.Copies;
 import org.bolabaden.outrider.config.registry.Section;
 import org.bolabaden.outrider.config.registry.yaml.NearestName;
 import org.bolabaden.outrider.fleet.docker.Container.Port;
+import org.bolabaden.outrider.fleet.traefik.model.HostPatterns;
 import org.bolabaden.outrider.fleet.traefik.model.LabelAdapter;
 import org.bolabaden.outrider.fleet.traefik.model.Router;
 import org.bolabaden.outrider.fleet.traefik.model.Rule;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
+import org.bolabaden.outrider.support.names.ClaimedHost;
 
 /**
  * Reads Outrider's own container labels. A wrong label affects only its container. Pure.
@@ -131,7 +133,7 @@ final class OutriderLabels {
         Set<String> names = new HashSet<>();
         Stream.concat(http.stream(), labelled.tcp().routers().values().stream())
                 .forEach(router ->
-                        names.addAll(Rule.readOrGuess(router.ruleText()).hosts()));
+                        hostsOf(router).forEach(names::add));
         http.stream().filter(router -> router.ruleText().isEmpty()).forEach(router -> names.add(router.shortName()));
         if (http.isEmpty()) {
             names.add(defaultRouter(container));
@@ -167,9 +169,19 @@ final class OutriderLabels {
         Stream<String> named = Stream.concat(http.stream(), labelled.tcp().routers().values().stream())
                 .flatMap(router -> (router.ruleText().isEmpty()
                                 ? Stream.of("")
-                                : Rule.readOrGuess(router.ruleText()).hosts().stream())
+                                : Stream.concat(hostsOf(router), apexesOf(router)))
                         .map(host -> request(router.shortName(), host)));
         return http.isEmpty() ? Stream.concat(named, Stream.of(request(defaultRouter(container), ""))) : named;
+    }
+
+    private static Stream<String> hostsOf(Router router) {
+        Rule rule = Rule.readOrGuess(router.ruleText());
+        return Stream.concat(rule.hosts().stream(), HostPatterns.in(rule).stream().map(ClaimedHost::text));
+    }
+
+    private static Stream<String> apexesOf(Router router) {
+        Rule rule = Rule.readOrGuess(router.ruleText());
+        return HostPatterns.apexes(rule, HostPatterns.in(rule));
     }
 
     /** Returns the text for a router's request for a host. The host is empty where Traefik's default rule gives it. */

@@ -15,6 +15,7 @@ import org.bolabaden.outrider.config.registry.NodeName;
 import org.bolabaden.outrider.config.registry.ServiceName;
 import org.bolabaden.outrider.fleet.ownership.StoppedClaims;
 import org.bolabaden.outrider.health.drain.DrainTarget;
+import org.bolabaden.outrider.support.names.ClaimedHost;
 
 /**
  * Decides which names are gone, and which of them count as down. Pure.
@@ -168,6 +169,7 @@ public record GoneDecision(GoneLedger ledger, GoneNames names, Set<ServiceName> 
     }
 
     private static ServiceName named(String text) {
-        return new ServiceName(text.substring(0, Math.min(text.length(), LONGEST_NAME)));
+        String name = new ClaimedHost(text).sample();
+        return new ServiceName(name.substring(0, Math.min(name.length(), LONGEST_NAME)));
     }
 }

@@ -79,6 +79,6 @@ public record Refusal(Claim claim, Kind kind, Optional<Claim> holder, String rea
 
     /** Returns the line that the user can add to services.yaml to give the host to this container's node. */
     static String owner(Claim claim) {
-        return "http: {" + claim.host() + ": {nodes: [" + claim.node() + "]}}";
+        return "http: {" + claim.host().yamlKey() + ": {nodes: [" + claim.node() + "]}}";
     }
 }

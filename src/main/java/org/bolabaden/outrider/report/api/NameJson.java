@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import org.bolabaden.outrider.config.registry.DiscoveredRoute;
 import org.bolabaden.outrider.config.registry.Section;
 import org.bolabaden.outrider.fleet.routing.PassedService;
 import org.bolabaden.outrider.plan.ServicePlan;
@@ -17,6 +18,7 @@ import org.bolabaden.outrider.report.verdict.ServiceHosts;
 import org.bolabaden.outrider.report.verdict.StepResult;
 import org.bolabaden.outrider.report.verdict.VisitorSteps;
 import org.bolabaden.outrider.support.cause.VisitorStep;
+import org.bolabaden.outrider.support.names.HostName;
 
 /**
  * The steps that a visitor of one name takes at this node, as JSON. This is public API: change it only on purpose.
@@ -73,12 +75,13 @@ public record NameJson(String name, Optional<String> service, List<StepResult> s
             }
             return new NameJson(typed, Optional.empty(), lookedUp(typed, steps, stages), steps.curl());
         }
+        Optional<DiscoveredRoute> route = plan.service().route();
         boolean isOneOfItsHosts = plan.service().section() == Section.HTTP
-                && plan.service().route().isEmpty()
-                && plan.service().hosts().stream().anyMatch(pattern -> pattern.takes(typed));
+                && route.map(own -> own.host().covers(typed) && HostName.isValid(typed))
+                        .orElseGet(() -> plan.service().hosts().stream().anyMatch(pattern -> pattern.takes(typed)));
         String host = (isOneOfItsHosts
                         ? Optional.of(typed)
-                        : ServiceHosts.of(plan.service()).findFirst())
+                        : route.map(DiscoveredRoute::askedName).or(() -> ServiceHosts.of(plan.service()).findFirst()))
                 .orElseThrow(() ->
                         new NotFoundException("the service " + plan.service().name() + " has no host name"));
         return of(host, Optional.of(Destination.of(plan, judged.state())), judged, stages);

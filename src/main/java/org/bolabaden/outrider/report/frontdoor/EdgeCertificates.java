@@ -19,6 +19,7 @@ import org.bolabaden.outrider.apply.certificates.CertificateFaultLog;
 import org.bolabaden.outrider.apply.certificates.FleetCertificates;
 import org.bolabaden.outrider.apply.certificates.KeyedCertificate;
 import org.bolabaden.outrider.config.registry.Configuration;
+import org.bolabaden.outrider.config.registry.HostPattern;
 import org.bolabaden.outrider.config.registry.NodeSettings;
 import org.bolabaden.outrider.fleet.certificates.CertificateFacts;
 import org.bolabaden.outrider.fleet.certificates.PeerCertificates;
@@ -180,7 +181,7 @@ public final class EdgeCertificates {
 
     /** Returns true if the proxy last answered for the host with a certificate for other names, or with none. */
     public boolean lacks(String host) {
-        return found.view().answers().get(host) instanceof EdgeAnswer.HasNone;
+        return found.view().answers().get(HostPattern.sample(host)) instanceof EdgeAnswer.HasNone;
     }
 
     public List<CertificateFault> faults() {

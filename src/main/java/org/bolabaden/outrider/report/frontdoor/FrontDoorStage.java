@@ -167,7 +167,7 @@ public final class FrontDoorStage implements Stage, CauseSource {
                     traefik.get(),
                     anyFile(update.running().settings()));
         }
-        inputs.misrouted().accept(found.keySet().stream().map(ServedName::host).collect(Collectors.toSet()));
+        inputs.misrouted().accept(found.keySet().stream().map(ServedName::shown).collect(Collectors.toSet()));
         List<HttpsName> names = rules.certificates() ? httpsNames(now, update.running(), traefik) : List.of();
         certificates.look(names, now.authorities()).forEach(found::putIfAbsent);
         return found;
@@ -239,7 +239,7 @@ public final class FrontDoorStage implements Stage, CauseSource {
     private void publish(Map<ServedName, StepFault> next) {
         faults = next.entrySet().stream()
                 .map(one -> new NameFault(
-                        one.getKey().host(), Optional.of(one.getKey().service()), one.getValue()))
+                        one.getKey().shown(), Optional.of(one.getKey().service()), one.getValue()))
                 .toList();
         Map<String, String> reasons = byService(Stream.concat(faults.stream(), inputs.labels().get().stream()));
         FaultTracker.Changes<String> changes = failingServices.update(reasons.keySet());

@@ -8,10 +8,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.bolabaden.outrider.fleet.traefik.model.HostPatterns;
 import org.bolabaden.outrider.fleet.traefik.model.Router;
 import org.bolabaden.outrider.fleet.traefik.model.Rule;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
+import org.bolabaden.outrider.support.names.ClaimedHost;
 
 /**
  * The routers that a running Traefik has, Outrider's own included, and which of them gets a visitor's request. Pure.
@@ -23,7 +26,12 @@ final class RouterTable {
     private final List<Entry> wide = new ArrayList<>();
     private final TraefikConfig traefik;
 
-    private record Entry(Router router, Rule rule) {}
+    private record Entry(Router router, Rule rule, List<ClaimedHost> patterns) {
+
+        Entry(Router router, Rule rule) {
+            this(router, rule, router.isOwn() ? List.of() : HostPatterns.in(rule));
+        }
+    }
 
     /** An entry point with or without TLS. Routers with TLS do not compete with those without. */
     record Entrance(String entryPoint, boolean tls) {
@@ -84,7 +92,11 @@ final class RouterTable {
     }
 
     Fate fate(ServedName name) {
-        List<Entry> named = byHost.getOrDefault(name.host(), List.of());
+        List<Entry> named = Stream.concat(
+                        byHost.getOrDefault(name.host(), List.of()).stream(),
+                        wide.stream().filter(entry -> hasByPattern(entry, name)))
+                .distinct()
+                .toList();
         List<Entry> fitting = named.stream()
                 .filter(entry -> entry.rule.answer(name.host(), name.path()) != Rule.Answer.NO)
                 .toList();
@@ -109,6 +121,18 @@ final class RouterTable {
                 .findFirst()
                 .or(() -> fates.stream().findFirst())
                 .orElseGet(() -> byPattern(name));
+    }
+
+    /** Returns true for a router that serves a discovered route by a pattern: the label's, or Outrider's in its place. */
+    private static boolean hasByPattern(Entry entry, ServedName name) {
+        return name.route()
+                .filter(route -> entry.router.isOwn()
+                        ? route.host().isPattern() && entry.router.service().matches(Pattern.quote(name.service()) + "[:@].*")
+                        : entry.patterns.contains(ClaimedHost.below(route.host().domain()))
+                                && HostPatterns.restricted(entry.rule, route.host())
+                                        .map(Rule::text)
+                                        .equals(Optional.of(route.rule())))
+                .isPresent();
     }
 
     /**

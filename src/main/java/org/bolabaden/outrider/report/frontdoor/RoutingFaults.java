@@ -27,7 +27,7 @@ record RoutingFaults(Path file, Predicate<String> written, List<String> unreadab
             case Fate.Routed _ -> Optional.empty();
             case Fate.Taken taken -> Optional.of(taken(taken.by()));
             case Fate.Disabled disabled -> Optional.of(disabled(disabled.router()));
-            case Fate.Unknown _ -> Optional.of(written.test(name.host()) ? notLoaded() : notWritten());
+            case Fate.Unknown _ -> Optional.of(written.test(name.shown()) ? notLoaded() : notWritten());
         };
     }
 

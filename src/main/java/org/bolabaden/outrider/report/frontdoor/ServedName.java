@@ -15,6 +15,7 @@ import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.fleet.certificates.NameSet;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.plan.ServerPlan;
+import org.bolabaden.outrider.support.names.ClaimedHost;
 
 /**
  * A host name that the plan serves.
@@ -22,8 +23,23 @@ import org.bolabaden.outrider.plan.ServerPlan;
  * @param path a path that its service accepts
  * @param written false if the name comes from labels, so that only Traefik serves it
  * @param entryPoints the entry points for visitors; empty if they are unknown
+ * @param route what the labels claim; empty for a name of services.yaml
  */
-record ServedName(String service, String host, String path, boolean written, Set<String> entryPoints) {
+record ServedName(String service, String host, String path, boolean written, Set<String> entryPoints, Optional<Claimed> route) {
+
+    /** The requests that labels claim. */
+    record Claimed(ClaimedHost host, String rule) {}
+
+    /** Creates a name of services.yaml. */
+    ServedName(String service, String host, String path, boolean written, Set<String> entryPoints) {
+        this(service, host, path, written, entryPoints, Optional.empty());
+    }
+
+    /** Returns the host under which a fault is told: the pattern, if this name stands for one. */
+    String shown() {
+        return route.map(own -> own.host().text()).orElse(host);
+    }
+
     /**
      * Returns the plan's host names. Wildcards cannot be asked for, and a service without a serving backend is down
      * anyway, so both are left out.
@@ -52,8 +68,7 @@ record ServedName(String service, String host, String path, boolean written, Set
         return plan.services().values().stream()
                 .filter(planned -> planned.service().section() == Section.HTTP)
                 .flatMap(planned -> of(planned.service(), settings.traefik()))
-                .map(ServedName::host)
-                .filter(host -> NameSet.isName(host) && host.contains("."))
+                .filter(name -> name.shown().equals(name.host())).map(ServedName::host).filter(host -> NameSet.isName(host) && host.contains("."))
                 .filter(host -> kept.stream().noneMatch(record -> EdgeView.leadsHere(record, host)))
                 .collect(Collectors.toUnmodifiableSet());
     }
@@ -67,7 +82,7 @@ record ServedName(String service, String host, String path, boolean written, Set
                     route.askedName(),
                     route.path(),
                     false,
-                    both(route.here().secure(), route.here().plain())));
+                    both(route.here().secure(), route.here().plain()), Optional.of(new Claimed(route.host(), route.rule()))));
         }
         String path = service.site().reach().paths().stream().findFirst().orElse("/");
         return service.hosts().stream()
@@ -79,6 +94,8 @@ record ServedName(String service, String host, String path, boolean written, Set
                         true,
                         both(settings.httpsEntryPoint(), settings.httpEntryPoint())));
     }
+
+    
 
     private static Set<String> both(Optional<String> one, Optional<String> other) {
         return Stream.concat(one.stream(), other.stream()).collect(Collectors.toSet());

@@ -126,14 +126,18 @@ record VisitedService(Service service, List<Backend> serving, String path, Optio
                 : Optional.empty();
     }
 
-    String name() {
+    /** Returns true if Outrider's requests have a made-up name, which the application may refuse. */
+ boolean isPattern() {
+ return service.route().filter(route -> route.host().isPattern()).isPresent();
+ }
+
+ String name() {
         return service.name().value();
     }
 
     /** Returns the service's hosts, without those that only redirect. */
     Stream<String> hosts() {
-        return ServiceHosts.of(service)
-                .filter(host -> service.site().changes().formerHosts().noneMatch(host::equalsIgnoreCase));
+        return service.route().map(route -> Stream.of(route.askedName())).orElseGet(() -> ServiceHosts.of(service)).filter(host -> service.site().changes().formerHosts().noneMatch(host::equalsIgnoreCase));
     }
 
     /** Returns the way with its request. Where no check asks for a page, a healthy application may refuse that request. */
@@ -152,7 +156,7 @@ record VisitedService(Service service, List<Backend> serving, String path, Optio
         return way.asking(request)
                 .endingAt(new Application("", List.of(), List.of(), frontPage))
                 .servedBy(first)
-                .with(Way.Trait.UNSURE, http2 || pageOf(first.check()).isEmpty())
+                .with(Way.Trait.UNSURE, http2 || isPattern() || pageOf(first.check()).isEmpty())
 
                 // Visitors who come by a tunnel have the same address as this request, and so share its rate limit.
                 .with(Way.Trait.ONLY_IN_DOUBT, service.site().access().rate().isPresent())

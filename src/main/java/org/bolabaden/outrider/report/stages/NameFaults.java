@@ -231,7 +231,15 @@ final class NameFaults {
                         .map(ServicePlan::service)
                         .filter(service -> service.section() == Section.TCP)
                 : Stream.empty();
-        return Stream.concat(servicesByHost().getOrDefault(fault.host(), List.of()).stream(), atPort)
+        // A request for a pattern has one of its names.
+        Stream<Service> byPattern = servicesByHost().containsKey(fault.host())
+                ? Stream.empty()
+                : servicesByHost().values().stream()
+                        .flatMap(List::stream)
+                        .filter(service -> service.route()
+                                .filter(route -> route.askedName().equals(fault.host()))
+                                .isPresent());
+        return Stream.of(servicesByHost().getOrDefault(fault.host(), List.of()).stream(), atPort, byPattern).flatMap(Function.identity())
                 .filter(service ->
                         fault.service().map(service.name().value()::equals).orElse(true))
                 .toList();

@@ -10,7 +10,6 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.apply.render.OutputStatus;
-import org.bolabaden.outrider.config.registry.DiscoveredRoute;
 import org.bolabaden.outrider.config.registry.NodeSettings.Template;
 import org.bolabaden.outrider.config.registry.Proxy;
 import org.bolabaden.outrider.config.registry.Registry;
@@ -18,7 +17,6 @@ import org.bolabaden.outrider.config.registry.Section;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.support.files.FileContent;
 import org.bolabaden.outrider.support.files.FileVersion;
-import org.bolabaden.outrider.support.names.ClaimedHost;
 import org.bolabaden.outrider.support.observe.LastResult;
 
 /**
@@ -45,7 +43,7 @@ public final class UnrenderedServices {
                 .filter(service -> needs(service, output.template(), templates))
                 .filter(service -> !inHaproxy.contains(service.name().value()))
                 .filter(service -> !named.contains(service.route()
-                        .map(DiscoveredRoute::host).map(ClaimedHost::text)
+                        .map(route -> route.host().sample())
                         .orElse(service.name().value())
                         .toLowerCase(Locale.ROOT)))
                 .map(service -> service.name().value())

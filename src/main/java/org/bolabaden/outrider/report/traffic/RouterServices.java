@@ -6,18 +6,22 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.DiscoveryRules;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.ServiceName;
 import org.bolabaden.outrider.fleet.traefik.TraefikSeries;
+import org.bolabaden.outrider.fleet.traefik.model.HostPatterns;
 import org.bolabaden.outrider.fleet.traefik.model.Router;
 import org.bolabaden.outrider.fleet.traefik.model.Rule;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
+import org.bolabaden.outrider.support.names.ClaimedHost;
 
 /** Tells for which service, and in which role, Traefik has counted a series of requests. Pure. */
 final class RouterServices {
     private static final String PROVIDER = "@file";
 
+    private final DiscoveryRules rules;
     private final Map<String, Service> services = new HashMap<>();
     private final Map<String, ServiceName> byRouter = new HashMap<>();
     private final Map<String, ServiceName> byTraefikService = new HashMap<>();
@@ -41,6 +45,7 @@ final class RouterServices {
      * @param traefik Traefik's configuration apart from Outrider's
      */
     RouterServices(Registry registry, Optional<TraefikConfig> traefik) {
+        rules = registry.discovery();
         Map<String, ServiceName> byRule = new HashMap<>();
         for (Service service : registry.services().values()) {
             services.put(service.name().value(), service);
@@ -60,11 +65,8 @@ final class RouterServices {
 
     /** Traefik does not count by host, so a router with several hosts counts for the first of them. */
     private void add(Router router, Map<String, ServiceName> byRule, List<String> traefikServices) {
-        List<ServiceName> served = router.rule().filter(rule -> !rule.takesUnnamedHosts()).stream()
-                .flatMap(rule -> rule.matchers()
-                        .flatMap(matcher -> matcher.hosts().stream())
-                        .filter(rule::mayTake)
-                        .map(rule::restrictedTo))
+        List<ServiceName> served = router.rule().stream()
+                .flatMap(rule -> hosts(rule).flatMap(host -> HostPatterns.restricted(rule, host).stream()))
                 .map(Rule::text)
                 .flatMap(rule -> Stream.ofNullable(byRule.get(rule)))
                 .toList();
@@ -74,6 +76,17 @@ final class RouterServices {
             traefikServices.forEach(name -> byTraefikService.putIfAbsent(name, first));
             served.forEach(service -> countedWith.putIfAbsent(service, first));
         }
+    }
+
+    /** A router that also takes hosts which are no services counts for none. */
+    private Stream<ClaimedHost> hosts(Rule rule) {
+        List<ClaimedHost> patterns = HostPatterns.in(rule);
+        if (rule.takesUnnamedHosts() && (patterns.isEmpty() || !patterns.stream().allMatch(rules::hasEntry))) {
+            return Stream.empty();
+        }
+        Stream<String> names = Stream.concat(
+                rule.matchers().flatMap(matcher -> matcher.hosts().stream()), HostPatterns.apexes(rule, patterns));
+        return Stream.concat(patterns.stream(), names.map(ClaimedHost::new));
     }
 
     /** Returns the service under which the requests for this one's container are counted. */

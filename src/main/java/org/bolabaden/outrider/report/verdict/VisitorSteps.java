@@ -43,7 +43,7 @@ public final class VisitorSteps {
     }
 
     private boolean concerns(Facts.OfName fault) {
-        if (!fault.name().host().equalsIgnoreCase(host)) {
+        if (!fault.name().host().equalsIgnoreCase(host) && !isOfItsPattern(fault.name().host())) {
             return false;
         }
         if (destination.isEmpty()) {
@@ -241,5 +241,12 @@ public final class VisitorSteps {
                             : "it passes its checks");
         }
         return StepResult.unknown(VisitorStep.CONTAINER, to.failure().isPresent() ? NOT_REACHED : to.state());
+    }
+
+    private boolean isOfItsPattern(String faulty) {
+        return destination
+                .flatMap(to -> to.service().route())
+                .filter(route -> route.host().text().equals(faulty) || route.askedName().equals(faulty))
+                .isPresent();
     }
 }

@@ -154,7 +154,7 @@ final class EdgeRouters {
         boolean dead = areDead(others);
         boolean onlyHere = variant.edges().isEmpty() && !hasLostAllCopies(plan);
         RuleForms.OfRoute tls =
-                forms.ofRoute(route.host().text(), variant, entryPoint, onlyHere, settings.certificateResolver());
+                forms.ofRoute(route.host(), variant, entryPoint, onlyHere, settings.certificateResolver());
         return new EdgeRouter(
                 untaken(name(plan.service(), route, variant)),
                 new HopRules(

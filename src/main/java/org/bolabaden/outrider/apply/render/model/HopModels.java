@@ -207,7 +207,7 @@ final class HopModels {
         String mark =
                 FileContent.of(closed.rule() + closed.scheme()).fingerprint().substring(0, 8);
         return new HopModel.Refusal(
-                ":closed:" + closed.host() + ":" + mark,
+                ":closed:" + closed.host().sample() + ":" + mark,
                 tls.isPresent()
                         ? tls.get().form().rule(closed.rule())
                         : closed.rule()

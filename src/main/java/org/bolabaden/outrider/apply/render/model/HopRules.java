@@ -13,6 +13,7 @@ import org.bolabaden.outrider.config.registry.Hops;
 import org.bolabaden.outrider.config.registry.NodeMark;
 import org.bolabaden.outrider.config.registry.RouteVariant;
 import org.bolabaden.outrider.support.files.Quoting;
+import org.bolabaden.outrider.support.names.ClaimedHost;
 
 /**
  * The rules of the routers for one discovered route, by the {@link Hops} that a request has made. Each request that the
@@ -114,11 +115,11 @@ public record HopRules(
     }
 
     /**
-     * The host for which a request's hops are counted, sent in the header {@link Hops#FOR}. It is empty if several
+     * The host for which a request's hops are counted, sent in the header {@link Hops#FOR}. It is empty for a pattern, and if several
      * hosts share the routers, which then remove the header.
      */
     public String host() {
-        return hosts.size() == 1 ? hosts.getFirst() : "";
+        return hosts.size() == 1 && !new ClaimedHost(hosts.getFirst()).isPattern() ? hosts.getFirst() : "";
     }
 
     /**
@@ -126,10 +127,10 @@ public record HopRules(
      * X-Outrider-For names one of the route's hosts or is absent.
      */
     private String counted() {
-        String named = hosts.size() == 1
+        String named = !host().isEmpty()
                 ? header(Hops.FOR, host())
                 : hosts.stream()
-                        .map(Quoting::regex)
+                        .map(ClaimedHost::new).map(one -> (one.isPattern() ? ".+[.]" : "") + Quoting.regex(one.domain()))
                         .collect(Collectors.joining("|", "HeaderRegexp(`" + Hops.FOR + "`, `^(", ")$`)"));
         return "(" + named + " || !HeaderRegexp(`" + Hops.FOR + "`, `.`))"
                 + (marks.areWhole() ? " && " + fromNode() : "");

@@ -17,6 +17,7 @@ import org.bolabaden.outrider.config.registry.Section;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.ServiceName;
 import org.bolabaden.outrider.fleet.discovery.offers.OfferLimits;
+import org.bolabaden.outrider.fleet.traefik.model.HostPatterns;
 import org.bolabaden.outrider.fleet.traefik.model.TlsOptions;
 import org.bolabaden.outrider.fleet.traefik.model.UnnamedHosts;
 import org.bolabaden.outrider.health.drain.SiteClosure;
@@ -74,7 +75,8 @@ record MaintenanceModels(
     private Stream<Entrance> entrances(ServiceName name, SiteClosure closure) {
         ServicePlan planned = plan.services().get(name);
         if (planned == null) {
-            return HostName.isValid(closure.host()) && OfferLimits.isRule(closure.rule(), new ClaimedHost(closure.host()))
+            ClaimedHost host = new ClaimedHost(closure.host());
+ return HostName.isValid(host.domain()) && OfferLimits.isRule(closure.rule(), host)
                     ? Stream.of(EdgeScheme.values()).flatMap(scheme -> ofRemoved(closure, scheme).stream())
                     : Stream.empty();
         }
@@ -88,12 +90,13 @@ record MaintenanceModels(
 
     private Optional<Entrance> ofLabels(DiscoveredRoute route, RouteVariant variant) {
         String rule =
-                narrowed(route.rule(), openAbove(route.host().text(), route.rule(), variant.scheme(), variant.priority()));
+                narrowed(route.rule(), Stream.concat(
+                        openAbove(route.host().text(), route.rule(), variant.scheme(), variant.priority()),
+                        route.host().isPattern() ? variant.except().stream() : Stream.empty()));
         return EdgeEntryPoint.of(variant.scheme(), route.here(), settings.traefik())
                 .map(at -> {
                     RuleForms.OfRoute tls = beside.forms()
-                            .ofRoute(
-                                    route.host().text(),
+                            .ofRoute(route.host(),
                                     variant,
                                     at,
                                     variant.edges().isEmpty(),
@@ -109,11 +112,19 @@ record MaintenanceModels(
     private Optional<Entrance> ofRemoved(SiteClosure closure, EdgeScheme scheme) {
         String rule = narrowed(
                 closure.rule(),
-                openAbove(closure.host(), closure.rule(), scheme, closure.rule().length()));
+                Stream.concat(openAbove(closure.host(), closure.rule(), scheme, closure.rule().length()), wantedBelow(new ClaimedHost(closure.host()))));
         boolean secure = scheme == EdgeScheme.HTTPS;
         String unnamed = secure ? UnnamedHosts.write(rule, UnnamedHosts.placeholder(TlsOptions.DEFAULT)) : rule;
         return EdgeEntryPoint.of(scheme, plan.forwarding().here(), settings.traefik())
                 .map(at -> new Entrance(unnamed, at.entryPoint(), secure, ""));
+    }
+
+    /** Returns the rules of the names that anything asks for below a pattern. */
+    private Stream<String> wantedBelow(ClaimedHost pattern) {
+        return plan.routing().names().rows().stream()
+                .map(row -> new ClaimedHost(row.host()))
+                .filter(host -> host.isFull() && !host.equals(pattern) && pattern.covers(host.text()))
+                .map(host -> HostPatterns.matcher(host).text());
     }
 
     private Stream<Entrance> ofWritten(Service service, RoutersModel own) {

@@ -4,6 +4,7 @@ import io.quarkus.runtime.annotations.RegisterForReflection;
 import java.util.List;
 import org.bolabaden.outrider.fleet.traefik.model.UnnamedHosts;
 import org.bolabaden.outrider.support.files.Quoting;
+import org.bolabaden.outrider.support.names.ClaimedHost;
 
 /**
  * How a router with TLS spells its hosts: by name, with a final dot, or as {@link UnnamedHosts}. Templates pass each method the rule by name.
@@ -11,23 +12,28 @@ import org.bolabaden.outrider.support.files.Quoting;
  * @param placeholder the host that the rule names in their place; empty if it names its own
  * @param resolver the certificate resolver that has to be told the hosts, since the rule hides them; empty if there is none
  * @param dotted true if it names its own hosts {@linkplain UnnamedHosts#withFinalDots with a final dot}
+ * @param wildcard the certificate's name if the rule is for a pattern of hosts; else empty
  */
 @RegisterForReflection
-public record RuleForm(String placeholder, String resolver, boolean dotted) {
+public record RuleForm(String placeholder, String resolver, boolean dotted, String wildcard) {
     /** The form of a router that has to spell its hosts as a label does. */
-    public static final RuleForm BY_NAME = new RuleForm("", "", false);
+    public static final RuleForm BY_NAME = new RuleForm("", "", false, "");
 
     static RuleForm byPattern(String placeholder, String resolver) {
-        return new RuleForm(placeholder, resolver, false);
+        return new RuleForm(placeholder, resolver, false, "");
     }
 
     static RuleForm withFinalDots(String resolver) {
-        return new RuleForm("", resolver, true);
+        return new RuleForm("", resolver, true, "");
+    }
+
+    static RuleForm ofWildcard(ClaimedHost pattern, String placeholder, String resolver) {
+        return new RuleForm(placeholder, resolver, false, pattern.text());
     }
 
     /** Returns true if {@link #rule} differs from the given one. The router then needs a priority, and the syntax of Traefik 3. */
     public boolean changes(String rule) {
-        return (dotted || !placeholder.isEmpty()) && !UnnamedHosts.in(rule).isEmpty();
+        return !wildcard.isEmpty() || ((dotted || !placeholder.isEmpty()) && !UnnamedHosts.in(rule).isEmpty());
     }
 
     /** Returns the rule to write. It is free text, so a template must quote it. */
@@ -48,7 +54,7 @@ public record RuleForm(String placeholder, String resolver, boolean dotted) {
         if (resolver.isEmpty() || !changes(rule)) {
             return "";
         }
-        List<String> hosts = UnnamedHosts.in(rule).stream().map(Quoting::yaml).toList();
+        List<String> hosts = (wildcard.isEmpty() ? UnnamedHosts.in(rule) : List.of(wildcard)).stream().map(Quoting::yaml).toList();
         String others = hosts.size() > 1 ? ", sans: " + hosts.subList(1, hosts.size()) : "";
         return ", domains: [{main: " + hosts.getFirst() + others + "}]";
     }

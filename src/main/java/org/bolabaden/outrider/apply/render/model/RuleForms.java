@@ -13,6 +13,7 @@ import org.bolabaden.outrider.fleet.traefik.model.EntryPointTls;
 import org.bolabaden.outrider.fleet.traefik.model.Rule;
 import org.bolabaden.outrider.fleet.traefik.model.TlsOptions;
 import org.bolabaden.outrider.fleet.traefik.model.UnnamedHosts;
+import org.bolabaden.outrider.support.names.ClaimedHost;
 
 /**
  * Chooses the {@link RuleForm} of Outrider's routers. Pure.
@@ -73,6 +74,28 @@ public final class RuleForms {
      * @param resolver that of watcher.yaml
      */
     OfRoute ofRoute(
+            ClaimedHost host, RouteVariant variant, EdgeEntryPoint entryPoint, boolean onlyHere, Optional<String> resolver) {
+        return host.isPattern() && variant.scheme() == EdgeScheme.HTTPS
+                ? ofPattern(host, entryPoint, resolver)
+                : ofName(host.text(), variant, entryPoint, onlyHere, resolver);
+    }
+
+    /** A shared pattern has the TLS options of the entry point. A resolver is told its wildcard, or it would order the placeholder. */
+    private OfRoute ofPattern(ClaimedHost pattern, EdgeEntryPoint entryPoint, Optional<String> resolver) {
+        Optional<EntryPointTls> inherited =
+                tlsAt(entryPoint.entryPoint()).filter(_ -> !entryPoint.tls());
+        String orders = inherited
+                .map(tls -> tls.understood() ? tls.resolver() : "")
+                .orElse(entryPoint.tls() ? resolver.orElse("") : "");
+        if (!entryPoint.tls() && orders.isEmpty()) {
+            return new OfRoute(false, "", RuleForm.ofWildcard(pattern, INHERITED, ""));
+        }
+        String options = inherited.map(EntryPointTls::options).orElse(TlsOptions.DEFAULT);
+        return new OfRoute(
+                entryPoint.tls(), written(options), RuleForm.ofWildcard(pattern, placeholder(options), orders));
+    }
+
+    private OfRoute ofName(
             String host, RouteVariant variant, EdgeEntryPoint entryPoint, boolean onlyHere, Optional<String> resolver) {
         boolean own = entryPoint.tls() || variant.tlsOptions().isPresent();
         OfRoute byName = new OfRoute(own, variant.tlsOptions().orElse(""), RuleForm.BY_NAME);

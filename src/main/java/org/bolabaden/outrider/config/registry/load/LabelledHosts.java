@@ -13,6 +13,7 @@ import org.bolabaden.outrider.config.registry.Section;
 import org.bolabaden.outrider.config.registry.ServedHost;
 import org.bolabaden.outrider.config.registry.yaml.Located;
 import org.bolabaden.outrider.config.registry.yaml.Mistakes;
+import org.bolabaden.outrider.support.names.ClaimedHost;
 
 /**
  * Collects the entries under {@code http:} that have no {@code backends}. Container labels say where these services
@@ -49,12 +50,18 @@ final class LabelledHosts {
                     "'backends' is missing, expected a list of at least one backend, or 'discovery: {}' in this file if"
                             + " containers' labels say where it runs");
         }
-        if (service.keys().list(SiteSchema.HOSTS).stream()
-                .anyMatch(host -> host.place().equals(service.name().place()))) {
-            mistakes.add(service.name(), "a pattern needs backends, expected them, or the full name that labels give");
+        Optional<ClaimedHost> pattern = service.keys().list(SiteSchema.HOSTS).stream()
+                .filter(host -> host.place().equals(service.name().place()))
+                .map(host -> new ClaimedHost(NodeLookup.lower(host.value())))
+                .findFirst();
+        if (pattern.filter(host -> !host.isPattern() || !host.isFull()).isPresent()) {
+            mistakes.add(
+                    service.name(),
+                    "such a pattern needs backends, expected them, or a star before the domain of the labels' pattern, as in"
+                            + " \"*.apps.example.org\"");
         }
         all.put(
-                NodeLookup.lower(service.name().value().value()),
+                pattern.map(ClaimedHost::text).orElse(NodeLookup.lower(service.name().value().value())),
                 new ServedHost(
                         service.keys().value(ServiceSchema.BALANCE),
                         check.flatMap(own -> overHttp(own, service)),

@@ -30,6 +30,11 @@ public record HopObstacles(HopChoices choices) {
                         + HeaderHopJudge.orHarmless(needs));
     }
 
+    /** Returns why a pattern of hosts does not reach that entry point. By headers, all its names would share one certificate check. */
+    public String ofPattern(NodeEntryPoint entryPoint) {
+        return "a pattern of hosts needs the PROXY hop, and " + whyNoProxy(choices.entered(entryPoint));
+    }
+
     private Optional<String> unmet(NodeEntryPoint entryPoint, HopNeeds needs) {
         EdgeFacts.OfEntryPoint here = choices.ownSettings(entryPoint.scheme());
         if (needs.excused()) {

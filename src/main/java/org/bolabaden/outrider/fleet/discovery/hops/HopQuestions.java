@@ -1,5 +1,6 @@
 package org.bolabaden.outrider.fleet.discovery.hops;
 
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -85,7 +86,8 @@ record HopQuestions(HopChoices choices) {
                         choices.offersOf(entryPoint).routes().stream()
                                 .filter(route -> route.gone().isEmpty()
                                         && route.variant(entryPoint.scheme()).isPresent())
-                                .map(OfferedRoute::askedName)
+                                // A pattern is the likeliest to lack its certificate, and only the first names are tried.
+.sorted(Comparator.comparing(route -> route.host().isPattern())).map(OfferedRoute::askedName)
                                 .distinct()
                                 .toList()));
         if (!hosts.isEmpty()) {

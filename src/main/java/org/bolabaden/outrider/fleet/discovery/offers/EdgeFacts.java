@@ -30,7 +30,7 @@ public record EdgeFacts(
         List<String> tlsOptions,
         Map<EdgeScheme, OfEntryPoint> entryPoints,
         Links links,
-        Optional<NodeMark> mark) {
+        Optional<NodeMark> mark, PatternFacts patterns) {
 
     public EdgeFacts {
         wide = List.copyOf(wide);
@@ -47,15 +47,19 @@ public record EdgeFacts(
             List<String> tlsOptions,
             Map<EdgeScheme, OfEntryPoint> entryPoints,
             Links links) {
-        this(provable, quiet, carries, wide, tlsOptions, entryPoints, links, Optional.empty());
+        this(provable, quiet, carries, wide, tlsOptions, entryPoints, links, Optional.empty(), PatternFacts.NONE);
     }
 
     public EdgeFacts with(Links other) {
-        return new EdgeFacts(provable, quiet, carries, wide, tlsOptions, entryPoints, other, mark);
+        return new EdgeFacts(provable, quiet, carries, wide, tlsOptions, entryPoints, other, mark, patterns);
     }
 
     public EdgeFacts with(NodeMark own) {
-        return new EdgeFacts(provable, quiet, carries, wide, tlsOptions, entryPoints, links, Optional.of(own));
+        return new EdgeFacts(provable, quiet, carries, wide, tlsOptions, entryPoints, links, Optional.of(own), patterns);
+    }
+
+    public EdgeFacts with(PatternFacts found) {
+        return new EdgeFacts(provable, quiet, carries, wide, tlsOptions, entryPoints, links, mark, found);
     }
 
     /**

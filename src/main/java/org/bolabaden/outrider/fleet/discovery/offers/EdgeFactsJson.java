@@ -15,6 +15,7 @@ import org.bolabaden.outrider.config.registry.NodeName;
 import org.bolabaden.outrider.fleet.discovery.links.Links;
 import org.bolabaden.outrider.fleet.traefik.model.Protocol;
 import org.bolabaden.outrider.fleet.traefik.model.Rule;
+import org.bolabaden.outrider.support.names.ClaimedHost;
 import org.bolabaden.outrider.support.names.HostName;
 
 /** Writes and reads {@link EdgeFacts} as JSON. Invalid entries are left out when reading. */
@@ -33,6 +34,8 @@ final class EdgeFactsJson {
                         .put("rule", router.rule().map(Rule::text).orElse(""))
                         .put("priority", router.priority())
                         .put("scheme", router.scheme().word()));
+        facts.patterns().unlisted().forEach(host -> into.withArrayProperty("unlisted_patterns").add(host.text()));
+        facts.patterns().disabled().forEach(host -> into.withArrayProperty("disabled_hosts").add(host.text()));
         facts.tlsOptions().forEach(into.putArray("tls_options")::add);
         facts.links().unreached().stream().map(NodeName::value).forEach(into.putArray("unreached")::add);
         ObjectNode detours = into.putObject("detours");
@@ -68,7 +71,16 @@ final class EdgeFactsJson {
                 names(from.path("tls_options")),
                 entryPoints,
                 links(from),
-                NodeMark.parse(from.path("mark").asText())));
+                NodeMark.parse(from.path("mark").asText()),
+                new PatternFacts(hosts(from.path("unlisted_patterns")), hosts(from.path("disabled_hosts")))));
+    }
+
+    private static List<ClaimedHost> hosts(JsonNode list) {
+        return OffersJson.texts(list).stream()
+                .map(ClaimedHost::new)
+                .filter(ClaimedHost::isFull)
+                .limit(MOST)
+                .toList();
     }
 
     private static Links links(JsonNode from) {

@@ -95,6 +95,15 @@ public record NodeOffers(
         return facts.flatMap(EdgeFacts::mark);
     }
 
+    public PatternFacts patterns() {
+        return facts.map(EdgeFacts::patterns).orElse(PatternFacts.NONE);
+    }
+
+    /** Returns the routers that take hosts which they do not name, shared or not. */
+    public List<WideRouter> wide() {
+        return facts.map(EdgeFacts::wide).orElse(List.of());
+    }
+
     /** Returns the node's report of its links to the other nodes. */
     public Links links() {
         return facts.map(EdgeFacts::links).orElse(Links.WHOLE);

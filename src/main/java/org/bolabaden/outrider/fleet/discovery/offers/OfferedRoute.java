@@ -10,7 +10,9 @@ import org.bolabaden.outrider.config.registry.Copies;
 import org.bolabaden.outrider.config.registry.EdgeScheme;
 import org.bolabaden.outrider.config.registry.RouteGuard;
 import org.bolabaden.outrider.fleet.ownership.Claim;
+import org.bolabaden.outrider.fleet.traefik.model.HostPatterns;
 import org.bolabaden.outrider.fleet.traefik.model.LabelAdapter;
+import org.bolabaden.outrider.fleet.traefik.model.Rule;
 import org.bolabaden.outrider.support.names.ClaimedHost;
 
 /**
@@ -143,7 +145,9 @@ public record OfferedRoute(
 
     /** Returns the host name in Outrider's own requests to the route. */
     public String askedName() {
-        return host.text();
+        return host.isPattern()
+                ? HostPatterns.example(Rule.asWritten(rule), host).orElse(host.sample())
+                : host.text();
     }
 
     /** The host in a {@link #key}. */

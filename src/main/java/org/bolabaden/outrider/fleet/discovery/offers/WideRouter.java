@@ -3,6 +3,7 @@ package org.bolabaden.outrider.fleet.discovery.offers;
 import java.util.Optional;
 import java.util.Set;
 import org.bolabaden.outrider.config.registry.EdgeScheme;
+import org.bolabaden.outrider.fleet.traefik.model.HostPatterns;
 import org.bolabaden.outrider.fleet.traefik.model.Rule;
 import org.bolabaden.outrider.support.names.ClaimedHost;
 
@@ -25,10 +26,8 @@ public record WideRouter(String router, Optional<Rule> rule, int priority, EdgeS
 
     /** Returns this router restricted to that host; empty if it takes none of the host's requests. */
     public Optional<NodeOffers.HomeRouter> at(ClaimedHost host) {
-        if (rule.filter(known -> !known.mayTake(host.text())).isPresent()) {
-            return Optional.empty();
-        }
-        String taken = rule.map(known -> known.restrictedTo(host.text()).text()).orElse("");
-        return Optional.of(new NodeOffers.HomeRouter(host, priority, taken, Set.of(scheme)));
+        return rule.map(known -> HostPatterns.restricted(known, host).map(Rule::text))
+                .orElse(Optional.of(""))
+                .map(taken -> new NodeOffers.HomeRouter(host, priority, taken, Set.of(scheme)));
     }
 }

@@ -1,6 +1,8 @@
 package org.bolabaden.outrider.fleet.discovery.own;
 
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -8,10 +10,11 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Copies;
 import org.bolabaden.outrider.config.registry.DiscoveryRules;
 import org.bolabaden.outrider.fleet.traefik.model.ChainResolver;
+import org.bolabaden.outrider.fleet.traefik.model.HostPatterns;
 import org.bolabaden.outrider.fleet.traefik.model.Middleware;
 import org.bolabaden.outrider.fleet.traefik.model.Router;
-import org.bolabaden.outrider.fleet.traefik.model.Rule;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
+import org.bolabaden.outrider.support.names.ClaimedHost;
 
 /**
  * What this node's labels say about copies of each host on other nodes: pool them, use one at a time, or share nothing.
@@ -21,6 +24,9 @@ import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
  * @param kept why a host is not shared with other nodes
  */
 record CopiesLabels(Map<String, Copies> said, Map<String, String> kept) {
+    private static final String KEPT_BY_LABEL =
+            "its container has outrider.enable=false or outrider.copies=this-node-only, or a label that Outrider does not understand";
+
     static CopiesLabels of(TraefikConfig config, DiscoveryRules rules) {
         CopiesLabels labels = new CopiesLabels(new HashMap<>(), new HashMap<>());
         boolean anySays = config.http().middlewares().values().stream()
@@ -28,11 +34,14 @@ record CopiesLabels(Map<String, Copies> said, Map<String, String> kept) {
         ChainResolver chains = new ChainResolver(config);
         for (Router router : config.http().routers().values()) {
             Copies labelled = rules.labelled().getOrDefault(router.shortName(), Copies.UNSAID);
-            labels.say(hosts(router), labelled);
+            Set<String> hosts = hosts(router, rules);
+            labels.say(hosts, labelled);
+            router.rule().stream()
+                    .flatMap(rule -> HostPatterns.in(rule).stream())
+                    .filter(rules::hasEntry)
+                    .forEach(pattern -> labels.say(hosts, rules.labelled().getOrDefault(pattern.text(), Copies.UNSAID)));
             if (labelled.staysAtHome()) {
-                labels.keep(
-                        router,
-                        "its container has outrider.enable=false or outrider.copies=this-node-only, or a label that Outrider does not understand");
+                labels.keep(hosts, KEPT_BY_LABEL);
             } else if (anySays && router.enabled() && router.parentRefs().isEmpty()) {
                 // If several middlewares set X-Outrider-Copies, the last wins, as with any header. So a router's own
                 // middleware overrules that of its entry point.
@@ -40,10 +49,16 @@ record CopiesLabels(Map<String, Copies> said, Map<String, String> kept) {
                         .forEach(passage -> passage.middlewares().stream()
                                 .flatMap(CopiesLabels::settingOf)
                                 .reduce((earlier, later) -> later)
-                                .ifPresent(setting -> labels.take(router, setting)));
+                                .ifPresent(setting -> labels.take(router, hosts, setting)));
             }
         }
-        rules.labelled().forEach((host, labelled) -> labels.say(Set.of(host), labelled));
+        rules.labelled().forEach((host, labelled) -> {
+            labels.say(Set.of(host), labelled);
+            // A name is kept by an entry among the rules' names. For a pattern that would keep all names below it too.
+            if (labelled.staysAtHome() && new ClaimedHost(host).isPattern()) {
+                labels.keep(Set.of(host), KEPT_BY_LABEL);
+            }
+        });
         return labels;
     }
 
@@ -56,15 +71,15 @@ record CopiesLabels(Map<String, Copies> said, Map<String, String> kept) {
         return Optional.ofNullable(kept.get(host));
     }
 
-    private void take(Router router, String setting) {
+    private void take(Router router, Set<String> hosts, String setting) {
         Optional<Copies> copies = Copies.of(setting);
         String label = "the router " + router.shortName() + " sets " + Copies.HEADER;
         if (copies.isEmpty()) {
-            keep(router, label + " to an unknown word, expected pool, one-at-a-time, single or this-node-only");
+            keep(hosts, label + " to an unknown word, expected pool, one-at-a-time, single or this-node-only");
         } else if (copies.get().staysAtHome()) {
-            keep(router, label + ": " + Copies.THIS_NODE_ONLY.word());
+            keep(hosts, label + ": " + Copies.THIS_NODE_ONLY.word());
         } else {
-            say(hosts(router), copies.get());
+            say(hosts, copies.get());
         }
     }
 
@@ -74,12 +89,20 @@ record CopiesLabels(Map<String, Copies> said, Map<String, String> kept) {
         }
     }
 
-    private void keep(Router router, String why) {
-        hosts(router).forEach(host -> kept.putIfAbsent(host, why));
+    private void keep(Set<String> hosts, String why) {
+ hosts.forEach(host -> kept.putIfAbsent(host, why));
     }
 
-    private static Set<String> hosts(Router router) {
-        return router.rule().map(Rule::hosts).orElse(Set.of());
+    private static Set<String> hosts(Router router, DiscoveryRules rules) {
+        Set<String> hosts = new HashSet<>();
+        router.rule().ifPresent(rule -> {
+            List<ClaimedHost> patterns = HostPatterns.in(rule);
+            hosts.addAll(rule.hosts());
+            patterns.forEach(pattern -> hosts.add(pattern.text()));
+            HostPatterns.apexes(rule, patterns.stream().filter(rules::hasEntry).toList())
+                    .forEach(hosts::add);
+        });
+        return hosts;
     }
 
     private static Stream<String> settingOf(Middleware middleware) {

@@ -26,6 +26,7 @@ import org.bolabaden.outrider.fleet.traefik.model.Router;
 import org.bolabaden.outrider.fleet.traefik.model.Rule;
 import org.bolabaden.outrider.fleet.traefik.model.TlsOptions;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
+import org.bolabaden.outrider.support.names.ClaimedHost;
 
 /**
  * The routers at one of a node's two entry points for visitors (HTTPS or plain HTTP), each with its {@link HopNeeds}:
@@ -110,7 +111,11 @@ final class EntryPointRouters {
         return scheme;
     }
 
-    boolean has(Router router) {
+    EntryPoint visitors() {
+ return visitors;
+ }
+
+ boolean has(Router router) {
         return byName.containsKey(router.name());
     }
 
@@ -122,9 +127,13 @@ final class EntryPointRouters {
         return judged(router).passages();
     }
 
-    /** Returns this entry point's routers that name the host. */
-    Stream<Router> naming(String host) {
-        return byHost.getOrDefault(host, List.of()).stream().filter(this::has);
+    /**
+     * Returns this entry point's routers that name the host.
+     *
+     * @param name one name of it, if it is a pattern
+     */
+    Stream<Router> naming(ClaimedHost host, String name) {
+        return (host.isPattern() ? mayTake(name) : byHost.getOrDefault(name, List.of()).stream()).filter(this::has);
     }
 
     /** Returns this entry point's routers whose rules match hosts without naming them, such as catch-alls. */

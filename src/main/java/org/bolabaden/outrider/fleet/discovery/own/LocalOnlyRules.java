@@ -7,6 +7,7 @@ import org.bolabaden.outrider.config.registry.NodeName;
 import org.bolabaden.outrider.fleet.discovery.offers.OfferLimits;
 import org.bolabaden.outrider.fleet.ownership.NodeHosts;
 import org.bolabaden.outrider.fleet.traefik.model.ChainResolver;
+import org.bolabaden.outrider.fleet.traefik.model.HostPatterns;
 import org.bolabaden.outrider.fleet.traefik.model.Middleware;
 import org.bolabaden.outrider.fleet.traefik.model.Protocol;
 import org.bolabaden.outrider.fleet.traefik.model.Reach;
@@ -44,7 +45,8 @@ public record LocalOnlyRules(NodeName self, DiscoveryRules names, TraefikConfig 
             return Optional.of("its rule cannot be read: " + router.ruleFault().orElse(""));
         }
         Optional<String> byTls = ofTls(router);
-        if (byTls.isEmpty() && (rule.get().hosts().isEmpty() || rule.get().reachOfAnyHost() != Reach.NOTHING)) {
+        boolean namesNone = rule.get().hosts().isEmpty() && HostPatterns.in(rule.get()).isEmpty();
+ if (byTls.isEmpty() && (namesNone || rule.get().reachOfAnyHost() != Reach.NOTHING)) {
             return Optional.of("its rule names no host that all its requests are for");
         }
         return byTls;
@@ -92,9 +94,11 @@ public record LocalOnlyRules(NodeName self, DiscoveryRules names, TraefikConfig 
      * are still shared.
      */
     Optional<String> ofHost(String host) {
-        if (!OfferLimits.isFullName(host)) {
-            return Optional.of(host + " is no full host name");
-        }
+        return OfferLimits.isFullName(host) ? ofClaimed(host) : Optional.of(host + " is no full host name");
+    }
+
+    /** Returns why each node keeps a name or a pattern to itself, whether or not services.yaml has an entry for it. */
+    Optional<String> ofClaimed(String host) {
         if (NodeHosts.names(host, self)) {
             return Optional.of(host + " has this node's name in it");
         }

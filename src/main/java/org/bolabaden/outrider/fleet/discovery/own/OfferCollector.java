@@ -20,8 +20,10 @@ import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers;
 import org.bolabaden.outrider.fleet.discovery.offers.OfferLimits;
 import org.bolabaden.outrider.fleet.discovery.offers.OfferedRoute;
 import org.bolabaden.outrider.fleet.discovery.offers.OfferedVariant;
+import org.bolabaden.outrider.fleet.discovery.offers.PatternFacts;
 import org.bolabaden.outrider.fleet.discovery.offers.WideRouter;
 import org.bolabaden.outrider.fleet.ownership.NamedGuard;
+import org.bolabaden.outrider.fleet.traefik.model.HostPatterns;
 import org.bolabaden.outrider.fleet.traefik.model.Passage;
 import org.bolabaden.outrider.fleet.traefik.model.Protocol;
 import org.bolabaden.outrider.fleet.traefik.model.Router;
@@ -34,16 +36,19 @@ import org.bolabaden.outrider.support.names.ClaimedHost;
 /** Sorts the routers of one configuration into those that are offered and those that are not shared. Used once. */
 final class OfferCollector {
     private final LocalOnlyRules local;
+    private final PatternRules patterns;
     private final EntryPoints names;
     private final List<EntryPointRouters> entryPoints;
     private final Instant now;
     private final Map<String, OfferedRoute> offered = new LinkedHashMap<>();
     private final List<LocalOnlyRouter> home = new ArrayList<>();
     private final Set<String> closed = new TreeSet<>();
+    private final Set<ClaimedHost> unlisted = new TreeSet<>();
     private final Map<String, OwnContainer> containers = new HashMap<>();
 
-    OfferCollector(LocalOnlyRules local, EntryPoints names, List<EntryPointRouters> entryPoints, Instant now) {
-        this.local = local;
+    OfferCollector(PatternRules patterns, EntryPoints names, List<EntryPointRouters> entryPoints, Instant now) {
+        this.local = patterns.local();
+        this.patterns = patterns;
         this.names = names;
         this.entryPoints = entryPoints;
         this.now = now;
@@ -70,7 +75,7 @@ final class OfferCollector {
         List<WideRouter> wide =
                 entryPoints.stream().flatMap(EntryPointRouters::wideRouters).toList();
         return new OfferRules.Judged(
-                offered.values().stream().map(this::withRedirect).toList(), home, closed, containers, wide);
+                offered.values().stream().map(this::withRedirect).toList(), home, closed, containers, wide, new PatternFacts(List.copyOf(unlisted), patterns.disabled(roots)));
     }
 
     /**
@@ -93,15 +98,41 @@ final class OfferCollector {
     private void judge(Router router) {
         Optional<String> whole = whyAtHome(router);
         if (whole.isPresent()) {
-            keep(router, hosts(router), whole.get());
+            Stream<String> wide = PatternRules.of(router).stream().map(ClaimedHost::text);
+            keep(router, hosts(router), Stream.concat(hosts(router).stream(), wide).toList(), whole.get());
             return;
         }
-        for (String host : hosts(router)) {
+        EntryPointRouters entryPoint = entryPoint(router).orElseThrow();
+        Set<String> hosts = new TreeSet<>(hosts(router));
+        List<ClaimedHost> shared = PatternRules.of(router).stream()
+                .filter(pattern -> judge(router, pattern, entryPoint))
+                .toList();
+        HostPatterns.apexes(router.rule().orElseThrow(), shared).forEach(hosts::add);
+        for (String host : hosts) {
             whyAtHome(router, host)
                     .ifPresentOrElse(
-                            why -> keep(router, Set.of(host), why),
-                            () -> offer(router, host, entryPoint(router).orElseThrow()));
+                            why -> keep(router, Set.of(host), List.of(host), why),
+                            () -> offer(router, new ClaimedHost(host), entryPoint));
         }
+    }
+
+    /** Offers a router's pattern or keeps it, and returns true if it is offered. */
+    private boolean judge(Router router, ClaimedHost pattern, EntryPointRouters entryPoint) {
+        Optional<String> obstacle =
+                patterns.obstacle(router, pattern, entryPoint.visitors()).or(() -> ofRule(router, pattern));
+        Optional<String> why = obstacle.or(() -> patterns.lackOfEntry(pattern));
+        if (why.isEmpty()) {
+            offer(router, pattern, entryPoint);
+            return true;
+        }
+        if (obstacle.isEmpty()) {
+            unlisted.add(pattern);
+        }
+        List<String> hosts = Stream.concat(
+                        Stream.of(pattern.text()), HostPatterns.apexes(router.rule().orElseThrow(), List.of(pattern)))
+                .toList();
+        home.add(new LocalOnlyRouter(router.shortName(), router.ruleText(), why.get(), hosts, List.of()));
+        return false;
     }
 
     private Optional<String> whyAtHome(Router router) {
@@ -123,6 +154,10 @@ final class OfferCollector {
         if (closed.contains(host)) {
             return Optional.of("another router for " + host + " has TLS options that keep it local only");
         }
+        return ofRule(router, new ClaimedHost(host));
+    }
+
+    private static Optional<String> ofRule(Router router, ClaimedHost host) {
         if (restricted(router, host).isEmpty() || !OfferLimits.isName(router.shortName())) {
             return Optional.of(
                     "other nodes cannot take over its rule, expected printable ASCII and regular expressions that Traefik knows");
@@ -143,13 +178,13 @@ final class OfferCollector {
                                 + "_entrypoint in watcher.yaml names the entry point for visitors");
     }
 
-    private void keep(Router router, Set<String> hosts, String why) {
+    private void keep(Router router, Set<String> hosts, List<String> all, String why) {
         List<NodeOffers.HomeRouter> routers = entryPoint(router).stream()
                 .flatMap(entryPoint -> hosts.stream()
                         .map(host -> new NodeOffers.HomeRouter(new ClaimedHost(host),
                                 router.priority(),
                                 local.ofHost(host).isEmpty()
-                                        ? restricted(router, host).orElse("")
+                                        ? restricted(router, new ClaimedHost(host)).orElse("")
                                         : "",
                                 Set.of(entryPoint.scheme()),
                                 optionsForPeers(router, host, entryPoint))))
@@ -158,8 +193,7 @@ final class OfferCollector {
                 router.shortName(),
                 router.ruleText(),
                 why,
-                router.enabled() ? List.copyOf(hosts) : List.of(),
-                routers));
+                router.enabled() ? all : List.of(), routers));
     }
 
     /** Returns the TLS options that the other nodes give the host of a router which is not shared; empty for none. */
@@ -172,22 +206,22 @@ final class OfferCollector {
         return none ? "" : options;
     }
 
-    private void offer(Router router, String host, EntryPointRouters entryPoint) {
+    private void offer(Router router, ClaimedHost host, EntryPointRouters entryPoint) {
+        Rule rule = HostPatterns.restricted(router.rule().orElseThrow(), host).orElseThrow();
+        String name = HostPatterns.example(rule, host).orElse(host.sample());
         OfferedVariant variant = entryPoint
-                .variant(router, host, other -> isOffered(other, host))
-                .guardedBy(guards(router, host, entryPoint));
+                .variant(router, name, other -> other.equals(router) || isOffered(other, name))
+                .guardedBy(guards(router, host, name, entryPoint));
         List<Passage> passages = entryPoint.passages(router);
         TraefikService target = passages.getFirst().services().stream()
                 .findFirst()
                 .orElse(TraefikService.unknown(Protocol.HTTP, router.shortName()));
-        Rule rule = router.rule().orElseThrow().restrictedTo(host);
+        
         OfferedRoute route = new OfferedRoute(
                 router.shortName(),
                 target.name().replaceFirst("@.*", ""),
                 target.port(),
-                rule.text(), new ClaimedHost(host),
-                rule instanceof Rule.Matcher,
-                CheckPath.of(rule, host, local.names().checks(), router.shortName())
+                rule.text(), host, HostPatterns.takesAll(rule, host), CheckPath.of(rule, name, local.names().checks(), router.shortName())
                         .filter(path ->
                                 OfferLimits.isPath(path) && !target.name().equals("noop@internal")),
                 HeaderHopJudge.guardOf(passages),
@@ -198,20 +232,22 @@ final class OfferCollector {
                 Map.of(entryPoint.scheme(), variant),
                 now,
                 Optional.empty(),
-                local.copies().ofHost(host));
-        offered.merge(host + " " + route.rule(), route, OfferCollector::both);
-        OwnContainer container = OwnContainer.of(passages);
+                local.copies().ofHost(host.text()));
+ offered.merge(host + " " + route.rule(), route, OfferCollector::both);
+        // The answer for a made-up name may be the application's own 502, so a pattern's container is judged by its ports.
+        OwnContainer container =
+                host.isPattern() ? OwnContainer.of(passages).shielded() : OwnContainer.of(passages);
         containers.put(
                 route.key(), local.names().checks().isOff(router.shortName()) ? container.neverAsked() : container);
     }
 
     /** Returns the guards by which the router's container is compared with copies on other nodes. */
-    private List<NamedGuard> guards(Router router, String host, EntryPointRouters entryPoint) {
+    private List<NamedGuard> guards(Router router, ClaimedHost host, String name, EntryPointRouters entryPoint) {
         RouterGuards own = new RouterGuards(entryPoint.passages(router));
         boolean bypassed = entryPoint.scheme() == EdgeScheme.HTTPS
                 && entryPoints.stream()
                         .filter(plain -> plain.scheme() == EdgeScheme.HTTP)
-                        .anyMatch(plain -> plain.naming(host)
+                        .anyMatch(plain -> plain.naming(host, name)
                                 .filter(other -> other.service().equals(router.service()))
                                 .filter(other -> own.isBypassedBy(new RouterGuards(plain.passages(other))))
                                 .anyMatch(other -> restricted(other, host).equals(restricted(router, host))));
@@ -271,7 +307,10 @@ final class OfferCollector {
         return router.rule().map(Rule::hosts).orElse(Set.of());
     }
 
-    private static Optional<String> restricted(Router router, String host) {
-        return router.rule().map(rule -> rule.restrictedTo(host).text()).filter(text -> OfferLimits.isRule(text, new ClaimedHost(host)));
+    private static Optional<String> restricted(Router router, ClaimedHost host) {
+        return router.rule()
+                .flatMap(rule -> HostPatterns.restricted(rule, host))
+                .map(Rule::text)
+                .filter(text -> OfferLimits.isRule(text, host));
     }
 }

@@ -3,15 +3,18 @@ package org.bolabaden.outrider.fleet.discovery.own;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.DiscoveryRules;
 import org.bolabaden.outrider.config.registry.EdgeScheme;
 import org.bolabaden.outrider.config.registry.NodeName;
+import org.bolabaden.outrider.config.registry.TraefikVersion;
 import org.bolabaden.outrider.fleet.discovery.offers.LocalOnlyRouter;
 import org.bolabaden.outrider.fleet.discovery.offers.NodeAddresses;
 import org.bolabaden.outrider.fleet.discovery.offers.OfferedRoute;
+import org.bolabaden.outrider.fleet.discovery.offers.PatternFacts;
 import org.bolabaden.outrider.fleet.discovery.offers.WideRouter;
 import org.bolabaden.outrider.fleet.traefik.model.ChainResolver;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
@@ -39,7 +42,7 @@ public record OfferRules(NodeName self, DiscoveryRules names, NodeAddresses node
             List<LocalOnlyRouter> home,
             Set<String> closed,
             Map<String, OwnContainer> containers,
-            List<WideRouter> wide) {
+            List<WideRouter> wide, PatternFacts patterns) {
 
         /** Returns the keys of the routes that work on this node and are not shared. */
         public Set<String> kept() {
@@ -51,7 +54,12 @@ public record OfferRules(NodeName self, DiscoveryRules names, NodeAddresses node
         }
     }
 
+    /** Judges the routers of a Traefik whose version is not known. */
     public Judged judge(TraefikConfig config, NodeEdge edge, Instant now) {
+        return judge(config, Optional.empty(), edge, now);
+    }
+
+    public Judged judge(TraefikConfig config, Optional<TraefikVersion> version, NodeEdge edge, Instant now) {
         ChainResolver chains = new ChainResolver(config);
         List<EntryPointRouters> entryPoints = Stream.of(EdgeScheme.values())
                 .flatMap(scheme -> edge
@@ -60,6 +68,6 @@ public record OfferRules(NodeName self, DiscoveryRules names, NodeAddresses node
                                 scheme, config, chains, new HeaderHopJudge(names, nodes, entryPoint)))
                         .stream())
                 .toList();
-        return new OfferCollector(new LocalOnlyRules(self, names, config), edge.names(), entryPoints, now).of(config);
+        return new OfferCollector(new PatternRules(new LocalOnlyRules(self, names, config), version), edge.names(), entryPoints, now).of(config);
     }
 }

@@ -65,7 +65,7 @@ public final class RouteEvents {
                 + "), and serves it to its own visitors alone: "
                 + (copies ? "give both the same login and IP allowlist, " : "")
                 + "give one of them another host name, or say in services.yaml whose it is: http: {"
-                + route.route().host() + ": {nodes: ["
+                + route.route().host().yamlKey() + ": {nodes: ["
                 + nodes(route.nodes()) + "]}}";
     }
 

@@ -26,6 +26,7 @@ import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers;
 import org.bolabaden.outrider.fleet.discovery.offers.OfferedRoute;
 import org.bolabaden.outrider.fleet.discovery.own.OwnContainer;
 import org.bolabaden.outrider.fleet.traefik.model.Rule;
+import org.bolabaden.outrider.support.names.HostName;
 
 /**
  * Makes the service of a shared route. Its backends are this node, if it has the container, and the owners that it may
@@ -66,21 +67,21 @@ record RouteService(
                 Optional.empty(),
                 List.of(),
                 Optional.empty(),
-                Optional.of(route(shared, variants)));
+                Optional.of(route(shared, variants, wanted)));
     }
 
     private Backend backend(ServiceName name, NodeName node, OfferedRoute own, ServedHost wanted) {
         NodeOffers nodeOffers = Objects.requireNonNull(hops.offers().get(node));
+        String asked = askedName(own, wanted);
         boolean here = node.equals(hops.self());
         Backend through = EdgeBackend.of(
                 new EdgeBackend.Asked(
-                        name,
-                        own.askedName(),
+                        name, asked,
                         own.path()
                                 .filter(path -> own.whole()
-                                        || !Rule.asWritten(own.rule()).isExactPath(own.askedName(), path)),
+                                        || !Rule.asWritten(own.rule()).isExactPath(asked, path)),
                         own.variant(own.mainScheme()).orElseThrow().needs().terms(),
-                        own.login(),
+                        own.login(), own.host().isPattern() && asked.equals(own.askedName()),
                         wanted.check()
                                 .filter(check -> own.path().isPresent()
                                         && takes(own, check.request().path())),
@@ -98,16 +99,26 @@ record RouteService(
                 .orElse(through);
     }
 
+    /** The check in services.yaml may give a pattern a name that its application knows. */
+    private static String askedName(OfferedRoute route, ServedHost wanted) {
+        return wanted.check()
+                .flatMap(check -> check.request().host())
+                .filter(name -> route.host().covers(name)
+                        && HostName.isValid(name)
+                        && Rule.asWritten(route.rule()).mayTake(name))
+                .orElseGet(route::askedName);
+    }
+
     private static boolean takes(OfferedRoute route, String path) {
         return Rule.asWritten(route.rule()).answer(route.askedName(), path.replaceFirst("[?].*", "")) != Rule.Answer.NO;
     }
 
-    private DiscoveredRoute route(SharedRoute shared, List<RouteVariant> variants) {
-        OfferedRoute first = shared.route();
+    private DiscoveredRoute route(SharedRoute shared, List<RouteVariant> variants, ServedHost wanted) {
+ OfferedRoute first = shared.route();
         return new DiscoveredRoute(
                 first.router(),
                 first.rule(),
-                first.host(),
+                first.host(), askedName(first, wanted),
                 first.path().orElse("/"),
                 first.guard(),
                 first.http2(),

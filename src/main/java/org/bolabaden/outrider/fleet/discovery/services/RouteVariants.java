@@ -29,7 +29,7 @@ import org.bolabaden.outrider.fleet.traefik.model.TlsOptions;
  * <p>A route uses the same kind of hop for all its owners. The PROXY hop is preferred. The hop by headers is used only
  * if it reaches the same owners and at least one more.
  */
-record RouteVariants(HopChoices hops, SharedRoute shared, EdgeScheme scheme, HostOffers host) {
+record RouteVariants(HopChoices hops, SharedRoute shared, EdgeScheme scheme, HostOffers host, PatternExceptions patterns) {
 
     /**
      * Returns how this node serves the route at this entry point. It is empty if no owner serves that scheme, or this
@@ -46,6 +46,8 @@ record RouteVariants(HopChoices hops, SharedRoute shared, EdgeScheme scheme, Hos
         RouterPriorities priorities = priorities();
         OptionalInt above = priorities.above(shared.asTwin(hops.self()));
         int below = priorities.below(shared);
+        List<String> others = patterns.of(new PatternExceptions.Ranked(
+                shared.route().host(), shared.route().rule(), scheme, priorities.claimed(shared)));
         return Stream.concat(reached.stream(), Stream.of(hops.self()))
                 .flatMap(node -> offered(node).stream())
                 .findFirst()
@@ -53,10 +55,10 @@ record RouteVariants(HopChoices hops, SharedRoute shared, EdgeScheme scheme, Hos
                         scheme,
                         shared.displaces(hops.self()) ? above.orElse(below) : below,
                         above,
-                        priorities.except(shared.asTwin(hops.self())),
+                        Stream.concat(priorities.except(shared.asTwin(hops.self())).stream(), others.stream()).toList(),
                         tlsOptions(),
                         first.needs().terms(),
-                        priorities.guard(shared),
+                        priorities.guard(shared).map(guard -> guard.without(others)),
                         edges(reached),
                         !byProxy
                                 ? RouteVariant.HopKind.HEADERS
@@ -101,9 +103,11 @@ record RouteVariants(HopChoices hops, SharedRoute shared, EdgeScheme scheme, Hos
     }
 
     private Optional<String> whyNotByHeaders(NodeName node) {
+        HopObstacles obstacles = new HopObstacles(hops);
         return barred(node)
-                .or(() -> new HopObstacles(hops)
-                        .whyNotByHeaders(
+                .or(() -> shared.route().host().isPattern()
+                        ? Optional.of(obstacles.ofPattern(entryPoint(node)))
+                        : obstacles.whyNotByHeaders(
                                 entryPoint(node), offered(node).orElseThrow().needs()));
     }
 

@@ -63,9 +63,11 @@ record RouterPriorities(
         if (shared.isClaimedBy(self) || atHome.length > 0 || isKeptAtHome(rule, claimed)) {
             return PriorityScale.below(IntStream.of(atHome).reduce(claimed, Math::min));
         }
-        return tiesWithCatchAll(claimed) && canRise(shared, claimed)
-                ? PriorityScale.above(claimed)
-                : standingIn(claimed);
+        if (tiesWithCatchAll(claimed) && canRise(shared, claimed)) {
+            return PriorityScale.above(claimed);
+        }
+        // A name below a pattern may have the next lower number.
+        return shared.route().host().isPattern() ? claimed : standingIn(claimed);
     }
 
     /**

@@ -126,13 +126,13 @@ public record SharedRoutes(List<SharedRoute> routes, List<Refusal> refused) {
     /** Names a route's service: by the host alone if the route takes all of it, and else by host and router. */
     private static ServiceName name(OfferedRoute route, Set<ServiceName> taken) {
         String router = route.router().replaceFirst("@[^@]*$", "").replaceAll("[^A-Za-z0-9.-]", "-");
-        if (route.whole() && !taken.contains(new ServiceName(route.host().text()))) {
-            return new ServiceName(route.host().text());
+        if (route.whole() && !taken.contains(shortened(route.host().sample()))) {
+            return shortened(route.host().sample());
         }
-        return Optional.of(shortened(route.host() + "_" + router))
+        return Optional.of(shortened(route.host().sample() + "_" + router))
                 .filter(name -> !taken.contains(name))
                 .orElseGet(() -> shortened(
-                        route.host() + "_" + Integer.toHexString(route.rule().hashCode()) + "-" + router));
+                        route.host().sample() + "_" + Integer.toHexString(route.rule().hashCode()) + "-" + router));
     }
 
     private static ServiceName shortened(String name) {

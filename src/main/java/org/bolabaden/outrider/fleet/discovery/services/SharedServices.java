@@ -25,6 +25,7 @@ import org.bolabaden.outrider.fleet.discovery.links.KnownHops;
 import org.bolabaden.outrider.fleet.discovery.offers.EdgeFacts;
 import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers;
 import org.bolabaden.outrider.fleet.discovery.own.OwnContainer;
+import org.bolabaden.outrider.fleet.ownership.Claim;
 import org.bolabaden.outrider.fleet.ownership.NameOwners;
 import org.bolabaden.outrider.fleet.ownership.NodeStates;
 import org.bolabaden.outrider.fleet.ownership.Refusal;
@@ -69,6 +70,7 @@ public record SharedServices(
         Map<ClaimedHost, HostOffers> hosts = HostOffers.byHost(hops.self(), hops.offers());
         refused.removeFrom(hosts);
         TcpNames tcp = TcpNames.of(hops.self(), hops.offers(), hosts);
+        PatternExceptions patterns = new PatternExceptions(hops.self(), hops.offers(), files, all.refused());
         List<Unserved> yielded = new ArrayList<>();
         Map<ServiceName, Service> discovered = new LinkedHashMap<>();
         List<SharedRoute> routes = new ArrayList<>();
@@ -84,7 +86,7 @@ public record SharedServices(
                         hops,
                         shared,
                         scheme,
-                        Objects.requireNonNull(hosts.get(shared.route().host())));
+                        Objects.requireNonNull(hosts.get(shared.route().host())), patterns);
                 choice.variant()
                         .ifPresentOrElse(variants::add, () -> choice.unserved().ifPresent(unserved::add));
             }
@@ -99,13 +101,22 @@ public record SharedServices(
                 .filter(host -> !host.getValue().home().isEmpty() && owners.isLeftToLabels(host.getKey().text()))
                 .flatMap(host -> new HomeShadows(hops.self(), host.getValue()).closed());
         List<Forwarding.Closed> closed = distinct(Stream.concat(
-                        unserved.stream().map(Unserved::requests),
+                        unserved.stream().map(Unserved::requests).filter(one -> mustBeRefused(one, all)),
                         Stream.concat(shadows, refused.secondCopies(discovered.values())))
                 .filter(one -> !tcp.take(one.host(), one.scheme()))
-                .map(one -> withOwnersOptions(one, hosts, hops)));
+                .map(one -> patterns.narrow(withOwnersOptions(one, hosts, hops))));
         unserved.addAll(yielded);
         return new SharedServices(
                 routes, unserved, all.refused(), with(files, discovered, forwarding(settings, hops, closed, known)));
+    }
+
+    /** An open pattern that cannot be passed on leaves its requests to the lower routers, as it does while it is not shared. */
+    private static boolean mustBeRefused(Forwarding.Closed requests, SharedRoutes all) {
+        return !requests.host().isPattern()
+                || all.routes().stream()
+                        .map(SharedRoute::route)
+                        .noneMatch(route -> route.rule().equals(requests.rule())
+                                && route.protection().equals(Claim.Guard.NONE));
     }
 
     /** Adds the TLS options that the host has at its owners, if this node defines them and they ask for no client certificate. */

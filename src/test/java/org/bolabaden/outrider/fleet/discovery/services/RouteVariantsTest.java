@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.bolabaden.outrider.config.registry.EdgeScheme;
+import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.RouteVariant;
 import org.bolabaden.outrider.fleet.discovery.hops.HopChoicesFleet;
 import org.bolabaden.outrider.fleet.discovery.links.Links;
@@ -46,7 +47,7 @@ class RouteVariantsTest {
                 fleet.choices(),
                 shop,
                 EdgeScheme.HTTPS,
-                HostOffers.byHost(HERE, fleet.offers).get(SHOP.host()));
+                HostOffers.byHost(HERE, fleet.offers).get(SHOP.host()), new PatternExceptions(HERE, fleet.offers, Registry.EMPTY, List.of()));
     }
 
     private RouteVariant variant() {

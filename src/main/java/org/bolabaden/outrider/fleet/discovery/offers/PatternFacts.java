@@ -1,0 +1,25 @@
+package org.bolabaden.outrider.fleet.discovery.offers;
+
+import java.util.List;
+import org.bolabaden.outrider.support.names.ClaimedHost;
+
+/**
+ * What other nodes must know of a node's routers for the patterns of hosts.
+ *
+ * @param unlisted its patterns that are not shared only because services.yaml has no entry for them
+ * @param disabled the hosts below a shared pattern whose routers its Traefik refuses
+ */
+public record PatternFacts(List<ClaimedHost> unlisted, List<ClaimedHost> disabled) {
+
+    public static final PatternFacts NONE = new PatternFacts(List.of(), List.of());
+
+    public PatternFacts {
+        unlisted = List.copyOf(unlisted);
+        disabled = List.copyOf(disabled);
+    }
+
+    /** Returns the line for services.yaml that lets all nodes serve a pattern. */
+    public static String entry(ClaimedHost pattern) {
+        return "http: {" + pattern.yamlKey() + ": {}}";
+    }
+}
