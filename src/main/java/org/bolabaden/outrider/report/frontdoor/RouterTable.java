@@ -163,7 +163,7 @@ final class RouterTable {
                 .or(() -> wideOnes(name)
                         .filter(router -> entrance.has(router) && router.priority() > best.priority())
                         .max(Comparator.comparingInt(Router::priority))
-                        .filter(router -> !router.isOwn() && !leadsTo(router, routers, name)))
+                        .filter(router -> (!router.isOwn() || passesOn(router)) && !leadsTo(router, routers, name)))
                 .<Fate>map(Fate.Taken::new)
                 .orElse(Fate.Routed.by(routers, entrance));
     }
@@ -195,9 +195,18 @@ final class RouterTable {
 
     private Stream<Router> wideOnes(ServedName name) {
         return wide.stream()
-                .filter(entry -> entry.rule.answer(name.host(), name.path()) == Rule.Answer.YES)
+                .filter(entry -> switch (entry.rule.answer(name.host(), name.path())) {
+                    case YES -> true;
+                    case PERHAPS -> passesOn(entry.router);
+                    case NO -> false;
+                })
                 .filter(entry -> !entry.rule.hosts().contains(name.host()))
                 .map(Entry::router);
+    }
+
+    /** Returns true for Outrider's router that gives visitors to another node. Its conditions on headers hold for every visitor. */
+    private static boolean passesOn(Router router) {
+        return router.middlewares().stream().anyMatch(name -> name.startsWith(":hop1:"));
     }
 
     private static boolean leadsTo(Router router, List<Router> own, ServedName name) {

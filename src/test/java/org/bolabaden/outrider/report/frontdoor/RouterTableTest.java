@@ -25,6 +25,16 @@ class RouterTableTest {
                 .fate(new ServedName("shop.example.org", "shop.example.org", "/", true, Set.of("web", "websecure")));
     }
 
+    @Test
+    void anotherNodesPatternThatComesFirstTakesTheNameToo() {
+        String pattern = "HostRegexp(`^.+[.]example[.]org$`) && !Header(`X-Outrider-Hop`, `1`)";
+        String keys = "service: wildcard.example.org, middlewares: [':hop1:a'], entryPoints: [websecure], tls: {}";
+
+        assertThat(fate(SHOP, other(pattern, keys))).isInstanceOf(Fate.Taken.class);
+        assertThat(fate(SHOP, other(pattern + " && !Host(`shop.example.org`)", keys)))
+                .isInstanceOf(Fate.Routed.class);
+    }
+
     private static String other(String rule, String keys) {
         return "other: {rule: '%s', priority: 1000, %s}".formatted(rule, keys);
     }
