@@ -13,6 +13,7 @@ import org.bolabaden.outrider.config.registry.NodeSettings;
 import org.bolabaden.outrider.config.registry.NodeSettings.Template;
 import org.bolabaden.outrider.fleet.traefik.model.Element;
 import org.bolabaden.outrider.fleet.traefik.model.FileAdapter;
+import org.bolabaden.outrider.fleet.traefik.model.HostPatterns;
 import org.bolabaden.outrider.fleet.traefik.model.LabelAdapter;
 import org.bolabaden.outrider.fleet.traefik.model.Protocol;
 import org.bolabaden.outrider.fleet.traefik.model.Rule;
@@ -72,6 +73,10 @@ public final class HostileTraefik {
                     .limit(3)
                     .forEach(host ->
                             Rule.asWritten(rule.restrictedTo(host).text()).examplePath(host));
+            HostPatterns.in(rule).stream()
+                    .limit(3)
+                    .forEach(pattern -> Rule.asWritten(
+                            HostPatterns.restricted(rule, pattern).orElseThrow().text()));
         }
         return Reading.taken();
     }

@@ -63,7 +63,7 @@ final class PathExample {
 
     private String oneOf() {
         boolean negated = takes('^');
-        String first = takes('\\') ? escaped() : String.valueOf(pattern.charAt(at++));
+        String first = takes('\\') || at >= pattern.length() ? escaped() : String.valueOf(pattern.charAt(at++));
         while (at < pattern.length() && !takes(']')) {
             at += pattern.charAt(at) == '\\' ? 2 : 1;
         }
