@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Section;
 import org.bolabaden.outrider.fleet.holder.ApplicationId;
-import org.bolabaden.outrider.fleet.holder.Place;
+import org.bolabaden.outrider.fleet.ownership.Place;
 
 /**
  * The states of all containers of this node, the stopped ones included, by what their labels ask for. A name for which no container

@@ -1,12 +1,10 @@
 package org.bolabaden.outrider.fleet.docker;
 
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.NodeName;
 import org.bolabaden.outrider.config.registry.Section;
 import org.bolabaden.outrider.fleet.docker.NodeContainers.NotReached;
@@ -14,7 +12,6 @@ import org.bolabaden.outrider.fleet.ownership.Claim;
 import org.bolabaden.outrider.fleet.ownership.NameOwners;
 import org.bolabaden.outrider.fleet.ownership.Ownership;
 import org.bolabaden.outrider.fleet.ownership.Refusal;
-import org.bolabaden.outrider.support.names.ClaimedHost;
 
 /**
  * Which containers get the host name in their {@code outrider.http} label. {@link NameOwners} decides that, also
@@ -24,25 +21,25 @@ import org.bolabaden.outrider.support.names.ClaimedHost;
  * @param refusals the refused requests for these host names, from either kind of label
  */
 public record PublishedHosts(Map<NodeName, List<PublishedService>> offers, List<Refusal> refusals) {
-    /** Returns the claims that the containers with {@code outrider.http} make. */
-    public static Stream<Claim> claims(Map<NodeName, List<PublishedService>> offers) {
-        return offers.entrySet().stream()
-                .flatMap(node -> node.getValue().stream()
-                        .filter(PublishedHosts::isHost)
-                        .map(offer -> claim(node.getKey(), offer)));
-    }
-
     static PublishedHosts of(Map<NodeName, List<PublishedService>> offers, Ownership ownership) {
-        Set<ClaimedHost> hosts = claims(offers).map(Claim::host).collect(Collectors.toSet());
-        Set<Claim> served = ownership.served().stream().flatMap(List::stream).collect(Collectors.toSet());
+        Set<String> hosts = offers.values().stream()
+                .flatMap(List::stream)
+                .map(offer -> offer.place().host())
+                .collect(Collectors.toSet());
+        // A container that was recreated at another port has two claims with one id, which differ in their times.
+        Set<List<?>> served = ownership.served().stream()
+                .flatMap(List::stream)
+                .map(claim -> List.of(claim.node(), claim.id(), claim.since(), claim.gone()))
+                .collect(Collectors.toSet());
         Map<NodeName, List<PublishedService>> owned = new TreeMap<>(offers);
         owned.replaceAll((node, services) -> services.stream()
-                .filter(offer -> !isHost(offer) || served.contains(claim(node, offer)))
+                .filter(offer -> offer.section() != Section.HTTP
+                        || served.contains(List.of(node, offer.key(), offer.since(), offer.gone())))
                 .toList());
         return new PublishedHosts(
                 owned,
                 ownership.refused().stream()
-                        .filter(refusal -> hosts.contains(refusal.claim().host()))
+                        .filter(refusal -> hosts.contains(refusal.claim().host().text()))
                         .toList());
     }
 
@@ -70,13 +67,5 @@ public record PublishedHosts(Map<NodeName, List<PublishedService>> offers, List<
                 .map(refusal -> new NotReached(
                         refusal.claim().description(), refusal.claim().host().text(), refusal.reason()))
                 .toList();
-    }
-
-    private static boolean isHost(PublishedService offer) {
-        return offer.section() == Section.HTTP;
-    }
-
-    private static Claim claim(NodeName node, PublishedService offer) {
-        return Claim.published(offer.name().toLowerCase(Locale.ROOT), node, offer.since(), offer.gone());
     }
 }

@@ -7,7 +7,7 @@ import java.util.Optional;
 import org.bolabaden.outrider.config.registry.Copies;
 import org.bolabaden.outrider.config.registry.Section;
 import org.bolabaden.outrider.fleet.holder.ApplicationId;
-import org.bolabaden.outrider.fleet.holder.Place;
+import org.bolabaden.outrider.fleet.ownership.Place;
 import org.bolabaden.outrider.support.names.HostName;
 
 /**

@@ -13,6 +13,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.NodeName;
 import org.bolabaden.outrider.config.registry.ServiceName;
+import org.bolabaden.outrider.fleet.ownership.Claim;
 import org.bolabaden.outrider.fleet.ownership.StoppedClaims;
 import org.bolabaden.outrider.health.drain.DrainTarget;
 import org.bolabaden.outrider.support.names.ClaimedHost;
@@ -57,7 +58,7 @@ public record GoneDecision(GoneLedger ledger, GoneNames names, Set<ServiceName> 
                 .collect(Collectors.toMap(
                         FleetCopy::copy,
                         copy -> copy,
-                        (one, other) -> one.gone().isEmpty() ? one : other));
+                        (one, other) -> one.claim().runs() ? one : other));
         Map<String, Lost> lost = lost(fleet, offers, ledger, now);
         Set<String> wereGone = before.all().stream().map(GoneName::copy).collect(Collectors.toSet());
         GoneLedger settled = ledger.settled(
@@ -66,9 +67,9 @@ public record GoneDecision(GoneLedger ledger, GoneNames names, Set<ServiceName> 
         Map<String, ServiceName> ofTwins = new HashMap<>();
         fleet.offered()
                 .forEach(copy -> copy.service()
-                        .ifPresent(service -> ofTwins.putIfAbsent(copy.name().id(), service)));
+                        .ifPresent(service -> ofTwins.putIfAbsent(copy.claim().id(), service)));
         List<FleetCopy> serving = offers.values().stream()
-                .filter(copy -> copy.gone().isEmpty() && !copy.refused() && !lost.containsKey(copy.copy()))
+                .filter(copy -> copy.claim().runs() && !copy.refused() && !lost.containsKey(copy.copy()))
                 .toList();
         ServedCopies served = ServedCopies.of(serving);
         List<GoneName> all = lost.entrySet().stream()
@@ -86,7 +87,7 @@ public record GoneDecision(GoneLedger ledger, GoneNames names, Set<ServiceName> 
                 new GoneNames(all, fleet.dead().keySet(), fleet.unanswered()),
                 served.services(),
                 fleet.offered().stream()
-                        .filter(copy -> copy.node().equals(fleet.self()))
+                        .filter(copy -> copy.claim().node().equals(fleet.self()))
                         .toList());
     }
 
@@ -99,8 +100,8 @@ public record GoneDecision(GoneLedger ledger, GoneNames names, Set<ServiceName> 
                 lost.put(copy, new Lost(node, missing));
             }
         };
-        offers.values()
-                .forEach(offer -> untold(offer, fleet.dead()).ifPresent(missing -> add.accept(offer.node(), missing)));
+        offers.values().stream().map(FleetCopy::claim).forEach(claim -> untold(claim, fleet.dead())
+                .ifPresent(missing -> add.accept(claim.node(), missing)));
         ledger.missing().forEach((node, names) -> names.forEach(missing -> add.accept(node, missing)));
         return lost;
     }
@@ -108,16 +109,16 @@ public record GoneDecision(GoneLedger ledger, GoneNames names, Set<ServiceName> 
     /** A name of which Docker cannot tell ends with its service, even if its node is out of reach. */
     private static boolean hasLapsed(MissingName missing, Optional<FleetCopy> offer, boolean dead, Instant now) {
         boolean inService = offer.filter(
-                        copy -> copy.gone().isPresent() ? copy.name().kind() == OfferedName.Kind.OWN_LABEL : !dead)
+                        copy -> copy.claim().runs() ? !dead : copy.claim().source() == Claim.Source.OUTRIDER)
                 .isPresent();
         return missing.absence() == Absence.UNKNOWN && StoppedClaims.isOver(missing.since(), now) && !inService;
     }
 
     /** Returns the absence of a name about which its node says nothing, because it is dead or runs an earlier release. */
-    private static Optional<MissingName> untold(FleetCopy offer, Map<NodeName, Instant> dead) {
+    private static Optional<MissingName> untold(Claim offer, Map<NodeName, Instant> dead) {
         if (offer.gone().isPresent()) {
             return Optional.of(new MissingName(
-                    offer.name(),
+                    OfferedName.of(offer),
                     Absence.UNKNOWN,
                     offer.gone().get(),
                     "its container is gone, and Outrider does not say why",
@@ -125,7 +126,7 @@ public record GoneDecision(GoneLedger ledger, GoneNames names, Set<ServiceName> 
         }
         String why = offer.node() + " is dead: neither its Outrider nor its proxy answers";
         return Optional.ofNullable(dead.get(offer.node()))
-                .map(alive -> new MissingName(offer.name(), Absence.NODE_DEAD, alive, why, ""));
+                .map(alive -> new MissingName(OfferedName.of(offer), Absence.NODE_DEAD, alive, why, ""));
     }
 
     private static GoneName judged(

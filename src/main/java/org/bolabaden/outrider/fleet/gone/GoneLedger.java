@@ -96,9 +96,9 @@ public record GoneLedger(Map<NodeName, List<MissingName>> missing, List<Forgotte
                 .collect(Collectors.toSet());
     }
 
-    /** Returns true if the node has said that it does not serve the name now. */
-    public boolean lacks(NodeName node, OfferedName name) {
-        return of(node).stream().anyMatch(one -> one.name().equals(name));
+    /** Returns true if the node has said that it does not serve the claim with that id now. */
+    public boolean lacks(NodeName node, String id) {
+        return of(node).stream().anyMatch(one -> one.name().id().equals(id));
     }
 
     /** Returns the test of whether a node's stopped container keeps its claim to a host beyond the usual ten minutes. */

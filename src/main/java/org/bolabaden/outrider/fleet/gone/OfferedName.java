@@ -1,20 +1,16 @@
 package org.bolabaden.outrider.fleet.gone;
 
-import java.util.Locale;
-import org.bolabaden.outrider.config.registry.Section;
-import org.bolabaden.outrider.fleet.discovery.offers.OfferedRoute;
-import org.bolabaden.outrider.fleet.discovery.passthrough.NameClaim;
 import org.bolabaden.outrider.fleet.discovery.passthrough.SniName;
-import org.bolabaden.outrider.fleet.docker.PublishedService;
+import org.bolabaden.outrider.fleet.ownership.Claim;
 import org.bolabaden.outrider.fleet.traefik.model.LabelAdapter;
 import org.bolabaden.outrider.support.observe.Worded;
 
 /**
- * What one container offers to the fleet, by any kind of label.
+ * The key by which a {@link Claim} is stored and told when its container is gone.
  *
  * @param host a host name, or the name of a container with {@code outrider.tcp}
  * @param port the port of a passed name or of {@code outrider.tcp}; else 0
- * @param asker the router with its provider, or the {@link PublishedService#key} of a label of Outrider's
+ * @param asker the router with its provider, or the {@link Claim#id} of a label of Outrider's
  */
 public record OfferedName(Kind kind, String host, int port, String asker) {
 
@@ -25,21 +21,15 @@ public record OfferedName(Kind kind, String host, int port, String asker) {
         OWN_LABEL
     }
 
-    public static OfferedName of(OfferedRoute route) {
-        return new OfferedName(Kind.ROUTE, route.host().text(), 0, route.router());
+    public static OfferedName of(Claim claim) {
+        String name = claim.asker().name();
+        String host = claim.hasHost() ? claim.host().text() : name;
+        return claim.source() == Claim.Source.OUTRIDER
+                ? new OfferedName(Kind.OWN_LABEL, host, claim.port(), claim.id())
+                : new OfferedName(claim.isPassed() ? Kind.PASSED : Kind.ROUTE, host, claim.port(), name);
     }
 
-    public static OfferedName of(NameClaim claim) {
-        return new OfferedName(Kind.PASSED, claim.name().host(), claim.name().port(), claim.router());
-    }
-
-    public static OfferedName of(PublishedService container) {
-        String host =
-                container.section() == Section.HTTP ? container.name().toLowerCase(Locale.ROOT) : container.name();
-        return new OfferedName(Kind.OWN_LABEL, host, container.port(), container.key());
-    }
-
-    /** Returns the text that tells this name from the others of its node. A passed name is one, whichever routers it has. */
+    /** Returns the {@link Claim#id} of its claim. */
     public String id() {
         return switch (kind) {
             case ROUTE -> host + " " + asker;

@@ -38,7 +38,7 @@ record ServedCopies(Map<String, List<FleetCopy>> byPlace, Set<ServiceName> servi
     /** A container for the whole host does not replace one for a path, whose visitors want another application. */
     private static boolean replaces(FleetCopy other, OfferedName gone, Optional<FleetCopy> offer) {
         if (gone.kind() == OfferedName.Kind.ROUTE && other.name().kind() == OfferedName.Kind.ROUTE) {
-            return offer.map(own -> own.rule().equals(other.rule()) || (own.whole() && other.whole()))
+            return offer.map(own -> own.claim().hasRuleOf(other.claim()) || (own.whole() && other.whole()))
                     .orElseGet(() -> other.whole() || other.name().equals(gone));
         }
         return port(gone) == port(other.name());

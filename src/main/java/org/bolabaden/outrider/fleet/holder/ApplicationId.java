@@ -1,6 +1,7 @@
 package org.bolabaden.outrider.fleet.holder;
 
 import java.util.Optional;
+import org.bolabaden.outrider.fleet.ownership.Claim;
 
 /**
  * What the copies of an application have in common.
@@ -12,6 +13,10 @@ public record ApplicationId(String name, Optional<String> project) {
 
     public static ApplicationId of(String name) {
         return new ApplicationId(name, Optional.empty());
+    }
+
+    public static ApplicationId of(Claim claim) {
+        return new ApplicationId(claim.asker().name(), claim.asker().project());
     }
 
     ApplicationId inAnyProject() {

@@ -5,24 +5,22 @@ import java.util.Comparator;
 import java.util.Optional;
 import org.bolabaden.outrider.config.registry.Copies;
 import org.bolabaden.outrider.config.registry.NodeName;
+import org.bolabaden.outrider.fleet.ownership.Claim;
+import org.bolabaden.outrider.fleet.ownership.Place;
 
 /**
- * A container that asks for a place.
+ * A claim, with what is known of the container behind it.
  *
+ * @param id has the node's present name, and the Compose project that runs the container
  * @param container Docker's name for it, by which its places go together; known only on its own node
- * @param since when its node first saw it. Times only choose the first holder of a place, and order the copies that stand by
  * @param ended when it stopped, or its node died
  */
 public record Contender(
-        Place place,
-        CopyId id,
-        Copies copies,
-        Presence presence,
-        Optional<String> container,
-        Instant since,
-        Optional<Instant> ended) {
+        Claim claim, CopyId id, Presence presence, Optional<String> container, Optional<Instant> ended) {
+
+    /** Times only choose the first holder of a place, and order the copies that stand by. */
     static final Comparator<Contender> OLDEST_FIRST =
-            Comparator.comparing(Contender::since).thenComparing(one -> one.id().toString());
+            Comparator.comparing((Contender one) -> one.claim.since()).thenComparing(one -> one.id.toString());
 
     /** What the container's node has last said of it. */
     public enum Presence {
@@ -34,6 +32,14 @@ public record Contender(
 
     public NodeName node() {
         return id.node();
+    }
+
+    Place place() {
+        return claim.place();
+    }
+
+    Copies copies() {
+        return claim.copies();
     }
 
     boolean runs() {
@@ -50,23 +56,23 @@ public record Contender(
     }
 
     boolean isOf(ApplicationId application) {
-        return id.application().matches(place.isPort() ? application : application.inAnyProject());
+        return id.application().matches(claim.hasHost() ? application.inAnyProject() : application);
     }
 
     /** Returns true if this is an HTTP router with the host of that place and the name of that copy. */
     boolean hasRouter(Place at, CopyId other) {
-        return place.kind() == Place.Kind.ROUTE
+        return claim.source() == Claim.Source.TRAEFIK
                 && at.kind() == Place.Kind.ROUTE
-                && place.host().equals(at.host())
+                && claim.host().text().equals(at.host())
                 && isOf(other.application());
     }
 
     boolean beganAfter(Contender old) {
-        return old.ended.filter(end -> !since.isBefore(end)).isPresent();
+        return old.ended.filter(end -> !claim.since().isBefore(end)).isPresent();
     }
 
     /** Returns the id by which the later steps know its offer. That of a host name has no project. */
     CopyId offerId() {
-        return place.isPort() ? id : new CopyId(node(), id.application().inAnyProject());
+        return claim.hasHost() ? new CopyId(node(), id.application().inAnyProject()) : id;
     }
 }

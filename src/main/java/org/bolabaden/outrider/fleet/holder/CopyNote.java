@@ -1,5 +1,6 @@
 package org.bolabaden.outrider.fleet.holder;
 
+import org.bolabaden.outrider.fleet.ownership.Place;
 import org.bolabaden.outrider.support.observe.Worded;
 
 /** What only its own node knows of a container that asks for a place. Every node stores the last notes of each node. */

@@ -1,6 +1,7 @@
 package org.bolabaden.outrider.fleet.holder;
 
 import org.bolabaden.outrider.config.registry.NodeName;
+import org.bolabaden.outrider.fleet.ownership.Place;
 import org.bolabaden.outrider.support.observe.Worded;
 
 /** How fit a node finds one copy to have the turn, from the best to the worst. A copy that is not checked yet has no state. */

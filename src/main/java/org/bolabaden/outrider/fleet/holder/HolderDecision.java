@@ -11,6 +11,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Copies;
 import org.bolabaden.outrider.config.registry.Turn;
+import org.bolabaden.outrider.fleet.ownership.Place;
 
 /**
  * One step of the routing decision: it merges the peers' records with the stored ones, and adds what this node may decide.

@@ -9,6 +9,7 @@ import java.util.function.BiPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.NodeName;
+import org.bolabaden.outrider.fleet.ownership.Place;
 
 /**
  * Decides what this node writes into the record of a place. It writes only about its own containers, and counts no votes.

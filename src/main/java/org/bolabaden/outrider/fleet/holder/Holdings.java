@@ -6,6 +6,7 @@ import java.util.Optional;
 import org.bolabaden.outrider.config.registry.Copies;
 import org.bolabaden.outrider.config.registry.NodeName;
 import org.bolabaden.outrider.config.registry.Turn;
+import org.bolabaden.outrider.fleet.ownership.Place;
 
 /** What the holders mean for the later steps of the routing: who is refused, and whose turn it is. Immutable. */
 public record Holdings(Map<Place, Holding> byPlace) {

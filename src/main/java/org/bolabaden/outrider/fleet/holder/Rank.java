@@ -3,6 +3,7 @@ package org.bolabaden.outrider.fleet.holder;
 import java.time.Instant;
 import java.util.Comparator;
 import org.bolabaden.outrider.config.registry.NodeName;
+import org.bolabaden.outrider.fleet.ownership.Claim;
 
 /**
  * The stored place of one claim in the line for its host name. Of rivals that guards and priorities do not tell apart, the first holds the
@@ -25,6 +26,10 @@ public record Rank(Of claim, long term, Instant since, boolean ended) {
      */
     public record Of(NodeName node, String id) {
         static final Comparator<Of> ORDER = Comparator.comparing(Of::node).thenComparing(Of::id);
+
+        public Of(Claim claim) {
+            this(claim.node(), claim.id());
+        }
     }
 
     /** Returns the first rank that a claim's own node gives it. */

@@ -12,6 +12,7 @@ import java.util.function.BinaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.NodeName;
+import org.bolabaden.outrider.fleet.ownership.Claim;
 
 /**
  * Merges the peers' ranks with the stored ones, and adds what this node may decide.
@@ -27,8 +28,8 @@ import org.bolabaden.outrider.config.registry.NodeName;
  */
 public record RankDecision(
         FleetView fleet,
-        List<ClaimInLine> claims,
-        List<ClaimInLine> ownBefore,
+        List<Claim> claims,
+        List<Claim> ownBefore,
         Set<String> ownStopped,
         Set<NodeName> complete,
         Set<NodeName> longDead) {
@@ -41,23 +42,25 @@ public record RankDecision(
      */
     public List<Rank> after(List<Rank> stored, Stream<Rank> recalled, Set<NodeName> longDeadBefore) {
         Map<Rank.Of, Rank> all = merged(stored, recalled);
-        Map<Rank.Of, ClaimInLine> present = claims.stream()
+        Map<Rank.Of, Claim> present = claims.stream()
                 .collect(Collectors.toMap(
-                        ClaimInLine::id,
-                        claim -> claim,
-                        BinaryOperator.minBy(Comparator.comparing(ClaimInLine::since))));
+                        Rank.Of::new, claim -> claim, BinaryOperator.minBy(Comparator.comparing(Claim::since))));
         all.replaceAll((id, rank) -> (longDead.contains(id.node()) && !longDeadBefore.contains(id.node()))
                         || (!rank.ended() && !present.containsKey(id) && hasLeft(id))
                 ? rank.end()
                 : rank);
         Map<Rank.Of, Rank> known = Map.copyOf(all);
-        for (List<ClaimInLine> line : present.values().stream()
-                .collect(Collectors.groupingBy(ClaimInLine::host))
+        for (List<Claim> line : present.values().stream()
+                .collect(Collectors.groupingBy(Claim::host))
                 .values()) {
-            boolean ordered = ClaimInLine.needAnOrder(line);
-            line.stream()
-                    .filter(claim -> ordered || known.containsKey(claim.id()) || (claim.passed() && isOwn(claim.id())))
-                    .forEach(claim -> all.put(claim.id(), rank(claim, line, known)));
+            boolean ordered = needAnOrder(line);
+            for (Claim claim : line) {
+                Rank.Of id = new Rank.Of(claim);
+                // A passed name leaves the offers while it is stopped, so it needs a rank even without a rival.
+                if (ordered || known.containsKey(id) || (claim.isPassed() && isOwn(id))) {
+                    all.put(id, rank(claim, line, known));
+                }
+            }
         }
         all.values().stream()
                 .filter(Rank::ended)
@@ -67,6 +70,27 @@ public record RankDecision(
                 .toList()
                 .forEach(all::remove);
         return List.copyOf(all.values());
+    }
+
+    /** Returns true if the order of these claims to one host decides who serves. A port has a {@link Holder} instead. */
+    private static boolean needAnOrder(List<Claim> line) {
+        if (line.size() == 1 || !line.getFirst().hasHost()) {
+            return false;
+        }
+        Map<NodeName, Set<String>> pools = line.stream()
+                .collect(
+                        Collectors.groupingBy(Claim::node, Collectors.mapping(RankDecision::pool, Collectors.toSet())));
+        return pools.size() > 1
+                && (Set.copyOf(pools.values()).size() > 1
+                        || pools.values().stream().anyMatch(own -> own.contains("")));
+    }
+
+    /** Returns a text that is equal for claims that share a host's clients in no order; empty if the claim shares with none. */
+    private static String pool(Claim claim) {
+        if (claim.isPassed() || claim.copies().takesTurns()) {
+            return "";
+        }
+        return claim.source() == Claim.Source.OUTRIDER ? claim.id() : claim.application() + claim.guard();
     }
 
     private Map<Rank.Of, Rank> merged(List<Rank> stored, Stream<Rank> recalled) {
@@ -91,31 +115,31 @@ public record RankDecision(
         }
         return !ownStopped.contains(absent.id())
                 && (isBelieved(absent.node())
-                        || ownBefore.stream().anyMatch(old -> old.id().equals(absent)));
+                        || ownBefore.stream().anyMatch(old -> old.id().equals(absent.id())));
     }
 
-    private Rank rank(ClaimInLine claim, List<ClaimInLine> line, Map<Rank.Of, Rank> known) {
-        Rank last =
-                known.getOrDefault(claim.id(), new Rank(claim.id(), 0, claim.since(), longDead.contains(claim.node())));
-        if (isOwn(claim.id())) {
+    private Rank rank(Claim claim, List<Claim> line, Map<Rank.Of, Rank> known) {
+        Rank.Of id = new Rank.Of(claim);
+        Rank last = known.getOrDefault(id, new Rank(id, 0, claim.since(), longDead.contains(claim.node())));
+        if (isOwn(id)) {
             Instant since = held(claim, known).orElseGet(() -> joining(claim, line, known));
             // The peers may have a rank that this node has lost.
             boolean confirms = last.term() > 0
                     || last.ended()
                     || (fleet.hasAskedAll() && fleet.peers().stream().anyMatch(fleet::hears));
-            return confirms ? last.at(since) : new Rank(claim.id(), 0, since, false);
+            return confirms ? last.at(since) : new Rank(id, 0, since, false);
         }
         return isBelieved(claim.node()) ? last.at(claim.since()) : last;
     }
 
     /** Returns the rank at which a claim of this node joins the line. One that was there before any rival has its age. */
-    private Instant joining(ClaimInLine claim, List<ClaimInLine> line, Map<Rank.Of, Rank> known) {
+    private Instant joining(Claim claim, List<Claim> line, Map<Rank.Of, Rank> known) {
         if (ownBefore.stream()
                 .anyMatch(old -> old.host().equals(claim.host()) && old.since().equals(claim.since()))) {
             return claim.since();
         }
         return line.stream()
-                .filter(other -> !isOwn(other.id()))
+                .filter(other -> !other.node().equals(fleet.self()))
                 .map(other -> held(other, known).orElse(other.since()))
                 .min(Comparator.naturalOrder())
                 .filter(claim.since()::isBefore)
@@ -124,8 +148,8 @@ public record RankDecision(
                 .orElse(claim.since());
     }
 
-    private static Optional<Instant> held(ClaimInLine claim, Map<Rank.Of, Rank> known) {
-        return Optional.ofNullable(known.get(claim.id()))
+    private static Optional<Instant> held(Claim claim, Map<Rank.Of, Rank> known) {
+        return Optional.ofNullable(known.get(new Rank.Of(claim)))
                 .filter(rank -> !rank.ended())
                 .map(Rank::since);
     }

@@ -13,25 +13,31 @@ import org.bolabaden.outrider.config.registry.Copies;
 import org.bolabaden.outrider.config.registry.EdgeScheme;
 import org.bolabaden.outrider.config.registry.NodeName;
 import org.bolabaden.outrider.config.registry.RouteGuard;
+import org.bolabaden.outrider.config.registry.Section;
 import org.bolabaden.outrider.support.names.ClaimedHost;
 
 /**
- * A node's statement that one of its containers serves a host.
+ * A node's statement that one of its containers serves a host or a port, by any kind of label.
  *
- * @param application the labels' names for the container, for the user; twins have the same
+ * @param host its text is empty for {@code outrider.tcp}, which asks for a port alone
+ * @param port the port of a passed name or of {@code outrider.tcp}; else 0
+ * @param id tells the claim from the others of its node. A passed name is one claim, whichever routers it has
  * @param since when its node first had the container
  * @param gone when the container went; empty while it runs
  */
 public record Claim(
         ClaimedHost host,
+        int port,
         NodeName node,
-        Source source,
+        String id,
+        Asker asker,
         Requests requests,
-        String application,
         Guard guard,
         Copies copies,
+        Sharing sharing,
         Instant since,
         Optional<Instant> gone) {
+
     public static final Comparator<Claim> OLDEST_FIRST = Comparator.comparing(Claim::since)
             .thenComparing(Claim::node)
             .thenComparing(Claim::application)
@@ -39,17 +45,55 @@ public record Claim(
 
     /** The kind of label that makes a claim. */
     public enum Source {
+        /** An HTTP router whose TLS any node can end. */
         TRAEFIK,
-        OUTRIDER
+        /** {@code outrider.http} or {@code outrider.tcp}. */
+        OUTRIDER,
+        /** A TCP router, whose connections are passed through. */
+        TCP_ROUTER,
+        /** HTTP routers whose connections are passed through, because they ask for client certificates. */
+        CLIENT_CERTIFICATE
+    }
+
+    /** What the other nodes do with the claim's clients. Only a passed name may be other than shared. */
+    public enum Sharing {
+        SHARED,
+        /** They close its connections. */
+        CLOSED,
+        /** They act as if the claim did not exist. */
+        LOCAL_ONLY
+    }
+
+    /**
+     * The router or container that makes a claim.
+     *
+     * @param name a router with its provider, or the name in a label of Outrider's; empty for a passed name that has stopped
+     * @param project its Compose project, if its node tells that
+     * @param application the labels' names for the container, for the user; twins have the same
+     */
+    public record Asker(Source source, String name, Optional<String> project, String application) {
+
+        public static Asker router(Source source, String name, String application) {
+            return new Asker(source, name, Optional.empty(), application);
+        }
+
+        public static Asker label(Section section, String name, Optional<String> project) {
+            return new Asker(Source.OUTRIDER, name, project, "the label outrider." + section.key());
+        }
     }
 
     /**
      * Which requests for a host a container asks to serve.
      *
      * @param all whether the rule takes every request for the host
+     * @param whole whether its node offers it for the whole host
      * @param priorities its router's priority for each scheme that it serves
      */
-    public record Requests(String rule, boolean all, Map<EdgeScheme, Integer> priorities) {}
+    public record Requests(String rule, boolean all, boolean whole, Map<EdgeScheme, Integer> priorities) {
+
+        /** The requests of a label of Outrider's, which has neither rule nor priority. */
+        public static final Requests ALL = new Requests("", true, true, Map.of());
+    }
 
     /**
      * The login and address restrictions in front of a container that claims a host.
@@ -61,6 +105,9 @@ public record Claim(
      */
     public record Guard(List<String> allowed, RouteGuard middleware, boolean byAddress, List<NamedGuard> named) {
         public static final Guard NONE = new Guard(List.of(), RouteGuard.NONE, false);
+
+        /** The address list or the client certificates of a passed name. Only the rules for passed names compare them. */
+        public static final Guard OF_CONNECTIONS = new Guard(List.of(), RouteGuard.NONE, true);
 
         /** Creates the guard of a container whose node does not name its middlewares. */
         public Guard(List<String> allowed, RouteGuard middleware, boolean byAddress) {
@@ -94,21 +141,52 @@ public record Claim(
         }
     }
 
-    /** The claim of a container with the label {@code outrider.http}. */
-    public static Claim published(String host, NodeName node, Instant since, Optional<Instant> gone) {
-        Requests all = new Requests("", true, Map.of());
-        return new Claim(new ClaimedHost(host), node, Source.OUTRIDER, all, "the label outrider.http", Guard.NONE, Copies.UNSAID, since, gone);
+    /** Returns a claim by {@code outrider.http} that no offer is behind, to ask the rules for names about it. */
+    static Claim published(String host, NodeName node, Instant since, Optional<Instant> gone) {
+        ClaimedHost name = new ClaimedHost(host);
+        Asker label = Asker.label(Section.HTTP, host, Optional.empty());
+        return new Claim(
+                name, 0, node, host, label, Requests.ALL, Guard.NONE, Copies.UNSAID, Sharing.SHARED, since, gone);
+    }
+
+    public Source source() {
+        return asker.source();
+    }
+
+    public String application() {
+        return asker.application();
+    }
+
+    public boolean hasHost() {
+        return !host.text().isEmpty();
+    }
+
+    /** Returns true if other nodes cannot end the TLS of its connections. */
+    public boolean isPassed() {
+        return source() == Source.TCP_ROUTER || source() == Source.CLIENT_CERTIFICATE;
+    }
+
+    public boolean isShared() {
+        return sharing == Sharing.SHARED;
+    }
+
+    public Place place() {
+        return switch (source()) {
+            case TRAEFIK -> Place.route(host.text(), requests.rule());
+            case OUTRIDER -> hasHost() ? Place.site(host.text()) : Place.port(port);
+            case TCP_ROUTER, CLIENT_CERTIFICATE -> Place.passed(host.text(), port);
+        };
     }
 
     /** Returns the part of this claim that is about that scheme. */
     public Claim at(EdgeScheme scheme) {
         Map<EdgeScheme, Integer> priorities = new EnumMap<>(EdgeScheme.class);
         Optional.ofNullable(requests.priorities().get(scheme)).ifPresent(priority -> priorities.put(scheme, priority));
-        Requests part = new Requests(requests.rule(), requests.all(), priorities);
-        return new Claim(host, node, source, part, application, guard, copies, since, gone);
+        Requests part = new Requests(requests.rule(), requests.all(), requests.whole(), priorities);
+        return new Claim(host, port, node, id, asker, part, guard, copies, sharing, since, gone);
     }
 
-    boolean serves(EdgeScheme scheme) {
+    public boolean serves(EdgeScheme scheme) {
         return requests.priorities().containsKey(scheme);
     }
 
@@ -133,11 +211,11 @@ public record Claim(
      */
     boolean isTwinOf(Claim other) {
         boolean inTurn = copies.takesTurns() && other.copies.takesTurns() && isGuarded() == other.isGuarded();
-        return hasRuleOf(other) && letsInLike(other) && (application.equals(other.application) || inTurn);
+        return hasRuleOf(other) && letsInLike(other) && (application().equals(other.application()) || inTurn);
     }
 
     public boolean hasRuleOf(Claim other) {
-        return source == other.source && requests.rule().equals(other.requests.rule());
+        return source() == other.source() && requests.rule().equals(other.requests.rule());
     }
 
     boolean letsInLike(Claim other) {
@@ -149,7 +227,7 @@ public record Claim(
      * with one labelled {@code outrider.http}, since the two kinds never share a host.
      */
     boolean competesWith(Claim other) {
-        return source != other.source || hasRuleOf(other) || (requests.all() && other.requests.all());
+        return source() != other.source() || hasRuleOf(other) || (requests.all() && other.requests.all());
     }
 
     /**
@@ -177,11 +255,11 @@ public record Claim(
                         own.getValue() < other.requests.priorities().getOrDefault(own.getKey(), Integer.MIN_VALUE));
         return competesWith(other)
                 && !isTwinOf(other)
-                && (lower || (younger && (source != other.source || ranksLike(other))));
+                && (lower || (younger && (source() != other.source() || ranksLike(other))));
     }
 
     /** Describes the claim for the user: {@code node1 (router shop@docker)}. */
     public String description() {
-        return node + " (" + application + guard.description() + ")";
+        return node + " (" + application() + guard.description() + ")";
     }
 }

@@ -8,16 +8,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.config.registry.Copies;
 import org.bolabaden.outrider.config.registry.NodeName;
 import org.bolabaden.outrider.config.registry.Registry;
-import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers;
-import org.bolabaden.outrider.fleet.discovery.passthrough.NameClaim;
-import org.bolabaden.outrider.fleet.discovery.passthrough.PassedOffers;
-import org.bolabaden.outrider.fleet.discovery.passthrough.StoppedName;
 import org.bolabaden.outrider.fleet.docker.ContainerState;
 import org.bolabaden.outrider.fleet.docker.ContainerStates;
-import org.bolabaden.outrider.fleet.docker.PublishedService;
 import org.bolabaden.outrider.fleet.gone.Absence;
 import org.bolabaden.outrider.fleet.gone.GoneLedger;
 import org.bolabaden.outrider.fleet.gone.MissingName;
@@ -29,53 +23,45 @@ import org.bolabaden.outrider.fleet.holder.CopyId;
 import org.bolabaden.outrider.fleet.holder.CopyNote;
 import org.bolabaden.outrider.fleet.holder.HolderDecision;
 import org.bolabaden.outrider.fleet.holder.HolderLedger;
-import org.bolabaden.outrider.fleet.holder.Place;
+import org.bolabaden.outrider.fleet.ownership.Claim;
 import org.bolabaden.outrider.fleet.ownership.NameOwners;
 import org.bolabaden.outrider.fleet.ownership.NodeStates;
+import org.bolabaden.outrider.fleet.ownership.Place;
 import org.bolabaden.outrider.fleet.traefik.model.LabelAdapter;
 
 /**
- * Lists the offers of all nodes as contenders for places, for every kind of label. Pure.
+ * Lists the claims of all nodes as contenders for places. Pure.
  *
  * @param files the registry of services.yaml
+ * @param withTraefik the nodes whose Traefik's offers count
  * @param docker this node's containers; empty if Docker is not asked, or has not answered this process
  */
 record FleetContenders(
         NodeName self,
         Registry files,
-        Map<NodeName, NodeOffers> routes,
-        Map<NodeName, List<PublishedService>> containers,
+        FleetClaims claims,
+        Set<NodeName> withTraefik,
         NodeStates nodes,
         GoneLedger gone,
         Optional<ContainerStates> docker) {
 
-    /** One offer, before its node's ledger has said what became of it. */
-    private record Offer(
-            NodeName node,
-            OfferedName name,
-            Place place,
-            ApplicationId application,
-            Copies copies,
-            Instant since,
-            Optional<Instant> gone) {}
-
     /** Returns the contenders for all ports, and for the hosts that have a holder or ask for one. */
     Contenders all(HolderLedger known, boolean dockerRead, boolean traefikRead) {
-        List<Offer> offers = offers().toList();
+        List<Claim> asking = asking().toList();
         Set<String> hosts =
                 known.holders().keySet().stream().map(Place::host).collect(Collectors.toCollection(HashSet::new));
-        offers.stream()
-                .filter(offer -> offer.copies().takesTurns())
-                .forEach(offer -> hosts.add(offer.place().host()));
+        asking.stream()
+                .filter(claim -> claim.copies().takesTurns())
+                .forEach(claim -> hosts.add(claim.host().text()));
         NameOwners rules = new NameOwners(files, nodes);
         Map<Place, List<Contender>> byPlace = Contenders.grouped(
-                offers.stream()
-                        .filter(offer -> offer.place().isPort()
-                                || (hosts.contains(offer.place().host())
-                                        && rules.whyNot(offer.place().host(), offer.node())
+                asking.stream()
+                        .filter(claim -> !claim.hasHost()
+                                || (hosts.contains(claim.host().text())
+                                        && rules.whyNot(claim.host().text(), claim.node())
                                                 .isEmpty()))
-                        .flatMap(offer ->
-                                applications(offer, known.notes()).map(application -> contender(offer, application))),
+                        .flatMap(claim ->
+                                applications(claim, known.notes()).map(application -> contender(claim, application))),
                 known.holders().values());
         return new Contenders(
                 byPlace,
@@ -88,113 +74,62 @@ record FleetContenders(
                 traefikRead);
     }
 
-    private Stream<Offer> offers() {
+    private Stream<Claim> asking() {
         return Stream.concat(
-                containers.entrySet().stream()
-                        .flatMap(node -> node.getValue().stream()
-                                .filter(one -> !isFormerAddress(one, node.getValue()))
-                                .map(one -> new Offer(
-                                        node.getKey(),
-                                        OfferedName.of(one),
-                                        one.place(),
-                                        one.application(),
-                                        one.copies(),
-                                        one.since(),
-                                        one.gone()))),
-                routes.entrySet().stream()
-                        .flatMap(node -> Stream.concat(
-                                node.getValue().routes().stream()
-                                        .map(route -> new Offer(
-                                                node.getKey(),
-                                                OfferedName.of(route),
-                                                Place.route(route.host().text(), route.rule()),
-                                                ApplicationId.of(route.router()),
-                                                route.copies(),
-                                                route.since(),
-                                                route.gone())),
-                                passed(node.getKey(), node.getValue().passed()))));
-    }
-
-    private static boolean isFormerAddress(PublishedService offer, List<PublishedService> ofNode) {
-        return offer.gone().isPresent()
-                && ofNode.stream()
-                        .anyMatch(other -> other.gone().isEmpty() && other.key().equals(offer.key()));
-    }
-
-    /** A passed name leaves the offers when its router goes, and only the ledger has it then. */
-    private Stream<Offer> passed(NodeName node, PassedOffers offers) {
-        return Stream.concat(
-                offers.claims().stream()
-                        .filter(NameClaim::isShared)
-                        .map(claim ->
-                                passed(node, OfferedName.of(claim), claim.copies(), claim.since(), Optional.empty())),
-                gone.of(node).stream()
+                claims.all().stream().filter(claim -> claim.isShared() && !isFormerAddress(claim)),
+                withTraefik.stream().flatMap(node -> gone.of(node).stream()
                         .filter(missing -> missing.name().kind() == OfferedName.Kind.PASSED)
-                        .map(missing -> passed(
-                                node,
-                                missing.name(),
-                                Copies.UNSAID,
-                                offers.stopped().stream()
-                                        .filter(one -> one.name()
-                                                .toString()
-                                                .equals(missing.name().id()))
-                                        .map(StoppedName::since)
-                                        .findFirst()
-                                        .orElse(missing.since()),
-                                Optional.of(missing.since()))));
+                        .map(missing -> claims.ofMissing(node, missing))));
     }
 
-    private static Offer passed(NodeName node, OfferedName name, Copies copies, Instant since, Optional<Instant> gone) {
-        return new Offer(
-                node,
-                name,
-                Place.passed(name.host(), name.port()),
-                ApplicationId.of(name.asker()),
-                copies,
-                since,
-                gone);
+    private boolean isFormerAddress(Claim claim) {
+        return !claim.runs()
+                && claim.source() == Claim.Source.OUTRIDER
+                && claims.all().stream()
+                        .anyMatch(other -> other.runs()
+                                && other.node().equals(claim.node())
+                                && other.id().equals(claim.id()));
     }
 
-    /** Returns the offer's application once for each Compose project that runs it on that node. */
-    private Stream<ApplicationId> applications(Offer offer, List<CopyNote> notes) {
-        if (offer.place().isPort()) {
-            return Stream.of(offer.application());
+    /** Returns the claim's application once for each Compose project that runs it on that node. */
+    private Stream<ApplicationId> applications(Claim claim, List<CopyNote> notes) {
+        Place place = claim.place();
+        ApplicationId application = ApplicationId.of(claim);
+        if (place.isPort()) {
+            return Stream.of(application);
         }
-        NodeName node = nodes.present(offer.node());
+        NodeName node = nodes.present(claim.node());
         List<ApplicationId> running = docker.filter(_ -> node.equals(self))
-                .map(states -> states.running(offer.place(), offer.application()))
+                .map(states -> states.running(place, application))
                 .orElseGet(() -> notes.stream()
                         .filter(note -> note.kind() == CopyNote.Kind.RUNS
-                                && note.place().equals(offer.place())
+                                && note.place().equals(place)
                                 && note.id().node().equals(node))
                         .map(note -> note.id().application())
-                        .filter(told -> told.name().equals(offer.application().name()))
+                        .filter(told -> told.name().equals(application.name()))
                         .toList());
-        return running.isEmpty() ? Stream.of(offer.application()) : running.stream();
+        return running.isEmpty() ? Stream.of(application) : running.stream();
     }
 
-    private Contender contender(Offer offer, ApplicationId application) {
-        NodeName node = nodes.present(offer.node());
-        Optional<MissingName> missing = gone.of(node).stream()
-                .filter(one -> one.name().equals(offer.name()))
-                .findFirst();
-        Optional<Instant> stopped = offer.gone().or(() -> missing.map(MissingName::since));
+    private Contender contender(Claim claim, ApplicationId application) {
+        OfferedName name = OfferedName.of(claim);
+        NodeName node = nodes.present(claim.node());
+        Optional<MissingName> missing =
+                gone.of(node).stream().filter(one -> one.name().equals(name)).findFirst();
+        Optional<Instant> stopped = claim.gone().or(() -> missing.map(MissingName::since));
         Optional<Instant> ended =
                 stopped.or(() -> Optional.ofNullable(nodes.dead().get(node)));
         Optional<ContainerStates> own = node.equals(self) ? docker : Optional.empty();
         boolean over = missing.filter(one -> one.absence() == Absence.REMOVED).isPresent()
-                || (ended.isPresent() && gone.hasForgotten(node, offer.name()))
-                || own.filter(states -> states.isOfOneOff(
-                                offer.name().asker(), offer.name().host()))
+                || (ended.isPresent() && gone.hasForgotten(node, name))
+                || own.filter(states -> states.isOfOneOff(name.asker(), name.host()))
                         .isPresent();
         Contender.Presence presence = stopped.isPresent() ? Contender.Presence.STOPPED : Contender.Presence.RUNS;
         return new Contender(
-                offer.place(),
+                claim,
                 new CopyId(node, application),
-                offer.copies(),
                 over ? Contender.Presence.ENDED : presence,
-                own.flatMap(states -> states.of(offer.place(), application)).map(ContainerState::container),
-                offer.since(),
+                own.flatMap(states -> states.of(claim.place(), application)).map(ContainerState::container),
                 ended);
     }
 
@@ -223,10 +158,9 @@ record FleetContenders(
         Set<String> stopped = gone.waiting(self);
         return stopped.isEmpty()
                 ? Set.of()
-                : offers().filter(offer -> offer.node().equals(self)
-                                && stopped.contains(offer.name().id()))
-                        .filter(offer -> decision.remembers(offer.place(), new CopyId(self, offer.application())))
-                        .map(offer -> offer.name().id())
+                : asking().filter(claim -> claim.node().equals(self) && stopped.contains(claim.id()))
+                        .filter(claim -> decision.remembers(claim.place(), new CopyId(self, ApplicationId.of(claim))))
+                        .map(Claim::id)
                         .collect(Collectors.toSet());
     }
 }

@@ -6,35 +6,27 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.NodeName;
 import org.bolabaden.outrider.config.registry.Registry;
-import org.bolabaden.outrider.config.registry.Section;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.ServiceName;
 import org.bolabaden.outrider.fleet.discovery.DiscoveredState;
-import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers;
-import org.bolabaden.outrider.fleet.discovery.offers.OfferedRoute;
-import org.bolabaden.outrider.fleet.discovery.passthrough.NameClaim;
 import org.bolabaden.outrider.fleet.discovery.passthrough.Outages;
 import org.bolabaden.outrider.fleet.discovery.passthrough.SniName;
-import org.bolabaden.outrider.fleet.docker.PublishedService;
 import org.bolabaden.outrider.fleet.gone.FleetCopy;
 import org.bolabaden.outrider.fleet.gone.GoneDecision;
-import org.bolabaden.outrider.fleet.gone.OfferedName;
 import org.bolabaden.outrider.fleet.holder.ApplicationId;
 import org.bolabaden.outrider.fleet.holder.CopyId;
 import org.bolabaden.outrider.fleet.holder.Holdings;
-import org.bolabaden.outrider.fleet.holder.Place;
 import org.bolabaden.outrider.fleet.ownership.Claim;
 import org.bolabaden.outrider.fleet.ownership.NameOwners;
 import org.bolabaden.outrider.fleet.ownership.Refusal;
 import org.bolabaden.outrider.health.drain.Drain;
 import org.bolabaden.outrider.health.drain.Drains;
 
-/** Lists the offers of all nodes in one form for all kinds of label, with what the decision has made of each. Pure. */
+/** Adds to each shared claim what the decision has made of it. Pure. */
 final class FleetCopies {
 
     private final DiscoveredState state;
@@ -76,13 +68,11 @@ final class FleetCopies {
     }
 
     private static Set<String> requests(Stream<Claim> claims) {
-        return claims.map(claim ->
-                        request(claim.node(), claim.host().text(), claim.requests().rule()))
-                .collect(Collectors.toCollection(HashSet::new));
+        return claims.map(FleetCopies::request).collect(Collectors.toCollection(HashSet::new));
     }
 
-    private static String request(NodeName node, String host, String rule) {
-        return node + " " + host + " " + rule;
+    private static String request(Claim claim) {
+        return claim.node() + " " + claim.host() + " " + claim.requests().rule();
     }
 
     /**
@@ -90,14 +80,17 @@ final class FleetCopies {
      *
      * @param files the registry of services.yaml
      */
-    GoneDecision.Input input(Registry files, Drains drains, Set<NodeName> unanswered) {
+    GoneDecision.Input input(FleetClaims claims, Registry files, Drains drains, Set<NodeName> unanswered) {
         NameOwners rules = new NameOwners(files, state.known().nodes());
         Set<ServiceName> taken =
                 new HashSet<>(state.running().registry().services().keySet());
         taken.addAll(passed.values());
         return new GoneDecision.Input(
                 state.choices().self(),
-                all(),
+                claims.all().stream()
+                        .filter(Claim::isShared)
+                        .map(claim -> new FleetCopy(claim, isRefused(claim), service(claim)))
+                        .toList(),
                 state.known().nodes().dead(),
                 unanswered,
                 (node, host) -> rules.whyNot(host, node).isPresent(),
@@ -105,54 +98,29 @@ final class FleetCopies {
                 drains.all().stream().map(Drain::target).collect(Collectors.toSet()));
     }
 
-    private List<FleetCopy> all() {
-        return Stream.of(
-                        state.choices().offers().entrySet().stream()
-                                .flatMap(node -> ofTraefik(node.getKey(), node.getValue())),
-                        labelled.known().services().entrySet().stream()
-                                .flatMap(node -> node.getValue().stream().map(one -> ofLabel(node.getKey(), one))))
-                .flatMap(Function.identity())
-                .toList();
+    private boolean isRefused(Claim claim) {
+        if (claim.isPassed()) {
+            return owners.waiting().containsKey(new Outages.Copy(claim.node(), SniName.ofClaim(claim)))
+                    || holdings.refusal(claim.place(), new CopyId(claim.node(), ApplicationId.of(claim)))
+                            .isPresent();
+        }
+        return claim.hasHost()
+                ? refused.contains(request(claim))
+                : labelled.withoutPort().containsKey(claim.node() + " " + claim.id());
     }
 
-    private Stream<FleetCopy> ofTraefik(NodeName node, NodeOffers offers) {
-        return Stream.concat(
-                offers.routes().stream().map(route -> ofRoute(node, route)),
-                offers.passed().claims().stream().filter(NameClaim::isShared).map(claim -> ofPassed(node, claim)));
-    }
-
-    private FleetCopy ofRoute(NodeName node, OfferedRoute route) {
-        Optional<ServiceName> service = Optional.ofNullable(routes.get(node + " " + route.key()))
-                .or(() -> Optional.ofNullable(routes.get(route.host() + " " + route.rule())));
-        boolean lost = refused.contains(request(node, route.host().text(), route.rule()));
-        return new FleetCopy(node, OfferedName.of(route), route.rule(), route.whole(), route.gone(), lost, service);
-    }
-
-    private FleetCopy ofPassed(NodeName node, NameClaim claim) {
-        boolean waits = owners.waiting().containsKey(new Outages.Copy(node, claim.name()))
-                || holdings.refusal(
-                                Place.passed(claim.name().host(), claim.name().port()),
-                                new CopyId(node, ApplicationId.of(claim.router())))
-                        .isPresent();
-        return new FleetCopy(
-                node,
-                OfferedName.of(claim),
-                "",
-                true,
-                Optional.empty(),
-                waits,
-                Optional.ofNullable(passed.get(claim.name())));
-    }
-
-    private FleetCopy ofLabel(NodeName node, PublishedService container) {
-        OfferedName name = OfferedName.of(container);
-        boolean site = container.section() == Section.HTTP;
-        boolean lost = site
-                ? refused.contains(request(node, name.host(), ""))
-                : labelled.withoutPort().containsKey(node + " " + container.key());
-        Optional<Service> service = site
-                ? labelled.files().registry().service(new ServiceName(name.host()))
-                : Optional.ofNullable(ports.get(container.port()));
-        return new FleetCopy(node, name, "", true, container.gone(), lost, service.map(Service::name));
+    private Optional<ServiceName> service(Claim claim) {
+        String host = claim.host().text();
+        return switch (claim.source()) {
+            case TRAEFIK ->
+                Optional.ofNullable(routes.get(claim.node() + " " + claim.id()))
+                        .or(() -> Optional.ofNullable(
+                                routes.get(host + " " + claim.requests().rule())));
+            case OUTRIDER ->
+                claim.hasHost()
+                        ? labelled.files().registry().service(new ServiceName(host)).map(Service::name)
+                        : Optional.ofNullable(ports.get(claim.port())).map(Service::name);
+            case TCP_ROUTER, CLIENT_CERTIFICATE -> Optional.ofNullable(passed.get(SniName.ofClaim(claim)));
+        };
     }
 }

@@ -1,23 +1,20 @@
 package org.bolabaden.outrider.fleet.routing;
 
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.EdgeScheme;
 import org.bolabaden.outrider.config.registry.EntryPoints;
 import org.bolabaden.outrider.config.registry.NodeName;
-import org.bolabaden.outrider.config.registry.Section;
 import org.bolabaden.outrider.fleet.discovery.hops.HopChoices;
 import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers;
-import org.bolabaden.outrider.fleet.discovery.passthrough.NameClaim;
 import org.bolabaden.outrider.fleet.discovery.passthrough.PassedName;
 import org.bolabaden.outrider.fleet.discovery.passthrough.SniName;
-import org.bolabaden.outrider.fleet.docker.PublishedService;
+import org.bolabaden.outrider.fleet.ownership.Claim;
 import org.bolabaden.outrider.fleet.ownership.Refusal;
 import org.bolabaden.outrider.fleet.traefik.model.Router;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
@@ -47,7 +44,7 @@ final class FleetRequests {
      *
      * @param traefik this node's Traefik; until it was read, the offers that an earlier process saved stand for it
      */
-    Stream<WantedName> all(Optional<TraefikConfig> traefik) {
+    Stream<WantedName> all(FleetClaims claims, Optional<TraefikConfig> traefik) {
         NodeName self = fleet.self();
         EntryPoints visitors = fleet.own().map(NodeOffers::entryPoints).orElse(EntryPoints.UNKNOWN);
         return Stream.of(
@@ -56,9 +53,8 @@ final class FleetRequests {
                         fleet.offers().entrySet().stream()
                                 .filter(node ->
                                         traefik.isEmpty() || !node.getKey().equals(self))
-                                .flatMap(node -> ofOffers(node.getKey(), node.getValue())),
-                        labelled.known().services().entrySet().stream()
-                                .flatMap(node -> node.getValue().stream().flatMap(one -> ofLabel(node.getKey(), one))))
+                                .flatMap(node -> ofTraefik(node.getKey(), node.getValue(), claims)),
+                        rows(claims, claim -> claim.source() == Claim.Source.OUTRIDER))
                 .flatMap(Function.identity());
     }
 
@@ -78,57 +74,63 @@ final class FleetRequests {
                 .findFirst();
     }
 
-    private Stream<WantedName> ofOffers(NodeName node, NodeOffers offers) {
-        Stream<WantedName> shared = offers.routes().stream()
-                .filter(route -> route.gone().isEmpty())
-                .flatMap(route -> rows(
-                        route.host().text(),
-                        route.variants().keySet(),
-                        node,
-                        route.router(),
-                        refusal(node, route.host().text(), route.rule())));
-        Stream<WantedName> home = offers.home().stream()
-                .flatMap(router ->
-                        rows(router.host().text(), router.schemes(), node, "for " + router.host(), Optional.of(atHome(node))));
-        Stream<WantedName> names = offers.passed().claims().stream().map(claim -> ofPassed(node, claim));
-        return Stream.of(shared, home, names).flatMap(Function.identity());
+    private Stream<WantedName> ofTraefik(NodeName node, NodeOffers offers, FleetClaims claims) {
+        Stream<WantedName> home = offers.home().stream().flatMap(router -> router.schemes().stream()
+                .map(scheme -> new WantedName(
+                        router.host().text(),
+                        port(scheme),
+                        WantedName.Source.HTTP_ROUTER,
+                        Optional.of(node),
+                        "for " + router.host(),
+                        Optional.of(atHome(node)))));
+        return Stream.of(
+                        rows(claims, claim -> claim.node().equals(node) && claim.source() == Claim.Source.TRAEFIK),
+                        home,
+                        rows(claims, claim -> claim.node().equals(node) && claim.isPassed()))
+                .flatMap(Function.identity());
     }
 
     private static String atHome(NodeName node) {
         return node + " keeps it local only; 'outrider discovered' on " + node + " says why";
     }
 
-    private static Stream<WantedName> rows(
-            String host, Set<EdgeScheme> schemes, NodeName node, String router, Optional<String> refusal) {
-        return schemes.stream()
-                .map(scheme -> new WantedName(
-                        host, port(scheme), WantedName.Source.HTTP_ROUTER, Optional.of(node), router, refusal));
+    private Stream<WantedName> rows(FleetClaims claims, Predicate<Claim> wanted) {
+        return claims.all().stream().filter(wanted.and(Claim::runs)).flatMap(this::rows);
     }
 
-    private WantedName ofPassed(NodeName node, NameClaim claim) {
-        Optional<String> refusal = claim.standing() == NameClaim.Standing.OWN
-                ? Optional.of(atHome(node))
-                : Optional.ofNullable(passed.get(claim.name()))
-                        .map(PassedName::reason)
-                        .filter(reason -> !reason.isEmpty());
-        return new WantedName(
-                claim.name().host(),
-                claim.name().port(),
-                claim.kind() == NameClaim.Kind.TCP ? WantedName.Source.TCP_ROUTER : WantedName.Source.HTTP_ROUTER,
-                Optional.of(node),
-                claim.router(),
-                refusal);
+    private Stream<WantedName> rows(Claim claim) {
+        WantedName.Source source =
+                switch (claim.source()) {
+                    case TRAEFIK, CLIENT_CERTIFICATE -> WantedName.Source.HTTP_ROUTER;
+                    case TCP_ROUTER -> WantedName.Source.TCP_ROUTER;
+                    case OUTRIDER -> WantedName.Source.OWN_LABEL;
+                };
+        String asker = claim.asker().name();
+        Optional<String> refusal = refusal(claim);
+        return ports(claim)
+                .map(port ->
+                        new WantedName(claim.host().text(), port, source, Optional.of(claim.node()), asker, refusal));
     }
 
-    private Stream<WantedName> ofLabel(NodeName node, PublishedService container) {
-        if (container.gone().isPresent()) {
-            return Stream.empty();
+    /** Returns the ports at which the claim's clients arrive. */
+    static Stream<Integer> ports(Claim claim) {
+        if (claim.source() == Claim.Source.TRAEFIK) {
+            return claim.requests().priorities().keySet().stream().map(FleetRequests::port);
         }
-        boolean site = container.section() == Section.HTTP;
-        String host = site ? container.name().toLowerCase(Locale.ROOT) : "";
-        Optional<String> refusal = site ? refusal(node, host, "") : labelled.whyNotAtItsPort(node, container);
-        return (site ? Stream.of(NameTable.HTTP, NameTable.HTTPS) : Stream.of(container.port()))
-                .map(port -> new WantedName(
-                        host, port, WantedName.Source.OWN_LABEL, Optional.of(node), container.name(), refusal));
+        return claim.port() > 0 ? Stream.of(claim.port()) : Stream.of(NameTable.HTTP, NameTable.HTTPS);
+    }
+
+    private Optional<String> refusal(Claim claim) {
+        if (claim.sharing() == Claim.Sharing.LOCAL_ONLY) {
+            return Optional.of(atHome(claim.node()));
+        }
+        if (claim.isPassed()) {
+            return Optional.ofNullable(passed.get(SniName.ofClaim(claim)))
+                    .map(PassedName::reason)
+                    .filter(reason -> !reason.isEmpty());
+        }
+        return claim.hasHost()
+                ? refusal(claim.node(), claim.host().text(), claim.requests().rule())
+                : labelled.whyNotAtItsPort(claim);
     }
 }

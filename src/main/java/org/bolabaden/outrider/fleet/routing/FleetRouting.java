@@ -24,6 +24,7 @@ import org.bolabaden.outrider.fleet.gone.GoneDecision;
 import org.bolabaden.outrider.fleet.gone.GoneLedger;
 import org.bolabaden.outrider.fleet.gone.GoneNames;
 import org.bolabaden.outrider.fleet.holder.Holdings;
+import org.bolabaden.outrider.fleet.holder.Rank;
 import org.bolabaden.outrider.fleet.ownership.NodeStates;
 
 /**
@@ -34,7 +35,7 @@ import org.bolabaden.outrider.fleet.ownership.NodeStates;
  * <ol>
  *   <li>This node's routers become its offers, as far as its labels share them.
  *   <li>The peers' offers are added, and rivals for a host get their stored ranks.
- *   <li>The hop to each node is chosen.
+ *   <li>The hop to each node is chosen. The offers that count then become the {@link FleetClaims} that the later steps read.
  *   <li>The stored holders of ports and of copies are brought up to date ({@link HolderStep}).
  *   <li>Claims to host names compete, by Traefik's labels and by {@code outrider.http}.
  *   <li>The winners become services: first those of Outrider's labels, then those of Traefik's.
@@ -101,18 +102,20 @@ public final class FleetRouting {
         OfferSteps offering = new OfferSteps(facts, memory, files, members, steps);
         Optional<OwnNames> ownNames = offering.ownNames();
         OwnClaims found = offering.own(ownNames);
-        GoneLedger ledger = offering.ledger(found);
-        RankedOffers offers = offering.offers(found, ledger);
+        FleetClaims before = offering.before();
+        GoneLedger ledger = offering.ledger(found, before);
+        RankedOffers offers = offering.offers(found, before, ledger);
         OwnClaims own = found.rankedAs(offers.all(), members.self());
 
         NodeMoves moves = moves(offers.all());
         NodeStates nodes = moves.states(facts.links().dead());
         HopChoices choices = choices(moves);
 
-        HolderStep held = holders(choices, offers, nodes, ledger);
+        FleetClaims claims = claims(choices, offers.all());
+        HolderStep held = holders(choices, claims, offers.ranks(), nodes, ledger);
         Holdings holdings = held.holdings();
         ServiceSteps serving = new ServiceSteps(facts, memory, files, members, steps);
-        HostOwners owners = serving.owners(choices, offers.all(), nodes, ledger, holdings);
+        HostOwners owners = serving.owners(choices, claims, nodes, ledger, holdings);
         HolderStep holders = held.promoting(owners.inheritedRanks(members.self()));
         LabelledServices labelled = serving.labelled(offers.all(), owners, holdings, ledger);
         DiscoveredState state =
@@ -121,7 +124,7 @@ public final class FleetRouting {
         SharedChallenges challenges = challenges(choices);
 
         List<PassedService> passedServices = serving.passedServices(passed, state);
-        GoneDecision gone = serving.gone(state, owners, labelled, passedServices, ledger, holdings);
+        GoneDecision gone = serving.gone(claims, state, owners, labelled, passedServices, ledger, holdings);
         RoutingResults results = new RoutingResults(facts, files, members, steps);
         OwnReport report = results.report(own, passed, gone.ledger(), holders.report());
         NewPools.Present served = steps.of(
@@ -131,7 +134,7 @@ public final class FleetRouting {
         NewPools pools = steps.of(NewPools.class, List.of(served), () -> memory.pools.after(served, now));
         SavedRouting saved = results.saved(holders.ledger(), offers.all(), report, labelled, pools, gone.ledger());
         PlannedRouting planned = new PlannedRouting(
-                results.names(choices, owners, labelled, passed, gone.names()),
+                results.names(choices, claims, owners, labelled, passed, gone.names()),
                 passedServices,
                 passed.relays(),
                 results.ownFiles(choices, moves, challenges, passed),
@@ -178,17 +181,25 @@ public final class FleetRouting {
                         lacksCopy ? moves.hops().withoutKey() : moves.hops()));
     }
 
-    private HolderStep holders(HopChoices choices, RankedOffers offers, NodeStates nodes, GoneLedger ledger) {
+    private FleetClaims claims(HopChoices choices, FleetOffers offers) {
+        return steps.of(
+                FleetClaims.class,
+                List.of(choices.offers(), offers.containers()),
+                () -> FleetClaims.of(choices.offers(), offers.containers()));
+    }
+
+    private HolderStep holders(
+            HopChoices choices, FleetClaims claims, List<Rank> ranks, NodeStates nodes, GoneLedger ledger) {
         FleetContenders contenders = new FleetContenders(
                 members.self(),
                 files.registry(),
-                choices.offers(),
-                offers.all().containers(),
+                claims,
+                choices.offers().keySet(),
                 nodes,
                 ledger,
                 facts.own().docker().flatMap(NodeContainers::states));
         return memory.holders
-                .with(offers.ranks())
+                .with(ranks)
                 .after(
                         facts,
                         members,

@@ -13,7 +13,6 @@ import java.util.stream.Collectors;
 import org.bolabaden.outrider.config.registry.NodeName;
 import org.bolabaden.outrider.fleet.discovery.OwnOffers;
 import org.bolabaden.outrider.fleet.discovery.offers.OfferedRoute;
-import org.bolabaden.outrider.fleet.discovery.passthrough.NameClaim;
 import org.bolabaden.outrider.fleet.docker.ContainerStates;
 import org.bolabaden.outrider.fleet.gone.GoneDecision;
 import org.bolabaden.outrider.fleet.gone.GoneEvents;
@@ -22,6 +21,7 @@ import org.bolabaden.outrider.fleet.gone.GoneName;
 import org.bolabaden.outrider.fleet.gone.GoneNames;
 import org.bolabaden.outrider.fleet.gone.OfferedName;
 import org.bolabaden.outrider.fleet.gone.OwnMissingNames;
+import org.bolabaden.outrider.fleet.ownership.Claim;
 import org.bolabaden.outrider.fleet.ownership.StoppedClaims;
 
 /**
@@ -59,36 +59,31 @@ record GoneMemory(GoneLedger ledger, Optional<GoneNames> names, GoneEvents event
      */
     OwnMissingNames own(
             NodeName self,
-            OwnClaims before,
-            OwnClaims own,
+            FleetClaims before,
+            FleetClaims own,
+            OwnOffers routes,
             Optional<ContainerStates> docker,
             boolean asksDocker,
             Instant now) {
         Map<OfferedName, Instant> lacking = new HashMap<>();
         Set<String> present = new HashSet<>();
-        OwnOffers routes = own.traefik();
         Set<String> known = ledger.of(self).stream().map(one -> one.name().id()).collect(Collectors.toSet());
-        for (OfferedRoute route : routes.routes()) {
-            Optional<Instant> since = routes.missed().lackingSince(route);
+        for (Claim claim : own.all()) {
+            Optional<OfferedRoute> route = own.route(claim);
+            Optional<Instant> since = claim.gone().or(() -> route.flatMap(routes.missed()::lackingSince));
             // A route that was missing stays so until a reading of Traefik has it.
-            if (since.isPresent()
-                    || (known.contains(route.key())
-                            && (!routes.isRead() || routes.missed().once().contains(route.key())))) {
-                lacking.put(OfferedName.of(route), since.orElse(route.since()));
-            } else {
-                present.add(route.key());
+            boolean unseen = route.isPresent()
+                    && known.contains(claim.id())
+                    && (!routes.isRead() || routes.missed().once().contains(claim.id()));
+            if (since.isEmpty() && !unseen) {
+                present.add(claim.id());
+            } else if (claim.isShared()) {
+                lacking.put(OfferedName.of(claim), since.orElse(claim.since()));
             }
         }
-        own.containers()
-                .forEach(one -> one.gone()
-                        .ifPresentOrElse(
-                                since -> lacking.put(OfferedName.of(one), since), () -> present.add(one.key())));
-        own.passed().claims().forEach(claim -> present.add(OfferedName.of(claim).id()));
-        before.passed().claims().stream()
-                .filter(NameClaim::isShared)
-                .map(OfferedName::of)
-                .filter(name -> !present.contains(name.id()))
-                .forEach(name -> lacking.put(name, now));
+        before.all().stream()
+                .filter(claim -> claim.isPassed() && claim.isShared() && !present.contains(claim.id()))
+                .forEach(claim -> lacking.put(OfferedName.of(claim), now));
         Set<String> awaited = names.map(gone -> gone.faults(self)).orElseGet(() -> ledger.waiting(self));
         return new OwnMissingNames(lacking, present, docker, asksDocker, awaited);
     }

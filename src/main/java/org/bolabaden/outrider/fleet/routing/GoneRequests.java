@@ -1,19 +1,16 @@
 package org.bolabaden.outrider.fleet.routing;
 
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.config.registry.NodeName;
-import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers;
 import org.bolabaden.outrider.fleet.gone.GoneName;
 import org.bolabaden.outrider.fleet.gone.GoneNames;
 import org.bolabaden.outrider.fleet.gone.OfferedName;
 
 /** Keeps the names that are down in the {@link NameTable}, and takes those out that were removed or forgotten. Pure. */
-record GoneRequests(GoneNames gone, Map<NodeName, NodeOffers> offers) {
+record GoneRequests(GoneNames gone, FleetClaims claims) {
 
     /** Returns the rows of the running containers, corrected for the gone ones. */
     Stream<WantedName> among(Stream<WantedName> running) {
@@ -61,12 +58,11 @@ record GoneRequests(GoneNames gone, Map<NodeName, NodeOffers> offers) {
         if (name.port() > 0) {
             return Stream.of(name.port());
         }
-        return Stream.ofNullable(offers.get(one.node()))
-                .flatMap(node -> node.routes().stream())
-                .filter(route ->
-                        route.host().text().equals(name.host()) && route.router().equals(name.asker()))
+        String id = name.id();
+        return claims.all().stream()
+                .filter(claim -> claim.node().equals(one.node()) && claim.id().equals(id))
                 .findFirst()
-                .map(route -> route.variants().keySet().stream().map(FleetRequests::port))
+                .map(FleetRequests::ports)
                 .orElseGet(() -> Stream.of(NameTable.HTTP, NameTable.HTTPS));
     }
 }

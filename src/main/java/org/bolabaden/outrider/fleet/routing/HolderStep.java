@@ -17,8 +17,8 @@ import org.bolabaden.outrider.fleet.holder.HolderFindings;
 import org.bolabaden.outrider.fleet.holder.HolderLedger;
 import org.bolabaden.outrider.fleet.holder.HolderReport;
 import org.bolabaden.outrider.fleet.holder.Holdings;
-import org.bolabaden.outrider.fleet.holder.Place;
 import org.bolabaden.outrider.fleet.holder.Rank;
+import org.bolabaden.outrider.fleet.ownership.Place;
 import org.bolabaden.outrider.health.drain.Drain;
 import org.bolabaden.outrider.health.drain.DrainTarget;
 

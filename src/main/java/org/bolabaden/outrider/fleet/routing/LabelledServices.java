@@ -15,11 +15,10 @@ import org.bolabaden.outrider.fleet.docker.ContainerServices;
 import org.bolabaden.outrider.fleet.docker.HostContests;
 import org.bolabaden.outrider.fleet.docker.KnownContainers;
 import org.bolabaden.outrider.fleet.docker.NodeContainers.NotReached;
-import org.bolabaden.outrider.fleet.docker.PublishedService;
 import org.bolabaden.outrider.fleet.docker.TakenPort;
 import org.bolabaden.outrider.fleet.gone.GoneLedger;
-import org.bolabaden.outrider.fleet.gone.OfferedName;
 import org.bolabaden.outrider.fleet.holder.Holdings;
+import org.bolabaden.outrider.fleet.ownership.Claim;
 import org.bolabaden.outrider.fleet.ownership.Ownership;
 import org.bolabaden.outrider.fleet.ownership.UnaskedPool;
 
@@ -67,17 +66,17 @@ record LabelledServices(
                 contest.unaskedPools());
     }
 
-    Optional<String> whyNotAtItsPort(NodeName node, PublishedService container) {
-        if (!known.ports().contains(container.port())) {
+    Optional<String> whyNotAtItsPort(Claim claim) {
+        if (!known.ports().contains(claim.port())) {
             return Optional.of(KnownContainers.PORT_TAKEN);
         }
-        return Optional.ofNullable(withoutPort.get(node + " " + container.key()));
+        return Optional.ofNullable(withoutPort.get(claim.node() + " " + claim.id()));
     }
 
     /** Returns these services together with the routes of Traefik's labels, to find new pools in. */
     NewPools.Present beside(DiscoveredState state, GoneLedger gone) {
         return NewPools.Present.of(
-                state.shared().routes(), (node, route) -> gone.lacks(node, OfferedName.of(route)), names, pools);
+                state.shared().routes(), (node, route) -> gone.lacks(node, route.key()), names, pools);
     }
 
     boolean hasService(String host) {

@@ -16,11 +16,9 @@ import org.bolabaden.outrider.fleet.discovery.PassedNames;
 import org.bolabaden.outrider.fleet.discovery.passthrough.OwnNames;
 import org.bolabaden.outrider.fleet.docker.ContainerStates;
 import org.bolabaden.outrider.fleet.docker.NodeContainers;
-import org.bolabaden.outrider.fleet.docker.PublishedService;
 import org.bolabaden.outrider.fleet.gone.GoneLedger;
 import org.bolabaden.outrider.fleet.gone.MissingName;
 import org.bolabaden.outrider.fleet.gone.OfferedName;
-import org.bolabaden.outrider.fleet.holder.ClaimInLine;
 import org.bolabaden.outrider.fleet.holder.FleetView;
 import org.bolabaden.outrider.fleet.holder.Rank;
 import org.bolabaden.outrider.fleet.holder.RankDecision;
@@ -28,6 +26,20 @@ import org.bolabaden.outrider.fleet.ownership.StoppedClaims;
 
 /** The steps of {@link FleetRouting} that find what each node offers, and what it has ceased to offer. Pure. */
 record OfferSteps(FleetFacts facts, RoutingMemory memory, Configuration files, Members members, StepResults steps) {
+
+    private record Before(FleetClaims claims) {}
+
+    private record Own(FleetClaims claims) {}
+
+    private record Told(FleetClaims claims) {}
+
+    /** Returns this node's claims at the last decision. */
+    FleetClaims before() {
+        OwnClaims last = memory.own;
+        List<Object> inputs = List.of(members.self(), last.offers(), last.containers());
+        return steps.of(Before.class, inputs, () -> new Before(last.claims(members.self())))
+                .claims();
+    }
 
     OwnClaims own(Optional<OwnNames> names) {
         StoppedClaims stopped = stopped();
@@ -54,7 +66,7 @@ record OfferSteps(FleetFacts facts, RoutingMemory memory, Configuration files, M
                         () -> PassedNames.own(reading, files, resolved())));
     }
 
-    RankedOffers offers(OwnClaims own, GoneLedger ledger) {
+    RankedOffers offers(OwnClaims own, FleetClaims before, GoneLedger ledger) {
         NodeName self = members.self();
         Set<NodeName> longDead = FleetOffers.overdue(facts.links().dead(), facts.now());
         Set<String> stopped = stoppedPassedNames(ledger);
@@ -63,16 +75,22 @@ record OfferSteps(FleetFacts facts, RoutingMemory memory, Configuration files, M
         List<Object> ofSelf = List.of(own.offers(), own.containers(), own.begun(), stopped);
         List<Object> inputs =
                 List.of(members, facts.peers(), ofSelf, stored, complete, longDead, memory.offers.overdue(facts.now()));
+        FleetOffers told = steps.of(
+                FleetOffers.class,
+                inputs,
+                () -> memory.offers.after(members, facts.peers(), own, longDead, facts.now()));
+        Told unranked = steps.of(
+                Told.class,
+                List.of(told.routes(), told.containers()),
+                () -> new Told(FleetClaims.of(told.routes(), told.containers())));
         return steps.of(RankedOffers.class, inputs, () -> {
-            FleetOffers told = memory.offers.after(members, facts.peers(), own, longDead, facts.now());
             FleetView fleet = HolderStep.view(facts, members);
             Stream<Rank> recalled = own.begun().isEmpty()
                     ? Stream.empty()
                     : fleet.ofEarlierRelease().stream()
                             .flatMap(peer -> agesBy(peer).ranksOf(self));
-            List<ClaimInLine> before = RankedOffers.claims(self, memory.own.offers(), memory.own.containers());
             RankDecision decision =
-                    new RankDecision(fleet, RankedOffers.claims(told), before, stopped, complete, longDead);
+                    new RankDecision(fleet, unranked.claims().all(), before.all(), stopped, complete, longDead);
             return RankedOffers.of(told, decision.after(stored, recalled, memory.offers.longDead()));
         });
     }
@@ -105,20 +123,19 @@ record OfferSteps(FleetFacts facts, RoutingMemory memory, Configuration files, M
         return facts.peers().ages().getOrDefault(peer, AgeReport.NONE);
     }
 
-    GoneLedger ledger(OwnClaims own) {
+    GoneLedger ledger(OwnClaims own, FleetClaims before) {
         NodeName self = members.self();
         GoneMemory last = memory.gone;
-        List<PublishedService> containers = own.containers();
+        FleetClaims claims = steps.of(
+                        Own.class, List.of(self, own.offers(), own.containers()), () -> new Own(own.claims(self)))
+                .claims();
         Optional<ContainerStates> docker = facts.own().docker().flatMap(NodeContainers::states);
         boolean asksDocker = asksDocker();
-        List<Object> routes = List.of(
-                own.traefik().offers(), own.traefik().isRead(), own.traefik().missed());
-        List<Object> passed = List.of(memory.own.passed(), own.passed());
-        List<Object> before = List.of(last.ledger(), last.names(), last.expired(facts.now()));
-        List<Object> inputs =
-                List.of(members, facts.peers().gone(), routes, passed, containers, docker, asksDocker, before);
+        List<Object> routes = List.of(own.traefik().isRead(), own.traefik().missed());
+        List<Object> known = List.of(last.ledger(), last.names(), last.expired(facts.now()));
+        List<Object> inputs = List.of(members, facts.peers().gone(), before, claims, routes, docker, asksDocker, known);
         return steps.of(GoneLedger.class, inputs, () -> {
-            List<MissingName> missing = last.own(self, memory.own, own, docker, asksDocker, facts.now())
+            List<MissingName> missing = last.own(self, before, claims, own.traefik(), docker, asksDocker, facts.now())
                     .after(last.ledger().of(self), facts.now());
             return last.ledger()
                     .after(self, missing, members.peers(), facts.peers().gone());

@@ -14,7 +14,7 @@ import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers;
 import org.bolabaden.outrider.fleet.discovery.passthrough.OwnNames;
 import org.bolabaden.outrider.fleet.discovery.passthrough.PassedOffers;
 import org.bolabaden.outrider.fleet.docker.PublishedService;
-import org.bolabaden.outrider.fleet.holder.Place;
+import org.bolabaden.outrider.fleet.ownership.Place;
 import org.bolabaden.outrider.fleet.ownership.StoppedClaims;
 
 /**
@@ -85,6 +85,10 @@ record OwnClaims(OwnOffers traefik, PassedOffers passed, List<PublishedService> 
                 own.map(NodeOffers::passed).orElse(passed),
                 all.containersOf(self),
                 begun);
+    }
+
+    FleetClaims claims(NodeName self) {
+        return FleetClaims.of(self, offers(), containers);
     }
 
     /** Returns the routes and passed names; empty if no process has read Traefik. */

@@ -1,21 +1,17 @@
 package org.bolabaden.outrider.fleet.routing;
 
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.NodeName;
 import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers;
 import org.bolabaden.outrider.fleet.discovery.offers.OfferedRoute;
 import org.bolabaden.outrider.fleet.discovery.passthrough.NameClaim;
-import org.bolabaden.outrider.fleet.discovery.passthrough.SniName;
 import org.bolabaden.outrider.fleet.discovery.passthrough.StoppedName;
 import org.bolabaden.outrider.fleet.docker.PublishedService;
-import org.bolabaden.outrider.fleet.holder.ClaimInLine;
 import org.bolabaden.outrider.fleet.holder.Rank;
 
 /** The offers of all nodes with the holders' ranks written into them, as the later steps and earlier releases read them. Pure. */
@@ -62,40 +58,5 @@ record RankedOffers(FleetOffers all, List<Rank> ranks) {
         NodeOffers next = offers.withRoutes(routes).with(offers.passed().with(names, stopped));
         // Unchanged offers keep their object, so that later comparisons succeed by identity.
         return next.equals(offers) ? offers : next;
-    }
-
-    static List<ClaimInLine> claims(FleetOffers offers) {
-        return Stream.concat(offers.routes().keySet().stream(), offers.containers().keySet().stream())
-                .distinct()
-                .flatMap(node ->
-                        claims(node, Optional.ofNullable(offers.routes().get(node)), offers.containersOf(node))
-                                .stream())
-                .toList();
-    }
-
-    static List<ClaimInLine> claims(NodeName node, Optional<NodeOffers> traefik, List<PublishedService> containers) {
-        List<ClaimInLine> all = new ArrayList<>();
-        traefik.ifPresent(offers -> {
-            offers.routes()
-                    .forEach(one -> all.add(new ClaimInLine(
-                            new Rank.Of(node, one.key()),
-                            one.host().text(),
-                            one.copies().takesTurns() ? "" : one.application() + one.protection(),
-                            false,
-                            one.since())));
-            offers.passed().claims().forEach(one -> all.add(passed(node, one.name(), one.since())));
-            offers.passed().stopped().forEach(one -> all.add(passed(node, one.name(), one.since())));
-        });
-        containers.forEach(one -> all.add(new ClaimInLine(
-                new Rank.Of(node, one.key()),
-                one.place().host(),
-                one.copies().takesTurns() ? "" : one.key(),
-                false,
-                one.since())));
-        return all;
-    }
-
-    private static ClaimInLine passed(NodeName node, SniName name, Instant since) {
-        return new ClaimInLine(new Rank.Of(node, name.toString()), name.host(), "", true, since);
     }
 }

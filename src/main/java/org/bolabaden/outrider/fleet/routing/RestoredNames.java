@@ -8,15 +8,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.Function;
-import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.NodeName;
 import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers;
-import org.bolabaden.outrider.fleet.discovery.passthrough.NameClaim;
 import org.bolabaden.outrider.fleet.gone.GoneFile;
 import org.bolabaden.outrider.fleet.gone.GoneLedger;
 import org.bolabaden.outrider.fleet.gone.MissingName;
 import org.bolabaden.outrider.fleet.gone.OfferedName;
+import org.bolabaden.outrider.fleet.ownership.Claim;
 import org.bolabaden.outrider.support.files.StateFile;
 import org.bolabaden.outrider.support.files.StateWriter;
 import org.bolabaden.outrider.support.json.JsonRecord;
@@ -69,15 +67,9 @@ public final class RestoredNames {
                 .forEach(one -> names.put(
                         one.name().id(),
                         stopped.contains(one.name().id()) ? MissingName.notRestored(one.name(), now) : one));
-        Stream.of(
-                        own.stream().flatMap(offers -> offers.routes().stream()).map(OfferedName::of),
-                        own.stream()
-                                .flatMap(offers -> offers.passed().claims().stream())
-                                .filter(NameClaim::isShared)
-                                .map(OfferedName::of),
-                        saved.containers().services().getOrDefault(self, List.of()).stream()
-                                .map(OfferedName::of))
-                .flatMap(Function.identity())
+        FleetClaims.of(self, own, saved.containers().services().getOrDefault(self, List.of())).all().stream()
+                .filter(Claim::isShared)
+                .map(OfferedName::of)
                 .filter(OfferedName::isOfDocker)
                 .forEach(name -> names.putIfAbsent(name.id(), MissingName.notRestored(name, now)));
         // The peers end the note of a forgotten name as soon as the new host's proxy answers.

@@ -86,15 +86,21 @@ record RoutingResults(FleetFacts facts, Configuration files, Members members, St
     }
 
     NameTable names(
-            HopChoices choices, HostOwners owners, LabelledServices labelled, PassedRouting passed, GoneNames gone) {
+            HopChoices choices,
+            FleetClaims claims,
+            HostOwners owners,
+            LabelledServices labelled,
+            PassedRouting passed,
+            GoneNames gone) {
         Optional<TraefikConfig> traefik = facts.own().traefik().map(TraefikReading::config);
         return steps.of(
                 NameTable.class,
-                List.of(files, traefik, choices, owners, labelled, passed.names(), gone),
+                List.of(files, traefik, choices, claims, owners, labelled, passed.names(), gone),
                 () -> NameTable.of(Stream.concat(
                         NameTable.written(files.registry()),
-                        new GoneRequests(gone, choices.offers())
-                                .among(new FleetRequests(choices, owners, labelled, passed.names()).all(traefik)))));
+                        new GoneRequests(gone, claims)
+                                .among(new FleetRequests(choices, owners, labelled, passed.names())
+                                        .all(claims, traefik)))));
     }
 
     /** Returns why names that this node's labels and files ask for have no working router in its Traefik. */

@@ -34,14 +34,12 @@ record ServiceSteps(FleetFacts facts, RoutingMemory memory, Configuration files,
 
     private record Passed(List<PassedService> services) {}
 
-    HostOwners owners(HopChoices choices, FleetOffers offers, NodeStates nodes, GoneLedger ledger, Holdings holdings) {
-        long forgotten = steps.of(GoneRoutes.class, List.of(choices), () -> GoneRoutes.of(choices.offers()))
-                .forgotten(facts.now());
+    HostOwners owners(HopChoices choices, FleetClaims claims, NodeStates nodes, GoneLedger ledger, Holdings holdings) {
+        long forgotten = claims.forgotten(facts.now());
         return steps.of(
                 HostOwners.class,
-                List.of(files, choices.offers(), offers.containers(), nodes, forgotten, ledger.missing(), holdings),
-                () -> HostOwners.of(
-                        files.registry(), choices.offers(), offers.containers(), nodes, ledger, holdings, facts.now()));
+                List.of(files, choices.offers(), claims, nodes, forgotten, ledger.missing(), holdings),
+                () -> HostOwners.of(files.registry(), choices.offers(), claims, nodes, ledger, holdings, facts.now()));
     }
 
     LabelledServices labelled(FleetOffers offers, HostOwners owners, Holdings holdings, GoneLedger ledger) {
@@ -120,6 +118,7 @@ record ServiceSteps(FleetFacts facts, RoutingMemory memory, Configuration files,
     }
 
     GoneDecision gone(
+            FleetClaims claims,
             DiscoveredState state,
             HostOwners owners,
             LabelledServices labelled,
@@ -129,6 +128,7 @@ record ServiceSteps(FleetFacts facts, RoutingMemory memory, Configuration files,
         Set<NodeName> unanswered = facts.peers().unanswered();
         GoneNames before = memory.gone.names().orElse(GoneNames.NONE);
         List<Object> inputs = List.of(
+                claims,
                 state,
                 owners,
                 labelled,
@@ -144,7 +144,7 @@ record ServiceSteps(FleetFacts facts, RoutingMemory memory, Configuration files,
                 inputs,
                 () -> GoneDecision.of(
                         new FleetCopies(state, owners, labelled, passed, holdings)
-                                .input(files.registry(), facts.drains(), unanswered),
+                                .input(claims, files.registry(), facts.drains(), unanswered),
                         ledger,
                         before,
                         facts.now()));

@@ -16,8 +16,8 @@ import org.bolabaden.outrider.config.registry.ServiceName;
 import org.bolabaden.outrider.config.registry.Turn;
 import org.bolabaden.outrider.fleet.discovery.services.SharedServices;
 import org.bolabaden.outrider.fleet.holder.Holdings;
-import org.bolabaden.outrider.fleet.holder.Place;
 import org.bolabaden.outrider.fleet.ownership.NodeStates;
+import org.bolabaden.outrider.fleet.ownership.Place;
 
 /** Writes the fleet's turn into each service of containers that has one, so that the plan follows it. Pure. */
 record ServiceTurns(Holdings holdings, NodeStates nodes) {

@@ -8,9 +8,9 @@ import java.util.stream.Collectors;
 import org.bolabaden.outrider.config.registry.Copies;
 import org.bolabaden.outrider.config.registry.NodeName;
 import org.bolabaden.outrider.config.registry.Registry;
+import org.bolabaden.outrider.fleet.discovery.offers.Offers;
 import org.bolabaden.outrider.fleet.holder.Holdings;
 import org.bolabaden.outrider.fleet.ownership.NodeStates;
-import org.bolabaden.outrider.fleet.routing.HostOwners;
 
 /** Takes the steps of the routing decision that concern Outrider's own labels. */
 final class Contests {
@@ -21,7 +21,7 @@ final class Contests {
         return ContainerContest.of(
                 files,
                 offers,
-                HostOwners.of(files, Map.of(), offers, nodes, Instant.EPOCH).ownership(),
+                Offers.owners(files, Map.of(), offers, nodes, Instant.EPOCH).ownership(),
                 Holdings.NONE);
     }
 

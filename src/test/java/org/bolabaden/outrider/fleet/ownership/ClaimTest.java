@@ -60,15 +60,17 @@ class ClaimTest {
 
     @Test
     void twoRulesForTheWholeHostCompeteHoweverTheyAreWritten() {
-        Claim.Requests all = new Claim.Requests(SHOP + "/", true, Map.of(EdgeScheme.HTTPS, 30));
+        Claim.Requests all = new Claim.Requests(SHOP + "/", true, true, Map.of(EdgeScheme.HTTPS, 30));
         Claim other = new Claim(
                 new ClaimedHost(SHOP),
+                0,
                 BIRCH,
-                Claim.Source.TRAEFIK,
-                all,
                 "other",
+                Claim.Asker.router(Claim.Source.TRAEFIK, "other", "other"),
+                all,
                 Claim.Guard.NONE,
                 Copies.UNSAID,
+                Claim.Sharing.SHARED,
                 Claims.at(9),
                 Optional.empty());
 

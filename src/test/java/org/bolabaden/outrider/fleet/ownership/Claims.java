@@ -112,7 +112,17 @@ public final class Claims {
     }
 
     Claim build() {
-        Claim.Requests requests = new Claim.Requests(host + path, path.isEmpty(), Map.copyOf(priorities));
-        return new Claim(new ClaimedHost(host), node, Claim.Source.TRAEFIK, requests, application, guard, copies, at(minute), gone);
+        return new Claim(
+                new ClaimedHost(host),
+                0,
+                node,
+                host + " " + application,
+                Claim.Asker.router(Claim.Source.TRAEFIK, application, application),
+                new Claim.Requests(host + path, path.isEmpty(), path.isEmpty(), Map.copyOf(priorities)),
+                guard,
+                copies,
+                Claim.Sharing.SHARED,
+                at(minute),
+                gone);
     }
 }

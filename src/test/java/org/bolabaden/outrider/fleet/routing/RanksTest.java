@@ -96,8 +96,8 @@ class RanksTest {
 
         /** Returns the time in its report, by which the nodes of every release order the rivals. */
         Instant told() {
-            return RankedOffers.claims(
-                            name, last.report().offers(), last.report().containers())
+            return FleetClaims.of(name, last.report().offers(), last.report().containers())
+                    .all()
                     .getFirst()
                     .since();
         }

@@ -13,6 +13,7 @@ import org.bolabaden.outrider.fleet.gone.GoneLedger;
 import org.bolabaden.outrider.fleet.gone.MissingName;
 import org.bolabaden.outrider.fleet.gone.OfferedName;
 import org.bolabaden.outrider.fleet.holder.HolderLedger;
+import org.bolabaden.outrider.fleet.routing.FleetClaims;
 import org.bolabaden.outrider.fleet.routing.SavedRouting;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.cause.CauseKind;
@@ -470,8 +471,10 @@ class HoldersTest {
     void aRestoredNodeKeepsItsPortUntilItsContainerIsBack() {
         Database shop = up(1, "shop", SINGLE);
         DatabaseHost restored = node(1);
-        MissingName awaited = MissingName.notRestored(
-                OfferedName.of(restored.decided().report().containers().getFirst()), fleet.now);
+        FleetClaims claims = FleetClaims.of(
+                restored.name, Optional.empty(), restored.decided().report().containers());
+        MissingName awaited =
+                MissingName.notRestored(OfferedName.of(claims.all().getFirst()), fleet.now);
         fleet.down(shop);
         restored.saved = new SavedRouting(
                 SavedRouting.NONE.routes(),

@@ -3,7 +3,8 @@ package org.bolabaden.outrider.fleet.discovery.passthrough;
 import java.util.List;
 import java.util.Optional;
 import org.bolabaden.outrider.config.registry.ServiceName;
-import org.bolabaden.outrider.fleet.holder.Place;
+import org.bolabaden.outrider.fleet.ownership.Claim;
+import org.bolabaden.outrider.fleet.ownership.Place;
 
 /**
  * A TLS server name at one entry point.
@@ -26,6 +27,11 @@ public record SniName(String host, int port) implements Comparable<SniName> {
                         && one.detail().matches("[1-9][0-9]{0,4}"))
                 .map(one -> new SniName(one.host(), Integer.parseInt(one.detail())))
                 .filter(name -> name.port() <= HIGHEST_PORT);
+    }
+
+    /** Returns the server name with which the claim's clients connect. */
+    public static SniName ofClaim(Claim claim) {
+        return new SniName(claim.host().text(), claim.isPassed() ? claim.port() : VISITORS);
     }
 
     @Override

@@ -18,7 +18,11 @@ import org.bolabaden.outrider.fleet.discovery.links.KnownHops;
 import org.bolabaden.outrider.fleet.discovery.links.Links;
 import org.bolabaden.outrider.fleet.discovery.services.SharedRoute;
 import org.bolabaden.outrider.fleet.discovery.services.SharedRoutes;
+import org.bolabaden.outrider.fleet.docker.PublishedService;
+import org.bolabaden.outrider.fleet.gone.GoneLedger;
+import org.bolabaden.outrider.fleet.holder.Holdings;
 import org.bolabaden.outrider.fleet.ownership.NodeStates;
+import org.bolabaden.outrider.fleet.routing.FleetClaims;
 import org.bolabaden.outrider.fleet.routing.HostOwners;
 import org.bolabaden.outrider.support.names.ClaimedHost;
 
@@ -142,9 +146,20 @@ public final class Offers {
     }
 
     public static List<SharedRoute> shared(Map<NodeName, NodeOffers> words, NodeStates nodes, Instant now) {
-        HostOwners owners = HostOwners.of(Registry.EMPTY, words, Map.of(), nodes, now);
+        HostOwners owners = owners(Registry.EMPTY, words, Map.of(), nodes, now);
         return SharedRoutes.of(owners.routes(), owners.ownership(), Registry.EMPTY)
                 .routes();
+    }
+
+    /** Lets the offers compete in a fleet without holders and gone names. */
+    public static HostOwners owners(
+            Registry files,
+            Map<NodeName, NodeOffers> offers,
+            Map<NodeName, List<PublishedService>> containers,
+            NodeStates nodes,
+            Instant now) {
+        FleetClaims claims = FleetClaims.of(offers, containers);
+        return HostOwners.of(files, offers, claims, nodes, GoneLedger.EMPTY, Holdings.NONE, now);
     }
 
     /** Returns the hop choices as node1 sees them. */

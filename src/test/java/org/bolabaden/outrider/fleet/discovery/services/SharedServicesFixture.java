@@ -190,7 +190,7 @@ public final class SharedServicesFixture {
     public static SharedServices shared(
             NodeSettings settings, Registry files, SharedServices.Input known, Instant now) {
         HopChoices choices = HopChoices.of(settings, files, known.offers(), known.hops());
-        HostOwners owners = HostOwners.of(files, choices.offers(), Map.of(), known.nodes(), now);
+        HostOwners owners = Offers.owners(files, choices.offers(), Map.of(), known.nodes(), now);
         return SharedServices.of(
                 settings, files, known, choices, SharedRoutes.of(owners.routes(), owners.ownership(), files));
     }

@@ -1,4 +1,4 @@
-package org.bolabaden.outrider.fleet.holder;
+package org.bolabaden.outrider.fleet.ownership;
 
 import java.util.Comparator;
 import java.util.Locale;

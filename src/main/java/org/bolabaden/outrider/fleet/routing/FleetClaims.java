@@ -1,0 +1,150 @@
+package org.bolabaden.outrider.fleet.routing;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.bolabaden.outrider.config.registry.Copies;
+import org.bolabaden.outrider.config.registry.EdgeScheme;
+import org.bolabaden.outrider.config.registry.NodeName;
+import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers;
+import org.bolabaden.outrider.fleet.discovery.offers.OfferedRoute;
+import org.bolabaden.outrider.fleet.discovery.passthrough.NameClaim;
+import org.bolabaden.outrider.fleet.discovery.passthrough.SniName;
+import org.bolabaden.outrider.fleet.discovery.passthrough.StoppedName;
+import org.bolabaden.outrider.fleet.docker.PublishedService;
+import org.bolabaden.outrider.fleet.gone.MissingName;
+import org.bolabaden.outrider.fleet.gone.OfferedName;
+import org.bolabaden.outrider.fleet.ownership.Claim;
+import org.bolabaden.outrider.fleet.ownership.Claim.Asker;
+import org.bolabaden.outrider.fleet.ownership.Claim.Guard;
+import org.bolabaden.outrider.fleet.ownership.Claim.Requests;
+import org.bolabaden.outrider.fleet.ownership.Claim.Sharing;
+import org.bolabaden.outrider.fleet.ownership.Claim.Source;
+import org.bolabaden.outrider.fleet.ownership.StoppedClaims;
+import org.bolabaden.outrider.fleet.traefik.model.Reach;
+import org.bolabaden.outrider.fleet.traefik.model.Rule;
+import org.bolabaden.outrider.support.names.ClaimedHost;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The one place where routes, passed names and containers with Outrider's labels become {@link Claim}s. Pure.
+ *
+ * @param all the stopped ones included: node by node those of Traefik, and then those of Outrider's labels
+ * @param routes the route behind each claim of an HTTP router
+ */
+public record FleetClaims(List<Claim> all, Map<Claim, OfferedRoute> routes) {
+
+    public static FleetClaims of(Map<NodeName, NodeOffers> traefik, Map<NodeName, List<PublishedService>> containers) {
+        List<Claim> all = new ArrayList<>();
+        Map<Claim, OfferedRoute> routes = new LinkedHashMap<>();
+        traefik.forEach((node, offers) -> {
+            for (OfferedRoute route : offers.routes()) {
+                all.add(ofRoute(node, route));
+                routes.putIfAbsent(all.getLast(), route);
+            }
+            offers.passed().claims().forEach(name -> all.add(ofPassed(node, name)));
+            offers.passed().stopped().forEach(name -> all.add(ofStopped(node, name)));
+        });
+        containers.forEach((node, offers) -> offers.forEach(container -> all.add(ofLabel(node, container))));
+        return new FleetClaims(List.copyOf(all), routes);
+    }
+
+    /** Returns the claims of one node. */
+    public static FleetClaims of(NodeName node, Optional<NodeOffers> traefik, List<PublishedService> containers) {
+        return of(traefik.map(offers -> Map.of(node, offers)).orElse(Map.of()), Map.of(node, containers));
+    }
+
+    /** Returns how many of the stopped claims are over by now. A claim ends so without any news from its node. */
+    long forgotten(Instant now) {
+        return all.stream()
+                .filter(claim -> !claim.runs() && claim.source() != Source.OUTRIDER)
+                .filter(claim -> StoppedClaims.isOver(claim.gone().orElseThrow(), now))
+                .count();
+    }
+
+    Optional<OfferedRoute> route(Claim claim) {
+        return Optional.ofNullable(routes.get(claim));
+    }
+
+    private static Claim ofRoute(NodeName node, OfferedRoute route) {
+        Map<EdgeScheme, Integer> priorities = new EnumMap<>(EdgeScheme.class);
+        route.variants().forEach((scheme, variant) -> priorities.put(scheme, variant.priority()));
+        String host = route.host().text();
+        boolean all = route.whole() || Rule.asWritten(route.rule()).reach(host) == Reach.ALL;
+        return new Claim(
+                route.host(),
+                0,
+                node,
+                route.key(),
+                Asker.router(Source.TRAEFIK, route.router(), route.application()),
+                new Requests(route.rule(), all, route.whole(), priorities),
+                route.protection(),
+                route.copies(),
+                Sharing.SHARED,
+                route.since(),
+                route.gone());
+    }
+
+    private static Claim ofLabel(NodeName node, PublishedService container) {
+        return new Claim(
+                new ClaimedHost(container.place().host()),
+                container.port(),
+                node,
+                container.key(),
+                Asker.label(container.section(), container.name(), container.project()),
+                Requests.ALL,
+                Guard.NONE,
+                container.copies(),
+                Sharing.SHARED,
+                container.since(),
+                container.gone());
+    }
+
+    private static Claim ofPassed(NodeName node, NameClaim name) {
+        Sharing unshared = name.standing() == NameClaim.Standing.OWN ? Sharing.LOCAL_ONLY : Sharing.CLOSED;
+        Guard guard = name.isGuarded() ? Guard.OF_CONNECTIONS : Guard.NONE;
+        return new Passed(node, name.name(), name.kind(), name.router(), name.priority())
+                .claim(guard, name.copies(), name.isShared() ? Sharing.SHARED : unshared, name.since(), null);
+    }
+
+    private static Claim ofStopped(NodeName node, StoppedName name) {
+        return new Passed(node, name.name(), name.kind(), "", name.priority())
+                .claim(Guard.OF_CONNECTIONS, Copies.UNSAID, Sharing.CLOSED, name.since(), name.gone());
+    }
+
+    /** Returns the claim of a passed name whose router has gone. It has left its node's offers, and only the ledger has it. */
+    Claim ofMissing(NodeName node, MissingName missing) {
+        OfferedName name = missing.name();
+        String id = name.id();
+        Instant since = all.stream()
+                .filter(one -> !one.runs() && one.node().equals(node) && one.id().equals(id))
+                .map(Claim::since)
+                .findFirst()
+                .orElse(missing.since());
+        return new Passed(node, new SniName(name.host(), name.port()), NameClaim.Kind.TCP, name.asker(), 0)
+                .claim(Guard.NONE, Copies.UNSAID, Sharing.SHARED, since, missing.since());
+    }
+
+    private record Passed(NodeName node, SniName name, NameClaim.Kind kind, String router, int priority) {
+
+        Claim claim(Guard guard, Copies copies, Sharing sharing, Instant since, @Nullable Instant gone) {
+            Source source = kind == NameClaim.Kind.TCP ? Source.TCP_ROUTER : Source.CLIENT_CERTIFICATE;
+            return new Claim(
+                    new ClaimedHost(name.host()),
+                    name.port(),
+                    node,
+                    name.toString(),
+                    Asker.router(source, router, "router " + router),
+                    new Requests("", true, true, Map.of(EdgeScheme.HTTPS, priority)),
+                    guard,
+                    copies,
+                    sharing,
+                    since,
+                    Optional.ofNullable(gone));
+        }
+    }
+}
