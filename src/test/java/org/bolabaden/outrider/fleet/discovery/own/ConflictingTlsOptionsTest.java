@@ -37,7 +37,7 @@ class ConflictingTlsOptionsTest {
                 new OfferRules(Offers.HERE, DiscoveryRules.ALL, Offers.NODES).judge(config, edge, Offers.NOW);
 
         assertThat(judged.offered())
-                .filteredOn(route -> route.host().equals("a.example.org"))
+                .filteredOn(route -> route.host().text().equals("a.example.org"))
                 .extracting(
                         route -> route.variant(EdgeScheme.HTTPS).orElseThrow().tlsOptions())
                 .containsExactly(options);
