@@ -66,6 +66,23 @@ public record DiscoveryRules(
         return hosts.containsKey(host.text());
     }
 
+    /** Returns those of the hosts that lie below a pattern with an entry, sorted. They are not read if there is no such pattern. */
+    public List<ClaimedHost> belowPatterns(Stream<String> names) {
+        List<ClaimedHost> patterns = hosts.keySet().stream()
+                .map(ClaimedHost::new)
+                .filter(ClaimedHost::isPattern)
+                .toList();
+        return patterns.isEmpty()
+                ? List.of()
+                : names.filter(name -> patterns.stream()
+                                .anyMatch(pattern -> pattern.covers(name) && !pattern.text().equals(name)))
+                        .map(ClaimedHost::new)
+                        .filter(ClaimedHost::isFull)
+                        .distinct()
+                        .sorted()
+                        .toList();
+    }
+
     /** Returns the entries of {@link #names} that keep names local, without their {@code !}. */
     public Stream<String> excluded() {
         return names.stream()

@@ -23,6 +23,7 @@ import java.util.stream.Stream;
  *     address; empty if none is needed or there is no such container
  * @param edges the other nodes that may get the requests, the first owner first, each with the URL of its entry point
  * @param hopKind how the requests get to those nodes
+ * @param withheld those rules of {@code except} whose requests may fall to this node's own label for a pattern
  */
 public record RouteVariant(
         EdgeScheme scheme,
@@ -33,9 +34,16 @@ public record RouteVariant(
         AddressTerms terms,
         Optional<Guard> guard,
         Map<NodeName, URI> edges,
-        HopKind hopKind) {
+        HopKind hopKind, List<String> withheld) {
+
+    /** Creates the variant of a named host. */
+    public RouteVariant(EdgeScheme scheme, int priority, OptionalInt above, List<String> except, Optional<String> tlsOptions,
+            AddressTerms terms, Optional<Guard> guard, Map<NodeName, URI> edges, HopKind hopKind) {
+        this(scheme, priority, above, except, tlsOptions, terms, guard, edges, hopKind, List.of());
+    }
 
     public RouteVariant {
+        withheld = List.copyOf(withheld);
         except = List.copyOf(except);
         edges = Collections.unmodifiableMap(new LinkedHashMap<>(edges));
     }

@@ -19,6 +19,7 @@ import org.bolabaden.outrider.fleet.discovery.offers.NodeAddresses;
 import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers;
 import org.bolabaden.outrider.fleet.discovery.offers.OfferLimits;
 import org.bolabaden.outrider.fleet.discovery.offers.OfferedRoute;
+import org.bolabaden.outrider.fleet.discovery.offers.PatternFacts;
 import org.bolabaden.outrider.fleet.discovery.own.NodeEdge;
 import org.bolabaden.outrider.fleet.discovery.own.OfferRules;
 import org.bolabaden.outrider.fleet.discovery.own.OwnContainer;
@@ -26,6 +27,7 @@ import org.bolabaden.outrider.fleet.discovery.own.OwnEdgeFacts;
 import org.bolabaden.outrider.fleet.ownership.StoppedClaims;
 import org.bolabaden.outrider.fleet.traefik.model.Router;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
+import org.bolabaden.outrider.support.names.ClaimedHost;
 
 /** What this node's Traefik offers to the other nodes, judged reading by reading. Immutable and pure. */
 public final class OwnOffers {
@@ -133,6 +135,18 @@ public final class OwnOffers {
                 seen.missed(),
                 Optional.of(new Judgement(reading, files, resolved, judged)),
                 next.equals(offers) ? offers : next);
+    }
+
+    /** Returns these offers with those of the hosts that containers ask for, stopped ones too, for which Traefik has no router. */
+    public OwnOffers besideContainers(List<ClaimedHost> asked) {
+        if (last.isEmpty() || offers.isEmpty()) {
+            return this;
+        }
+        OfferRules.Judged judged = last.get().judged();
+        PatternFacts wanted = asked.isEmpty() ? judged.patterns() : judged.patternsBeside(asked);
+        return wanted.equals(offers.get().patterns())
+                ? this
+                : new OwnOffers(mark, missed, last, offers.map(said -> said.with(wanted)));
     }
 
     /** Returns these offers with the same routes at their ranks. */

@@ -39,8 +39,8 @@ record UnlistedPatterns(Map<NodeName, NodeOffers> offers, DiscoveryRules rules) 
                 pattern + " is served only by " + nodes,
                 "",
                 "a pattern of hosts is shared only if services.yaml names it: " + PatternFacts.entry(pattern),
-                "Add that line to services.yaml. If the pattern is meant for that node alone, give its container the label"
-                        + " outrider.copies=this-node-only.",
+                "Add that line once all nodes run 0.5.0 or later; 'outrider discovered' there lists the routers that it shares. If a"
+                        + " container is meant for its node alone, give it the label outrider.copies=this-node-only.",
                 now,
                 Cause.About.CONFIGURATION,
                 List.of());

@@ -15,6 +15,7 @@ import org.bolabaden.outrider.fleet.discovery.OwnOffers;
 import org.bolabaden.outrider.fleet.discovery.PassedNames;
 import org.bolabaden.outrider.fleet.discovery.passthrough.OwnNames;
 import org.bolabaden.outrider.fleet.docker.ContainerStates;
+import org.bolabaden.outrider.fleet.docker.LabelRequests;
 import org.bolabaden.outrider.fleet.docker.NodeContainers;
 import org.bolabaden.outrider.fleet.gone.GoneLedger;
 import org.bolabaden.outrider.fleet.gone.MissingName;
@@ -23,6 +24,7 @@ import org.bolabaden.outrider.fleet.holder.FleetView;
 import org.bolabaden.outrider.fleet.holder.Rank;
 import org.bolabaden.outrider.fleet.holder.RankDecision;
 import org.bolabaden.outrider.fleet.ownership.StoppedClaims;
+import org.bolabaden.outrider.support.names.ClaimedHost;
 
 /** The steps of {@link FleetRouting} that find what each node offers, and what it has ceased to offer. Pure. */
 record OfferSteps(FleetFacts facts, RoutingMemory memory, Configuration files, Members members, StepResults steps) {
@@ -45,7 +47,7 @@ record OfferSteps(FleetFacts facts, RoutingMemory memory, Configuration files, M
         StoppedClaims stopped = stopped();
         OwnOffers routes = memory.own
                 .traefik()
-                .after(facts.own().traefik(), files, resolved(), facts.links().links(), stopped);
+                .after(facts.own().traefik(), files, resolved(), facts.links().links(), stopped).besideContainers(askedBelowPatterns());
         OwnClaims own = memory.own.after(
                 routes,
                 names,
@@ -55,6 +57,13 @@ record OfferSteps(FleetFacts facts, RoutingMemory memory, Configuration files, M
                                 docker.offersOf(place -> memory.holders.ledger().projectOn(members.self(), place))),
                 stopped);
         return asksDocker() ? own : new OwnClaims(routes, own.passed(), List.of(), own.begun());
+    }
+
+    private List<ClaimedHost> askedBelowPatterns() {
+        return files.registry()
+                .discovery()
+                .belowPatterns(facts.own().docker().flatMap(NodeContainers::states).stream()
+                        .flatMap(states -> new LabelRequests(states.byRequest().keySet()).hosts()));
     }
 
     Optional<OwnNames> ownNames() {

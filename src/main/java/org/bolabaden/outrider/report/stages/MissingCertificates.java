@@ -14,6 +14,7 @@ import org.bolabaden.outrider.apply.certificates.CertificateOrderer.Order;
 import org.bolabaden.outrider.support.cause.NameFault;
 import org.bolabaden.outrider.support.cause.StepFault;
 import org.bolabaden.outrider.support.cause.VisitorStep;
+import org.bolabaden.outrider.support.names.ClaimedHost;
 
 /**
  * Says why names have no good certificate, in the words of their orders. Pure.
@@ -77,7 +78,19 @@ record MissingCertificates(
         return orders.stream()
                 .filter(order -> order.names().covers(host))
                 .findFirst()
-                .map(order -> awaited(order, String.join(", ", stray.apply(host))));
+                .map(order -> new ClaimedHost(host).isPattern() && order.due().isEmpty()
+                        ? withoutWildcard(order)
+                        : awaited(order, String.join(", ", stray.apply(host))));
+    }
+
+    private static StepFault withoutWildcard(Order order) {
+        return new StepFault(
+                VisitorStep.CERTIFICATE,
+                "not_ordered",
+                "no certificate",
+                order.state(),
+                "Let the nodes keep the zone's records, or import a certificate for the wildcard: docs/certificates.md shows both.",
+                false);
     }
 
     /** The authority refuses a name with a stale record only after the fleet's own test has run out of time, so that is told before. */

@@ -280,7 +280,7 @@ final class EdgeRouters {
     }
 
     /** Returns true if this node's container must get no visitors now, or there is none. */
-    private static boolean isPassedOver(ServicePlan plan) {
+    static boolean isPassedOver(ServicePlan plan) {
         return plan.servers().stream()
                 .filter(server -> server.backend().local())
                 .allMatch(server -> server.caveats().contains(Caveat.PASSED_OVER)

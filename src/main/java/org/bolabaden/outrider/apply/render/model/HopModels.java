@@ -57,7 +57,7 @@ final class HopModels {
                         ? List.of()
                         : targets.stream().map(target -> server(target, false)).toList(),
                 listener.map(own -> turns(plan, own)).orElse(TurnsModel.NONE),
-                refusals(forwarding, settings, routers));
+                refusals(plan, settings, routers));
     }
 
     private static TurnsModel turns(Plan plan, Forwarding.Listener listener) {
@@ -182,14 +182,32 @@ final class HopModels {
                 .substring(0, 16);
     }
 
-    private static List<HopModel.Refusal> refusals(
-            Forwarding forwarding, NodeSettings.Traefik settings, TraefikRouters routers) {
+    private static List<HopModel.Refusal> refusals(Plan plan, NodeSettings.Traefik settings, TraefikRouters routers) {
+ Forwarding forwarding = plan.forwarding();
         boolean byRouter = routers.checksTlsOptionsByRouter(settings);
-        return forwarding.closed().stream()
+        return Stream.concat(forwarding.closed().stream(), withheld(plan))
                 .flatMap(closed -> EdgeEntryPoint.of(closed.scheme(), forwarding.here(), settings)
                         .map(entryPoint -> refusal(closed, entryPoint, byRouter, routers.forms()))
                         .stream())
                 .toList();
+    }
+
+    /** While this node's copy of a pattern must get no visitors, it gets none of those that may not go to another node either. */
+    private static Stream<Forwarding.Closed> withheld(Plan plan) {
+        return plan.services().values().stream()
+                .filter(one -> one.service().route().isPresent()
+                        && (EdgeRouters.isPassedOver(one) || plan.closed().containsKey(one.service().name())))
+                .flatMap(one -> withheld(one.service().route().orElseThrow()));
+    }
+
+    private static Stream<Forwarding.Closed> withheld(DiscoveredRoute route) {
+        return route.variants().stream()
+                .filter(variant -> variant.above().isPresent() && !variant.withheld().isEmpty())
+                .map(variant -> new Forwarding.Closed(
+                        route.host(),
+                        route.rule() + " && (" + String.join(" || ", variant.withheld()) + ")",
+                        variant.scheme(),
+                        variant.above().getAsInt()));
     }
 
     /**

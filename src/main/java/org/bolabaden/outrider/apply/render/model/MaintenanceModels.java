@@ -154,7 +154,7 @@ record MaintenanceModels(
     /** Returns the rules of the host's other applications that rank above a closed one. */
     private Stream<String> openAbove(String host, String rule, EdgeScheme scheme, int priority) {
         Stream<String> labelled = open().flatMap(service -> service.route().stream())
-                .filter(other -> other.host().text().equals(host) && !other.rule().equals(rule))
+                .filter(other -> new ClaimedHost(host).covers(other.host().text()) && !other.rule().equals(rule))
                 .filter(other -> other.variants().stream()
                         .anyMatch(variant -> variant.scheme() == scheme && variant.priority() > priority))
                 .map(DiscoveredRoute::rule);

@@ -76,23 +76,23 @@ public final class RuleForms {
     OfRoute ofRoute(
             ClaimedHost host, RouteVariant variant, EdgeEntryPoint entryPoint, boolean onlyHere, Optional<String> resolver) {
         return host.isPattern() && variant.scheme() == EdgeScheme.HTTPS
-                ? ofPattern(host, entryPoint, resolver)
+                ? ofPattern(host, variant, entryPoint, resolver)
                 : ofName(host.text(), variant, entryPoint, onlyHere, resolver);
     }
 
-    /** A shared pattern has the TLS options of the entry point. A resolver is told its wildcard, or it would order the placeholder. */
-    private OfRoute ofPattern(ClaimedHost pattern, EdgeEntryPoint entryPoint, Optional<String> resolver) {
+    /** A resolver is told the pattern's wildcard, or it would order the placeholder. */
+    private OfRoute ofPattern(ClaimedHost pattern, RouteVariant variant, EdgeEntryPoint entryPoint, Optional<String> resolver) {
+ boolean own = entryPoint.tls() || variant.tlsOptions().isPresent();
         Optional<EntryPointTls> inherited =
-                tlsAt(entryPoint.entryPoint()).filter(_ -> !entryPoint.tls());
+                tlsAt(entryPoint.entryPoint()).filter(_ -> !own);
         String orders = inherited
                 .map(tls -> tls.understood() ? tls.resolver() : "")
-                .orElse(entryPoint.tls() ? resolver.orElse("") : "");
-        if (!entryPoint.tls() && orders.isEmpty()) {
+                .orElse(own ? resolver.orElse("") : "");
+        if (!own && orders.isEmpty()) {
             return new OfRoute(false, "", RuleForm.ofWildcard(pattern, INHERITED, ""));
         }
-        String options = inherited.map(EntryPointTls::options).orElse(TlsOptions.DEFAULT);
-        return new OfRoute(
-                entryPoint.tls(), written(options), RuleForm.ofWildcard(pattern, placeholder(options), orders));
+        String options = variant.tlsOptions().or(() -> inherited.map(EntryPointTls::options)).orElse(TlsOptions.DEFAULT);
+ return new OfRoute(own, written(options), RuleForm.ofWildcard(pattern, placeholder(options), orders));
     }
 
     private OfRoute ofName(

@@ -35,7 +35,7 @@ final class EdgeFactsJson {
                         .put("priority", router.priority())
                         .put("scheme", router.scheme().word()));
         facts.patterns().unlisted().forEach(host -> into.withArrayProperty("unlisted_patterns").add(host.text()));
-        facts.patterns().disabled().forEach(host -> into.withArrayProperty("disabled_hosts").add(host.text()));
+        facts.patterns().unserved().forEach(host -> into.withArrayProperty("unserved_hosts").add(host.text()));
         facts.tlsOptions().forEach(into.putArray("tls_options")::add);
         facts.links().unreached().stream().map(NodeName::value).forEach(into.putArray("unreached")::add);
         ObjectNode detours = into.putObject("detours");
@@ -72,7 +72,7 @@ final class EdgeFactsJson {
                 entryPoints,
                 links(from),
                 NodeMark.parse(from.path("mark").asText()),
-                new PatternFacts(hosts(from.path("unlisted_patterns")), hosts(from.path("disabled_hosts")))));
+                new PatternFacts(hosts(from.path("unlisted_patterns")), hosts(from.path("unserved_hosts")))));
     }
 
     private static List<ClaimedHost> hosts(JsonNode list) {

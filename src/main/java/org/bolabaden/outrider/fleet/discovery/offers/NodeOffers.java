@@ -95,6 +95,10 @@ public record NodeOffers(
         return facts.flatMap(EdgeFacts::mark);
     }
 
+    public NodeOffers with(PatternFacts found) {
+        return new NodeOffers(edge, plainEdge, entryPoints, routes, closed, home, readTimeout, facts.map(known -> known.with(found)), passed);
+    }
+
     public PatternFacts patterns() {
         return facts.map(EdgeFacts::patterns).orElse(PatternFacts.NONE);
     }

@@ -7,15 +7,16 @@ import org.bolabaden.outrider.support.names.ClaimedHost;
  * What other nodes must know of a node's routers for the patterns of hosts.
  *
  * @param unlisted its patterns that are not shared only because services.yaml has no entry for them
- * @param disabled the hosts below a shared pattern whose routers its Traefik refuses
+ * @param unserved the hosts below a shared pattern that a router or a container of it asks for in vain, as when Traefik refuses the
+ *     router or the container is stopped
  */
-public record PatternFacts(List<ClaimedHost> unlisted, List<ClaimedHost> disabled) {
+public record PatternFacts(List<ClaimedHost> unlisted, List<ClaimedHost> unserved) {
 
     public static final PatternFacts NONE = new PatternFacts(List.of(), List.of());
 
     public PatternFacts {
         unlisted = List.copyOf(unlisted);
-        disabled = List.copyOf(disabled);
+        unserved = List.copyOf(unserved);
     }
 
     /** Returns the line for services.yaml that lets all nodes serve a pattern. */

@@ -18,6 +18,7 @@ import org.bolabaden.outrider.fleet.discovery.offers.PatternFacts;
 import org.bolabaden.outrider.fleet.discovery.offers.WideRouter;
 import org.bolabaden.outrider.fleet.traefik.model.ChainResolver;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
+import org.bolabaden.outrider.support.names.ClaimedHost;
 
 /**
  * Says of each router that a Traefik has whether the other nodes can serve it too, and if not, why. Pure.
@@ -43,6 +44,20 @@ public record OfferRules(NodeName self, DiscoveryRules names, NodeAddresses node
             Set<String> closed,
             Map<String, OwnContainer> containers,
             List<WideRouter> wide, PatternFacts patterns) {
+
+        /** Returns the facts for patterns, with those of the hosts that no working router has. */
+        public PatternFacts patternsBeside(List<ClaimedHost> asked) {
+            Set<String> routed = Stream.concat(
+                            offered.stream().map(route -> route.host().text()),
+                            home.stream().flatMap(one -> one.hosts().stream()))
+                    .collect(Collectors.toSet());
+            return new PatternFacts(
+                    patterns.unlisted(),
+                    Stream.concat(patterns.unserved().stream(), asked.stream().filter(host -> !routed.contains(host.text())))
+                            .distinct()
+                            .sorted()
+                            .toList());
+        }
 
         /** Returns the keys of the routes that work on this node and are not shared. */
         public Set<String> kept() {

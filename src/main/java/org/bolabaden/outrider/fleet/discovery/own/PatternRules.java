@@ -2,6 +2,7 @@ package org.bolabaden.outrider.fleet.discovery.own;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.TraefikVersion;
 import org.bolabaden.outrider.fleet.discovery.offers.PatternFacts;
 import org.bolabaden.outrider.fleet.traefik.model.EntryPoint;
@@ -29,8 +30,11 @@ record PatternRules(LocalOnlyRules local, Optional<TraefikVersion> version) {
                 && version.filter(own -> !own.isAtLeast(WITH_WILDCARDS)).isPresent()) {
             return Optional.of("Traefik knows a wildcard in Host only from 3.7 on; write it with HostRegexp");
         }
-        if (router.hasOwnTlsOptions() && !router.tlsOptions().equals(visitors.tlsOptions())) {
-            return Optional.of("other nodes cannot give a pattern of hosts its own TLS options");
+        // Beside a wildcard in Host, the entry point's options hold for the connections. Other nodes write a HostRegexp, which has no say.
+        boolean asAtOtherNodes = router.tlsOptions().equals(visitors.tlsOptions())
+                && router.rule().filter(HostPatterns::hasWildcard).isEmpty();
+        if (router.hasOwnTlsOptions() && !asAtOtherNodes) {
+            return Optional.of("other nodes cannot give a pattern of hosts its TLS options");
         }
         return local.ofClaimed(pattern.text());
     }
@@ -44,18 +48,12 @@ record PatternRules(LocalOnlyRules local, Optional<TraefikVersion> version) {
 
     /** Returns the hosts of the routers that Traefik refuses, as far as a shared pattern would get their requests. */
     List<ClaimedHost> disabled(List<Router> routers) {
-        List<ClaimedHost> listed = local.names().hosts().keySet().stream()
-                .map(ClaimedHost::new)
-                .filter(ClaimedHost::isPattern)
-                .toList();
-        return routers.stream()
-                .filter(router -> !router.enabled())
-                .flatMap(router -> Rule.readOrGuess(router.ruleText()).hosts().stream())
-                .filter(host -> listed.stream().anyMatch(pattern -> pattern.covers(host)))
-                .map(ClaimedHost::new)
-                .filter(ClaimedHost::isFull)
-                .distinct()
-                .sorted()
-                .toList();
+        return local.names()
+                .belowPatterns(routers.stream()
+                        .filter(router -> !router.enabled())
+                        .map(router -> Rule.readOrGuess(router.ruleText()))
+                        .flatMap(rule -> Stream.concat(
+                                rule.hosts().stream(),
+                                HostPatterns.in(rule).stream().map(ClaimedHost::text))));
     }
 }

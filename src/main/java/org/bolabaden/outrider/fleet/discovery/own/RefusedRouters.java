@@ -21,6 +21,7 @@ import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 import org.bolabaden.outrider.support.cause.NameFault;
 import org.bolabaden.outrider.support.cause.StepFault;
 import org.bolabaden.outrider.support.cause.VisitorStep;
+import org.bolabaden.outrider.support.names.ClaimedHost;
 import org.bolabaden.outrider.support.names.HostName;
 import org.bolabaden.outrider.support.observe.ShownRule;
 
@@ -82,7 +83,8 @@ public record RefusedRouters(
     }
 
     private static List<String> names(Router router) {
-        List<String> hosts = hosts(router);
+        List<String> patterns = PatternRules.of(router).stream().map(ClaimedHost::text).toList();
+        List<String> hosts = Stream.concat(hosts(router).stream(), patterns.stream()).toList();
         return hosts.isEmpty() ? List.of(router.shortName()) : hosts;
     }
 

@@ -7,12 +7,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.EdgeScheme;
 import org.bolabaden.outrider.config.registry.Forwarding;
-import org.bolabaden.outrider.config.registry.HostPattern;
+import org.bolabaden.outrider.config.registry.HostClaim;
 import org.bolabaden.outrider.config.registry.NodeName;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.Section;
@@ -46,22 +47,46 @@ record PatternExceptions(NodeName self, Map<NodeName, NodeOffers> offers, Regist
     /** The router of a pattern at one entry point. */
     record Ranked(ClaimedHost pattern, String rule, EdgeScheme scheme, int priority) {}
 
-    /** Returns the rules of these requests, sorted; none for a named host. */
+    /** Returns the rules of all these requests; none for a named host. */
     List<String> of(Ranked router) {
+        return Stream.concat(justAbove(router).stream(), withheld(router).stream())
+                .toList();
+    }
+
+    /** Returns the rules of the served routers whose priority is too near to keep them above Outrider's routers for the pattern. */
+    List<String> justAbove(Ranked router) {
+        return texts(router, () -> offers.keySet().stream()
+                .flatMap(node -> Stream.concat(
+                        routesBelow(node, router)
+                                .filter(route -> isServed(node, route) && isNear(priority(route, router), router))
+                                .map(route -> Rule.asWritten(route.rule())),
+                        homeBelow(node, router)
+                                .filter(home -> node.equals(self) && isNear(home.priority(), router))
+                                .map(PatternExceptions::ruleOf))));
+    }
+
+    /** Returns the rules of the other requests, which the pattern must not get at any priority. */
+    List<String> withheld(Ranked router) {
+        return texts(
+                router,
+                () -> Stream.concat(
+                        offers.keySet().stream().flatMap(node -> ofNode(node, router)), written(router.pattern())));
+    }
+
+    private static List<String> texts(Ranked router, Supplier<Stream<Rule>> found) {
         ClaimedHost pattern = router.pattern();
         if (!pattern.isPattern()) {
             return List.of();
         }
         Set<String> names = new TreeSet<>();
         Set<String> rules = new TreeSet<>();
-        Stream.concat(offers.keySet().stream().flatMap(node -> ofNode(node, router)), written(pattern))
-                .forEach(rule -> {
-                    if (rule instanceof Rule.Matcher && rule.hosts().size() == 1) {
-                        names.addAll(rule.hosts());
-                    } else {
-                        HostPatterns.within(rule, pattern).map(Rule::text).ifPresent(rules::add);
-                    }
-                });
+        found.get().forEach(rule -> {
+            if (rule instanceof Rule.Matcher && rule.hosts().size() == 1) {
+                names.addAll(rule.hosts());
+            } else {
+                HostPatterns.within(rule, pattern).map(Rule::text).ifPresent(rules::add);
+            }
+        });
         return Stream.concat(
                         names.stream()
                                 .filter(name -> pattern.covers(name) && HostName.isValid(name))
@@ -73,9 +98,17 @@ record PatternExceptions(NodeName self, Map<NodeName, NodeOffers> offers, Regist
 
     /** Narrows a router that refuses a pattern's requests in the same way. */
     Forwarding.Closed narrow(Forwarding.Closed closed) {
-        String others = of(new Ranked(closed.host(), closed.rule(), closed.scheme(), closed.priority())).stream()
-                .map(rule -> " && !(" + rule + ")")
-                .collect(Collectors.joining());
+        return without(closed, of(new Ranked(closed.host(), closed.rule(), closed.scheme(), closed.priority())));
+    }
+
+    /** Narrows a router that stands just above this node's own label, and must leave that label nothing. */
+    Forwarding.Closed narrowAboveLabel(Forwarding.Closed closed) {
+        return without(
+                closed, justAbove(new Ranked(closed.host(), closed.rule(), closed.scheme(), closed.priority() - 1)));
+    }
+
+    private static Forwarding.Closed without(Forwarding.Closed closed, List<String> rules) {
+        String others = rules.stream().map(rule -> " && !(" + rule + ")").collect(Collectors.joining());
         return new Forwarding.Closed(
                 closed.host(), closed.rule() + others, closed.scheme(), closed.priority(), closed.tlsOptions());
     }
@@ -84,16 +117,16 @@ record PatternExceptions(NodeName self, Map<NodeName, NodeOffers> offers, Regist
         NodeOffers said = Objects.requireNonNull(offers.get(node));
         ClaimedHost pattern = router.pattern();
         return Stream.of(
-                        said.routes().stream()
-                                .filter(route -> !route.host().equals(pattern)
-                                        && pattern.covers(route.host().text()))
-                                .filter(route -> goesFirst(node, route, router))
+                        routesBelow(node, router).filter(route -> isWithheld(node, route, router))
                                 .map(route -> Rule.asWritten(route.rule())),
-                        said.home().stream()
-                                .filter(home -> pattern.covers(home.host().text())
-                                        && home.schemes().contains(router.scheme()))
+                        homeBelow(node, router)
+                                .filter(home -> !(node.equals(self) && isNear(home.priority(), router)))
+                                .filter(home -> !isLowerCatchAll(said, home, router))
                                 .map(PatternExceptions::ruleOf),
-                        said.patterns().disabled().stream().map(HostPatterns::matcher),
+                        said.patterns().unserved().stream()
+                                .filter(host -> !host.equals(pattern) && pattern.covers(host.text()))
+                                .filter(host -> !isServed(HostPatterns.matcher(host).text()))
+                                .map(HostPatterns::matcher),
                         router.scheme() == EdgeScheme.HTTPS ? withoutOurTls(said) : Stream.<Rule>empty(),
                         said.wide().stream()
                                 .filter(wide -> wide.scheme() == router.scheme())
@@ -101,13 +134,47 @@ record PatternExceptions(NodeName self, Map<NodeName, NodeOffers> offers, Regist
                 .flatMap(Function.identity());
     }
 
-    private boolean goesFirst(NodeName node, OfferedRoute route, Ranked router) {
-        return route.variant(router.scheme())
-                .filter(variant -> variant.priority() >= router.priority()
-                        || route.gone().isPresent()
-                        || !route.protection().equals(Claim.Guard.NONE)
-                        || isRefused(node, route))
-                .isPresent();
+    private Stream<OfferedRoute> routesBelow(NodeName node, Ranked router) {
+        return Objects.requireNonNull(offers.get(node)).routes().stream()
+                .filter(route -> !route.host().equals(router.pattern())
+                        && router.pattern().covers(route.host().text())
+                        && route.variant(router.scheme()).isPresent());
+    }
+
+    private Stream<HomeRouter> homeBelow(NodeName node, Ranked router) {
+        return Objects.requireNonNull(offers.get(node)).home().stream()
+                .filter(home -> router.pattern().covers(home.host().text())
+                        && home.schemes().contains(router.scheme()));
+    }
+
+    private static int priority(OfferedRoute route, Ranked router) {
+        return route.variant(router.scheme()).orElseThrow().priority();
+    }
+
+    /** Outrider's routers stand up to one above or below the label that they are for. */
+    private static boolean isNear(int priority, Ranked router) {
+        return priority >= router.priority() && priority <= router.priority() + 2L;
+    }
+
+    private boolean isWithheld(NodeName node, OfferedRoute route, Ranked router) {
+        boolean guarded = !route.protection().equals(Claim.Guard.NONE);
+        return isServed(node, route)
+                ? guarded && !isNear(priority(route, router), router)
+                : guarded || !isServed(route.rule());
+    }
+
+    private boolean isServed(NodeName node, OfferedRoute route) {
+        return route.gone().isEmpty()
+                && !isRefused(node, route)
+                && offers.values().stream()
+                        .noneMatch(said -> said.closed().contains(route.host().text()));
+    }
+
+    /** Returns true if any node's container serves that rule. */
+    private boolean isServed(String rule) {
+        return offers.entrySet().stream()
+                .anyMatch(node -> node.getValue().routes().stream()
+                        .anyMatch(route -> route.rule().equals(rule) && isServed(node.getKey(), route)));
     }
 
     private boolean isRefused(NodeName node, OfferedRoute route) {
@@ -115,6 +182,16 @@ record PatternExceptions(NodeName self, Map<NodeName, NodeOffers> offers, Regist
                 .map(Refusal::claim)
                 .anyMatch(claim -> claim.node().equals(node)
                         && claim.requests().rule().equals(route.rule()));
+    }
+
+    /** A catch-all that also names a host, as for a bare domain, keeps that host no more than any other. */
+    private static boolean isLowerCatchAll(NodeOffers said, HomeRouter home, Ranked router) {
+        return home.priority() < router.priority()
+                && said.wide().stream()
+                        .filter(wide -> wide.at(home.host()).equals(Optional.of(home)))
+                        .flatMap(wide -> wide.rule().stream())
+                        .anyMatch(rule -> HostPatterns.in(rule).isEmpty()
+                                && rule.mayTake(router.pattern().sample()));
     }
 
     private static Rule ruleOf(HomeRouter home) {
@@ -168,15 +245,28 @@ record PatternExceptions(NodeName self, Map<NodeName, NodeOffers> offers, Regist
     private Stream<Rule> written(ClaimedHost pattern) {
         Stream<Rule> services = files.services().values().stream()
                 .filter(service -> service.section() == Section.HTTP)
-                .flatMap(service -> service.hosts().stream())
-                .map(HostPattern::text)
-                .filter(pattern::covers)
-                .map(host -> ofGlob(host, "[^.]+"));
+                .flatMap(service -> HostClaim.of(service).stream())
+                .filter(claim -> claim.host().isWild()
+                        ? claim.host().text().contains(".")
+                        : pattern.covers(claim.host().text()))
+                .map(PatternExceptions::ofWritten);
         Stream<Rule> excluded = files.discovery()
                 .excluded()
                 .filter(glob -> glob.contains("*") || pattern.covers(glob))
                 .map(glob -> ofGlob(glob, ".*"));
         return Stream.concat(services, excluded);
+    }
+
+    private static Rule ofWritten(HostClaim claim) {
+        Rule host = ofGlob(claim.host().text(), "[^.]+");
+        String path = HostClaim.stem(claim.path());
+        if (claim.path().isEmpty()) {
+            return host;
+        }
+        List<Rule> paths = List.of(
+                Rule.Matcher.of("path", List.of(path.isEmpty() ? "/" : path)),
+                Rule.Matcher.of(HostClaim.isExact(claim.path()) ? "path" : "pathprefix", List.of(path + "/")));
+        return new Rule.All(List.of(host, new Rule.Any(paths)));
     }
 
     private static Rule ofGlob(String glob, String star) {

@@ -46,8 +46,9 @@ record RouteVariants(HopChoices hops, SharedRoute shared, EdgeScheme scheme, Hos
         RouterPriorities priorities = priorities();
         OptionalInt above = priorities.above(shared.asTwin(hops.self()));
         int below = priorities.below(shared);
-        List<String> others = patterns.of(new PatternExceptions.Ranked(
-                shared.route().host(), shared.route().rule(), scheme, priorities.claimed(shared)));
+        PatternExceptions.Ranked ranked = new PatternExceptions.Ranked(
+                shared.route().host(), shared.route().rule(), scheme, priorities.claimed(shared));
+        List<String> others = patterns.of(ranked);
         return Stream.concat(reached.stream(), Stream.of(hops.self()))
                 .flatMap(node -> offered(node).stream())
                 .findFirst()
@@ -62,7 +63,7 @@ record RouteVariants(HopChoices hops, SharedRoute shared, EdgeScheme scheme, Hos
                         edges(reached),
                         !byProxy
                                 ? RouteVariant.HopKind.HEADERS
-                                : isPool() ? RouteVariant.HopKind.PROXY_POOL : RouteVariant.HopKind.PROXY));
+                                : isPool() ? RouteVariant.HopKind.PROXY_POOL : RouteVariant.HopKind.PROXY, patterns.withheld(ranked)));
     }
 
     /**

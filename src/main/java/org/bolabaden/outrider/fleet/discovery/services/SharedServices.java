@@ -101,10 +101,10 @@ public record SharedServices(
                 .filter(host -> !host.getValue().home().isEmpty() && owners.isLeftToLabels(host.getKey().text()))
                 .flatMap(host -> new HomeShadows(hops.self(), host.getValue()).closed());
         List<Forwarding.Closed> closed = distinct(Stream.concat(
-                        unserved.stream().map(Unserved::requests).filter(one -> mustBeRefused(one, all)),
-                        Stream.concat(shadows, refused.secondCopies(discovered.values())))
+                        unserved.stream().map(Unserved::requests).filter(one -> mustBeRefused(one, all)).map(patterns::narrow),
+                        Stream.concat(shadows, refused.secondCopies(discovered.values()).map(patterns::narrowAboveLabel)))
                 .filter(one -> !tcp.take(one.host(), one.scheme()))
-                .map(one -> patterns.narrow(withOwnersOptions(one, hosts, hops))));
+                .map(one -> withOwnersOptions(one, hosts, hops)));
         unserved.addAll(yielded);
         return new SharedServices(
                 routes, unserved, all.refused(), with(files, discovered, forwarding(settings, hops, closed, known)));

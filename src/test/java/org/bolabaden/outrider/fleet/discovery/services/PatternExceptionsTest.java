@@ -35,8 +35,8 @@ class PatternExceptionsTest {
 
     private String services = "";
 
-    private boolean takes(String host, String path, Report report) throws ConfigurationException {
-        DiscoveredState state = SharedServicesFixture.state(directory, services, report);
+    private boolean takes(String host, String path, Report... reports) throws ConfigurationException {
+        DiscoveredState state = SharedServicesFixture.state(directory, services, reports);
         PatternExceptions exceptions = new PatternExceptions(
                 HERE, state.known().offers(), state.files().registry(), state.shared().refused());
         String rule = HostPatterns.matcher(PATTERN).text();
@@ -51,7 +51,25 @@ class PatternExceptionsTest {
     void anOpenNameRanksByItsPriority() throws ConfigurationException {
         assertThat(takes(SHOP, "/", node3(label("shop", WHOLE, 49)))).isTrue();
         assertThat(takes(SHOP, "/", node3(label("shop", WHOLE, 50)))).isFalse();
-        assertThat(takes(SHOP + ".", "/", node3(label("shop", WHOLE, 51)))).isFalse();
+        assertThat(takes(SHOP + ".", "/", node3(label("shop", WHOLE, 52)))).isFalse();
+    }
+
+    @Test
+    void anOpenNameFarAboveNeedsNoException() throws ConfigurationException {
+        assertThat(takes(SHOP, "/", node3(label("shop", WHOLE, 53)))).isTrue();
+    }
+
+    @Test
+    void aStoppedCopyChangesNothingWhileAnotherRuns() throws ConfigurationException {
+        assertThat(takes(SHOP, "/", node3(label("shop", WHOLE, 5).gone(NOW)), node1(label("shop", WHOLE, 5)))).isTrue();
+    }
+
+    @Test
+    void aServiceOfServicesYamlKeepsOnlyItsPaths() throws ConfigurationException {
+        services = "http: {api.example.org: {hosts: [shop.example.org], paths: [/api], backends: ['node1:80']}}";
+
+        assertThat(takes(SHOP, "/api/users", node3())).isFalse();
+        assertThat(takes(SHOP, "/apiary", node3())).isTrue();
     }
 
     @Test
@@ -89,10 +107,11 @@ class PatternExceptionsTest {
     void theNamesThatServicesYamlServesOrKeepsLocalAreLeftOutWithoutAContainer() throws ConfigurationException {
         services = """
                 discovery: {names: ["!logs.example.org", "!*.lan.example.org"]}
-                http: {wiki.example.org: {backends: ["node1:80"]}, "*.s3.example.org": {backends: ["node1:81"]}}
+                http: {wiki.example.org: {backends: ["node1:80"]}, "*.s3.example.org": {backends: ["node1:81"]},
+                  "admin.*.org": {backends: ["node1:82"]}}
                 """;
 
-        for (String name : List.of("logs", "a.b.lan", "wiki", "bucket.s3")) {
+        for (String name : List.of("logs", "a.b.lan", "wiki", "bucket.s3", "admin")) {
             assertThat(takes(name + ".example.org", "/", node3())).as(name).isFalse();
         }
     }

@@ -1,0 +1,105 @@
+
+
+# Rendered by Outrider from the http services of the registry (builtin:traefik-http). Edited by hand it is left alone
+# until "outrider render --force".
+# yaml-language-server: $schema=https://www.schemastore.org/traefik-v3-file-provider.json
+http:
+  routers:
+    # Runs on other nodes: their labels say so.
+    "wildcard.apps.example.org":
+      rule: "((HostRegexp(`^.+[.]apps[.]example[.]org[.]?$`) && HostRegexp(`^.+\\.apps\\.example\\.org$`) && !(HostRegexp(`^(?:logs[.]apps[.]example[.]org)[.]?$`))) && !((Header(`X-Outrider-Hop`, `1`) || Header(`X-Outrider-Hop`, `2`)) && (HeaderRegexp(`X-Outrider-For`, `^(.+[.]apps[.]example[.]org)$`) || !HeaderRegexp(`X-Outrider-For`, `.`)) && (HeaderRegexp(`Proxy-Authenticate`, `^Outrider `) || HeaderRegexp(`X-Outrider-Node`, `^(3b23066e1cc2|9428c1274bf1|7f7694b50b49)$`) || ClientIP(`10.8.0.2`) || ClientIP(`10.8.0.3`)))) && (Host(`default.outrider.invalid`) || !Host(`default.outrider.invalid`))"
+      service: "wildcard.apps.example.org"
+      middlewares: [":retry", ":hop1:wildcard.apps.example.org"]
+      priority: 39
+      entryPoints: ["websecure"]
+      tls: {}
+    "wildcard.apps.example.org:again":
+      rule: "((HostRegexp(`^.+[.]apps[.]example[.]org[.]?$`) && HostRegexp(`^.+\\.apps\\.example\\.org$`) && !(HostRegexp(`^(?:logs[.]apps[.]example[.]org)[.]?$`))) && Header(`X-Outrider-Hop`, `1`) && (HeaderRegexp(`X-Outrider-For`, `^(.+[.]apps[.]example[.]org)$`) || !HeaderRegexp(`X-Outrider-For`, `.`)) && (HeaderRegexp(`Proxy-Authenticate`, `^Outrider `) || HeaderRegexp(`X-Outrider-Node`, `^(3b23066e1cc2|9428c1274bf1|7f7694b50b49)$`) || ClientIP(`10.8.0.2`) || ClientIP(`10.8.0.3`)) && !(Header(`Proxy-Authenticate`, `Outrider 00000000000000000000000006421270`) || (Header(`X-Outrider-Node`, `9428c1274bf1`) && (ClientIP(`10.8.0.2`) || ClientIP(`10.8.0.3`))))) && (Host(`default.outrider.invalid`) || !Host(`default.outrider.invalid`))"
+      service: "wildcard.apps.example.org"
+      middlewares: [":retry", ":hop2:wildcard.apps.example.org"]
+      priority: 39
+      entryPoints: ["websecure"]
+      tls: {}
+    "wildcard.apps.example.org:absent":
+      rule: "((HostRegexp(`^.+[.]apps[.]example[.]org[.]?$`) && HostRegexp(`^.+\\.apps\\.example\\.org$`) && !(HostRegexp(`^(?:logs[.]apps[.]example[.]org)[.]?$`))) && (Header(`X-Outrider-Hop`, `2`) || (Header(`X-Outrider-Hop`, `1`) && (Header(`Proxy-Authenticate`, `Outrider 00000000000000000000000006421270`) || (Header(`X-Outrider-Node`, `9428c1274bf1`) && (ClientIP(`10.8.0.2`) || ClientIP(`10.8.0.3`)))))) && (HeaderRegexp(`X-Outrider-For`, `^(.+[.]apps[.]example[.]org)$`) || !HeaderRegexp(`X-Outrider-For`, `.`)) && (HeaderRegexp(`Proxy-Authenticate`, `^Outrider `) || HeaderRegexp(`X-Outrider-Node`, `^(3b23066e1cc2|9428c1274bf1|7f7694b50b49)$`) || ClientIP(`10.8.0.2`) || ClientIP(`10.8.0.3`))) && (Host(`default.outrider.invalid`) || !Host(`default.outrider.invalid`))"
+      service: "noop@internal"
+      priority: 37
+      entryPoints: ["websecure"]
+      tls: {}
+    # This node's container gets no visitors now. Only a node may send it a request that has no hop left.
+    "wildcard.apps.example.org:forged":
+      rule: "((HostRegexp(`^.+[.]apps[.]example[.]org[.]?$`) && HostRegexp(`^.+\\.apps\\.example\\.org$`) && !(HostRegexp(`^(?:logs[.]apps[.]example[.]org)[.]?$`))) && (Header(`X-Outrider-Hop`, `2`) || (Header(`X-Outrider-Hop`, `1`) && (Header(`Proxy-Authenticate`, `Outrider 00000000000000000000000006421270`) || (Header(`X-Outrider-Node`, `9428c1274bf1`) && (ClientIP(`10.8.0.2`) || ClientIP(`10.8.0.3`)))))) && (HeaderRegexp(`X-Outrider-For`, `^(.+[.]apps[.]example[.]org)$`) || !HeaderRegexp(`X-Outrider-For`, `.`)) && (HeaderRegexp(`Proxy-Authenticate`, `^Outrider `) || HeaderRegexp(`X-Outrider-Node`, `^(3b23066e1cc2|9428c1274bf1|7f7694b50b49)$`) || ClientIP(`10.8.0.2`) || ClientIP(`10.8.0.3`)) && !(Header(`Proxy-Authenticate`, `Outrider 0000000000000000000000000642126f`) || Header(`Proxy-Authenticate`, `Outrider 00000000000000000000000006421270`) || Header(`Proxy-Authenticate`, `Outrider 00000000000000000000000006421271`) || ClientIP(`10.8.0.2`) || ClientIP(`10.8.0.3`))) && (Host(`default.outrider.invalid`) || !Host(`default.outrider.invalid`))"
+      service: "noop@internal"
+      priority: 39
+      entryPoints: ["websecure"]
+      tls: {}
+    # Runs on another node, and cannot be passed on safely: "outrider discovered" says why.
+    ":closed:wildcard.apps.example.org:b4e71236":
+      rule: "HostRegexp(`^.+[.]apps[.]example[.]org[.]?$`) && HostRegexp(`^.+\\.apps\\.example\\.org$`) && (HostRegexp(`^(?:logs[.]apps[.]example[.]org)[.]?$`))"
+      service: "noop@internal"
+      priority: 39
+      entryPoints: ["websecure"]
+      tls: {}
+    ":catchall":
+      rule: "Host(`inherited.outrider.invalid`) || HostRegexp(`^(.+)$`)"
+      priority: 1
+      service: "noop@internal"
+      middlewares: [":strip-www", ":to-https"]
+      entryPoints: ["web"]
+    ":catchall:https":
+      rule: "Host(`default.outrider.invalid`) || HostRegexp(`^(.+)$`)"
+      priority: 1
+      service: "noop@internal"
+      middlewares: [":strip-www"]
+      entryPoints: ["websecure"]
+      tls: {}
+  services:
+    "wildcard.apps.example.org":
+      loadBalancer:
+        serversTransport: ":hosts"
+        servers:
+          - {url: "http://127.0.0.1:9444", weight: 1}
+  middlewares:
+    # Asks another server when one refuses the connection, until a check has noticed. Often, because each attempt may meet
+    # the same one again; a request that was sent is never sent twice.
+    ":retry":
+      retry:
+        attempts: 8
+        initialInterval: "10ms"
+    ":strip-www":
+      redirectRegex:
+        regex: '^(http|https)?://www\.(.+)$'
+        replacement: '${1}://${2}'
+        permanent: false
+    ":to-https":
+      redirectScheme:
+        scheme: https
+        permanent: false
+    # For your own routers. It goes when a file of yours defines this name.
+    "strip-www":
+      redirectRegex:
+        regex: '^(http|https)?://www\.(.+)$'
+        replacement: '${1}://${2}'
+        permanent: false
+    # For your own routers. It goes when a file of yours defines this name.
+    "http-to-https-redirect-simple":
+      redirectScheme:
+        scheme: https
+        permanent: false
+    ":hop1:wildcard.apps.example.org":
+      headers:
+        customRequestHeaders:
+          X-Outrider-Hop: "1"
+          X-Outrider-For: ""
+          X-Outrider-List: "visitor"
+          X-Outrider-To: "the-key-of-this-node/outrider:hop:node:node2:https/outrider:hop:pool:https:wildcard.apps.example.org"
+    ":hop2:wildcard.apps.example.org":
+      headers:
+        customRequestHeaders:
+          X-Outrider-Hop: "2"
+          X-Outrider-To: "the-key-of-this-node/outrider:hop:node:node2:https/outrider:hop:pool:https:wildcard.apps.example.org"
+  serversTransports:
+    # A host that has died answers nothing at all: the retry is to go on to the next one, long before Traefik's own 30 s.
+    ":hosts":
+      maxIdleConnsPerHost: 200
+      forwardingTimeouts: {dialTimeout: "500ms"}
