@@ -27,7 +27,8 @@ public record Import(String node, RunningRouters traefik) {
         ImportSources files = ImportSources.read(sources);
         List<ComposeProject> projects = ComposeProject.read(files.others(), environment, compose);
         List<Finding> found = TraefikImport.read(
-                files,
+                files.statics(),
+                files.dynamics(),
                 projects.stream()
                         .flatMap(project -> project.containers().stream())
                         .toList(),
@@ -48,6 +49,6 @@ public record Import(String node, RunningRouters traefik) {
 
     /** Imports the containers that Docker lists. */
     public List<Finding> ofContainers(List<Container> containers) {
-        return TraefikImport.read(ImportSources.NONE, containers, List.of(), traefik, node);
+        return TraefikImport.read(List.of(), List.of(), containers, List.of(), traefik, node);
     }
 }

@@ -28,8 +28,6 @@ import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
  */
 record ImportSources(
         List<Finding> found, List<KeyTree> statics, List<TraefikSource> dynamics, List<SourceFile> others) {
-    static final ImportSources NONE = new ImportSources(List.of(), List.of(), List.of(), List.of());
-
     private static final Pattern HAPROXY = Pattern.compile("(?m)^[ \\t]*(frontend|listen|backend)[ \\t]+[^\\s:=]");
     private static final Pattern COMPOSE = Pattern.compile("(?m)^services:");
     private static final String SECTIONS = "(?i:http|tcp|udp|tls|entryPoints|providers)";

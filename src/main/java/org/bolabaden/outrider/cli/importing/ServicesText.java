@@ -21,7 +21,7 @@ import org.bolabaden.outrider.config.registry.HostClaim;
 import org.bolabaden.outrider.config.registry.HostPattern;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.Service;
-import org.bolabaden.outrider.config.registry.load.RegistrySchema;
+import org.bolabaden.outrider.config.registry.load.RegistryText;
 import org.bolabaden.outrider.support.observe.PrintableText;
 
 /** Writes the findings of an import as a services.yaml, or as the additions to an existing one. */
@@ -128,7 +128,7 @@ public final class ServicesText {
     }
 
     private Optional<String> mistake(String name, ServiceDraft draft) {
-        return RegistrySchema.mistake((draft.isTcp() ? "tcp:\n" : "http:\n") + entry(name, draft));
+        return RegistryText.mistake((draft.isTcp() ? "tcp:\n" : "http:\n") + entry(name, draft));
     }
 
     /**

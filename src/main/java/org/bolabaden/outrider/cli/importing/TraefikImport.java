@@ -11,8 +11,9 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.cli.importing.Finding.LeftOut;
-import org.bolabaden.outrider.config.registry.load.RegistrySchema;
+import org.bolabaden.outrider.config.registry.load.RegistryText;
 import org.bolabaden.outrider.fleet.docker.Container;
+import org.bolabaden.outrider.fleet.traefik.model.KeyTree;
 import org.bolabaden.outrider.fleet.traefik.model.Router;
 
 /** Finds the services of one Traefik in its files, its containers and its API together. */
@@ -25,11 +26,16 @@ final class TraefikImport {
      * @param unread the parts of the files that were not read and may hold further routers
      */
     static List<Finding> read(
-            ImportSources files, List<Container> containers, List<String> unread, RunningRouters running, String node) {
-        StaticSettings settings = StaticSettings.read(files.statics(), containers, running);
+            List<KeyTree> statics,
+            List<TraefikSource> dynamics,
+            List<Container> containers,
+            List<String> unread,
+            RunningRouters running,
+            String node) {
+        StaticSettings settings = StaticSettings.read(statics, containers, running);
         List<TraefikSource> written = Stream.concat(
                         containers.stream().map(one -> ContainerLabels.read(one, node, settings, running)),
-                        files.dynamics().stream())
+                        dynamics.stream())
                 .toList();
         Set<String> names = written.stream()
                 .flatMap(TraefikImport::routers)
@@ -50,7 +56,7 @@ final class TraefikImport {
                 source.others().stream().map(one -> closed(one, unread)).toList()));
         unread.forEach(what -> found.add(new LeftOut("not read", what)));
         if (routes.stream().anyMatch(Route::isImported)) {
-            found.addAll(settings.unseen(!files.dynamics().isEmpty() || !running.equals(RunningRouters.NONE)));
+            found.addAll(settings.unseen(!dynamics.isEmpty() || !running.equals(RunningRouters.NONE)));
         }
         return found.stream().distinct().toList();
     }
@@ -113,7 +119,7 @@ final class TraefikImport {
         if (draft.isTcp()) {
             keys.put("port", 1);
         }
-        return RegistrySchema.mistake((draft.isTcp() ? "tcp" : "http") + ": {a: " + keys + "}");
+        return RegistryText.mistake((draft.isTcp() ? "tcp" : "http") + ": {a: " + keys + "}");
     }
 
     private static Finding leftOut(Route route) {

@@ -1,7 +1,5 @@
 package org.bolabaden.outrider.config.registry.load;
 
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -9,10 +7,7 @@ import java.util.Optional;
 import org.bolabaden.outrider.config.registry.HostPattern;
 import org.bolabaden.outrider.config.registry.Section;
 import org.bolabaden.outrider.config.registry.ServiceName;
-import org.bolabaden.outrider.config.registry.yaml.ConfigurationError;
-import org.bolabaden.outrider.config.registry.yaml.DecodeContext;
 import org.bolabaden.outrider.config.registry.yaml.Fields;
-import org.bolabaden.outrider.config.registry.yaml.FileContext;
 import org.bolabaden.outrider.config.registry.yaml.Key;
 import org.bolabaden.outrider.config.registry.yaml.ListSchema;
 import org.bolabaden.outrider.config.registry.yaml.Located;
@@ -20,10 +15,8 @@ import org.bolabaden.outrider.config.registry.yaml.MappingSchema;
 import org.bolabaden.outrider.config.registry.yaml.Mistakes;
 import org.bolabaden.outrider.config.registry.yaml.ScalarSchema;
 import org.bolabaden.outrider.config.registry.yaml.Schema;
-import org.bolabaden.outrider.config.registry.yaml.SourceFile;
 import org.bolabaden.outrider.config.registry.yaml.TableSchema;
 import org.bolabaden.outrider.config.registry.yaml.Values;
-import org.bolabaden.outrider.config.registry.yaml.YamlReader;
 
 /** Describes services.yaml, and the files that it includes. */
 public final class RegistrySchema {
@@ -162,18 +155,5 @@ public final class RegistrySchema {
                 pool.value().located(PrimarySchema.PORT),
                 service.keys(),
                 Optional.of(new RawService.ReadsOf(primary, pool.value().get(PrimarySchema.MAX_LAG)))));
-    }
-
-    /**
-     * Returns the first mistake in a registry's text, or empty if there is none. Each key is checked by itself only.
-     */
-    public static Optional<String> mistake(String yaml) {
-        Mistakes mistakes = new Mistakes();
-        new YamlReader(mistakes, KnownKeys::has)
-                .read(SourceFile.of(Path.of(""), yaml.getBytes(StandardCharsets.UTF_8)))
-                .ifPresent(tree -> INCLUDED.decode(
-                        tree,
-                        new DecodeContext(mistakes, new FileContext(Path.of(""), KnownKeys::has, Optional.empty()))));
-        return mistakes.sorted().stream().findFirst().map(ConfigurationError::message);
     }
 }

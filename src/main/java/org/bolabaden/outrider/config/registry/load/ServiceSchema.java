@@ -70,7 +70,7 @@ final class ServiceSchema {
             "What HAProxy, CDNs and browsers may cache, and for how long: \"static, 10m\" (images, styles, scripts, fonts) or \"all, 10m\" (on HAProxy all that the answer does not forbid, on Traefik as static).");
     static final Key<List<String>> MIDDLEWARES = Key.optional(
             "middlewares",
-            new ListSchema<>(TraefikSchema.MIDDLEWARE, 0, "a list of middlewares"),
+            new ListSchema<>(TraefikNames.MIDDLEWARE, 0, "a list of middlewares"),
             "Traefik middlewares that each request passes first, such as a login: [auth@file]. []: none is needed.");
     static final Key<Integer> PORT =
             Key.optional("port", Scalars.PORT, "The port that HAProxy binds on every node. Required with backends.");

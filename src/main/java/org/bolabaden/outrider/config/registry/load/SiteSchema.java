@@ -117,7 +117,7 @@ final class SiteSchema {
     private static final String ERROR_PAGE = "(40[013458]|413|429|50[0-4])[.](html|http)";
 
     private static final Key<String> RESOLVER =
-            Key.optional("resolver", TraefikSchema.NAME, "Traefik's certificate resolver.");
+            Key.optional("resolver", TraefikNames.NAME, "Traefik's certificate resolver.");
     private static final Key<String> OPTIONS = Key.optional(
             "options",
             Scalars.matching(

@@ -16,14 +16,14 @@ import org.bolabaden.outrider.config.registry.yaml.Yaml.Scalar;
 
 /** Describes {@code traefik:}. */
 final class TraefikSchema {
-    static final ScalarSchema<String> NAME = Scalars.matching(
-            "a name in Traefik's static configuration", "letters, digits, '-' and '_'", "[A-Za-z0-9_-]{1,64}");
     private static final Key<String> HTTP = Key.optional(
-            "http_entrypoint", NAME, "The entry point for HTTP. Default: routers listen on all default entry points.");
-    private static final Key<String> HTTPS =
-            Key.optional("https_entrypoint", NAME, "The entry point for HTTPS. With it HTTP is redirected there.");
-    private static final Key<String> RESOLVER =
-            Key.optional("cert_resolver", NAME, "The certificate resolver for the routers. Needs https_entrypoint.");
+            "http_entrypoint",
+            TraefikNames.NAME,
+            "The entry point for HTTP. Default: routers listen on all default entry points.");
+    private static final Key<String> HTTPS = Key.optional(
+            "https_entrypoint", TraefikNames.NAME, "The entry point for HTTPS. With it HTTP is redirected there.");
+    private static final Key<String> RESOLVER = Key.optional(
+            "cert_resolver", TraefikNames.NAME, "The certificate resolver for the routers. Needs https_entrypoint.");
     private static final Key<URI> METRICS = Key.optional(
             "metrics",
             url(
@@ -54,15 +54,10 @@ final class TraefikSchema {
                     "http:// with a host and perhaps a port, such as http://127.0.0.1:8080, without user, query"
                             + " or fragment"),
             "The URL of Traefik's API, which shows its release and your other routers, so that none of their logins is bypassed. Default: where metrics are.");
-    /** The name of a Traefik middleware, as routers refer to it. */
-    static final ScalarSchema<String> MIDDLEWARE = Scalars.matching(
-            "a middleware",
-            "its name with its provider, such as auth@file",
-            "[A-Za-z0-9_][A-Za-z0-9_.-]{0,127}(@[a-z][a-z0-9_.-]{0,63})?");
 
     private static final Key<List<String>> MIDDLEWARES = Key.optional(
             "middlewares",
-            new ListSchema<>(MIDDLEWARE, 0, "a list of middlewares"),
+            new ListSchema<>(TraefikNames.MIDDLEWARE, 0, "a list of middlewares"),
             "Middlewares that each request to any service passes first: [auth@file].");
 
     static final Schema<Traefik> FORM = MappingSchema.of(
