@@ -12,9 +12,6 @@ import java.util.Set;
  * backends whose counters have moved: a backend's counters are the sums of its servers'. Confined to one thread.
  */
 final class CounterReader {
-    /** Up to this many servers, one question for all is cheaper than two. */
-    static final int FEW_SERVERS = 200;
-
     // With more moved backends than this, all servers are read in one table, which also keeps the question short.
     private static final int MOST_BACKENDS = 100;
 
@@ -39,7 +36,7 @@ final class CounterReader {
         Map<String, Backend> before = wanted.equals(servers) ? backends : Map.of();
         // If an exchange fails, the next reading is a whole one.
         backends = Map.of();
-        Map<String, Backend> now = wanted.size() > FEW_SERVERS ? readBackends() : Map.of();
+        Map<String, Backend> now = wanted.size() > SharedReading.FEW_SERVERS ? readBackends() : Map.of();
         String[] ofMoved = now.entrySet().stream()
                 .filter(backend -> !backend.getValue().equals(before.get(backend.getKey())))
                 .limit(MOST_BACKENDS + 1L)

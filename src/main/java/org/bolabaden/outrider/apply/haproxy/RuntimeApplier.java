@@ -233,7 +233,7 @@ public final class RuntimeApplier implements Stage {
 
     /** A full reading of many servers would hold up the passive checks. */
     private boolean sharesReadings() {
-        return isWatched() && !schedule.isReplaying() && reading.bound().size() <= CounterReader.FEW_SERVERS;
+        return isWatched() && !schedule.isReplaying() && reading.bound().size() <= SharedReading.FEW_SERVERS;
     }
 
     /** Returns true if a plan or a reading is waiting. While HAProxy is silent, neither is a reason to retry sooner. */

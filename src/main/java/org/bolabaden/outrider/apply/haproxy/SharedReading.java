@@ -10,6 +10,9 @@ import org.jspecify.annotations.Nullable;
  * end of a turn, and withdraws it at the start of the next. So it never gets a reading that began before its own last command.
  */
 final class SharedReading {
+    /** Up to this many servers, one question for all is cheaper than two. */
+    static final int FEW_SERVERS = 200;
+
     private final Runnable wakeApplier;
     private final AtomicReference<@Nullable Order> open = new AtomicReference<>();
 

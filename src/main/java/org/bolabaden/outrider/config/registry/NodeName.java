@@ -1,5 +1,6 @@
 package org.bolabaden.outrider.config.registry;
 
+import java.util.Locale;
 import org.bolabaden.outrider.support.names.HostName;
 
 /**
@@ -21,7 +22,8 @@ public record NodeName(String value) implements Comparable<NodeName> {
     }
 
     private boolean isShortFor(NodeName full) {
-        return value.indexOf('.') < 0 && NodeLookup.lower(full.value).startsWith(NodeLookup.lower(value) + ".");
+        String start = value.toLowerCase(Locale.ROOT) + ".";
+        return value.indexOf('.') < 0 && full.value.toLowerCase(Locale.ROOT).startsWith(start);
     }
 
     @Override

@@ -86,6 +86,9 @@ public record NodeReportJson(
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Runs> runs,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> ejected)
         implements JsonRecord {
+    /** The path at which peers poll the report. */
+    public static final String PATH = "/api/v1/local";
+
     // The longest list that a report may have. No healthy fleet comes near it.
     private static final int MOST = 20_000;
     private static final List<String> BOUNDED =

@@ -33,7 +33,6 @@ import org.jspecify.annotations.Nullable;
  * answers count.
  */
 final class PeerPolling implements AutoCloseable {
-    private static final String PATH = "/api/v1/local";
     private static final int OK = 200;
     private static final int NOT_MODIFIED = 304;
     private static final int NOT_AUTHORIZED = 401;
@@ -99,7 +98,7 @@ final class PeerPolling implements AutoCloseable {
         this.line = line;
         this.peer = line.asked();
         this.url = line.url();
-        this.asked = url.toString().replaceFirst("/+$", "") + PATH;
+        this.asked = url.toString().replaceFirst("/+$", "") + NodeReportJson.PATH;
         this.settings = settings;
         this.token = token;
         this.waiting = waiting;

@@ -24,7 +24,7 @@ record CheckNames(
         switch (proxied.find(target, now).orElse(null)) {
             case Resolver.Answer.Pending pending -> await(target, pending.lookup(), now, then -> find(target, then));
             case Resolver.Answer.Failed failed
-            when failed.word().equals(Resolver.LOOPBACK) -> checks.unresolved(target, failed.word(), now);
+            when failed.word().equals(FailureReason.LOOPBACK) -> checks.unresolved(target, failed.word(), now);
             case null, default -> look(target, now);
         }
     }

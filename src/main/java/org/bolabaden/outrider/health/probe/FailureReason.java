@@ -10,6 +10,9 @@ public record FailureReason(Kind kind, String detail) {
     /** A backend that was checked as a read replica is the primary now. It counts as absent, not as faulty. */
     public static final FailureReason PRIMARY_IN_READ_POOL = new FailureReason(Kind.ABSENT, "is_primary");
 
+    /** The failure detail for a name that resolves to this node's loopback, which the registry may not use. */
+    static final String LOOPBACK = "loopback";
+
     /** Docker is stopping a container, and another node's copy serves. */
     public static final FailureReason STOPPING = new FailureReason(Kind.ABSENT, "stopping");
 
@@ -95,7 +98,7 @@ public record FailureReason(Kind kind, String detail) {
      * the registry to use.
      */
     public boolean isForbidden() {
-        return kind.equals(Kind.DNS) && detail.equals(Resolver.LOOPBACK);
+        return kind.equals(Kind.DNS) && detail.equals(LOOPBACK);
     }
 
     /** Returns true if the reason is no fault, but says that the service is absent at present. */

@@ -57,9 +57,6 @@ final class Resolver {
 
     private static final String NOT_FOUND = "not_found";
 
-    /** The failure detail for a name that resolves to this node's loopback, which the registry may not use. */
-    static final String LOOPBACK = "loopback";
-
     private final Map<String, Name> names = new HashMap<>();
 
     /** Names that do not exist any more, whose addresses are still used. */
@@ -116,7 +113,7 @@ final class Resolver {
         record Found(List<InetAddress> addresses) implements Answer {}
 
         /**
-         * The lookup gave no address. The word is {@code not_found}, {@code failed}, {@link #LOOPBACK} or
+         * The lookup gave no address. The word is {@code not_found}, {@code failed}, {@code loopback} or
          * {@link #NOT_ASKED}.
          */
         record Failed(String word) implements Answer {}
@@ -278,7 +275,7 @@ final class Resolver {
         List<InetAddress> before = name.addresses;
         name.failure = word;
         name.failedAt = clock.getAsLong();
-        if (word.equals(LOOPBACK)) {
+        if (word.equals(FailureReason.LOOPBACK)) {
             // The name now resolves to a forbidden loopback address. Drop its cached addresses at once, since a proxy
             // that resolves the name itself would already connect to loopback.
             name.addresses = List.of();
@@ -317,7 +314,7 @@ final class Resolver {
 
     private static String word(Exception failure) {
         if (AddressRule.LOOPBACK.equals(failure.getMessage())) {
-            return LOOPBACK;
+            return FailureReason.LOOPBACK;
         }
         return HostResolver.isDenied(failure) ? NOT_FOUND : "failed";
     }

@@ -15,6 +15,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import org.bolabaden.outrider.fleet.peers.NodeReportJson;
 import org.bolabaden.outrider.support.internals.HttpInternals;
 import org.bolabaden.outrider.support.observe.Cadence;
 import org.jspecify.annotations.Nullable;
@@ -139,7 +140,7 @@ class ConnectionLimit {
     }
 
     private static boolean isOfPeer(HttpServerRequest request) {
-        return PeersResource.LOCAL.equals(request.path());
+        return NodeReportJson.PATH.equals(request.path());
     }
 
     /** Begins to track a new connection. */

@@ -1,11 +1,7 @@
 package org.bolabaden.outrider.report.api;
 
-import java.net.Inet6Address;
-import java.net.InetAddress;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Arrays;
-import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
@@ -21,7 +17,6 @@ final class FailedTokenLimit {
     static final int MOST = 1_024;
     private static final Duration REFILL = Duration.ofSeconds(1);
     private static final Duration WHOLE = REFILL.multipliedBy(AT_ONCE);
-    private static final int SITE = 8;
 
     // Maps each address to the time at which its bucket is full again. The least recently used address is forgotten
     // first.
@@ -29,7 +24,7 @@ final class FailedTokenLimit {
 
     /** Returns whether the address has exceeded its limit of wrong tokens. */
     synchronized boolean isExhausted(String address, Instant now) {
-        Instant full = fullAt.get(site(address));
+        Instant full = fullAt.get(AddressSite.of(address));
         return full != null && full.isAfter(now.plus(WHOLE).minus(REFILL));
     }
 
@@ -40,7 +35,7 @@ final class FailedTokenLimit {
      */
     synchronized boolean failed(String address, Instant now) {
         boolean before = isExhausted(address, now);
-        String site = site(address);
+        String site = AddressSite.of(address);
         Instant full = fullAt.getOrDefault(site, now);
         Instant latest = now.plus(WHOLE);
         Instant from = full.isBefore(now) ? now : full;
@@ -55,17 +50,5 @@ final class FailedTokenLimit {
     /** How many addresses are remembered. */
     synchronized int remembered() {
         return fullAt.size();
-    }
-
-    /** Returns the site of an address: the address itself for IPv4, and its first 64 bits for IPv6. */
-    static String site(String address) {
-        try {
-            InetAddress literal = InetAddress.ofLiteral(address);
-            return literal instanceof Inet6Address
-                    ? HexFormat.of().formatHex(Arrays.copyOf(literal.getAddress(), SITE))
-                    : literal.getHostAddress();
-        } catch (IllegalArgumentException noAddress) {
-            return address;
-        }
     }
 }

@@ -39,9 +39,6 @@ import org.jspecify.annotations.Nullable;
 @Produces(MediaType.APPLICATION_JSON)
 @Tag(name = "Peers Resource")
 public class PeersResource {
-    /** The path that peers poll. */
-    static final String LOCAL = "/api/v1/local";
-
     private static final int OK = 200;
     private static final int NOT_MODIFIED = 304;
     private static final int FORBIDDEN = 403;

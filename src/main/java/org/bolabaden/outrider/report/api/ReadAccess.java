@@ -17,6 +17,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.NodeSettings;
+import org.bolabaden.outrider.fleet.peers.NodeReportJson;
 import org.bolabaden.outrider.fleet.peers.proof.Seal;
 import org.bolabaden.outrider.report.stages.Stages;
 import org.bolabaden.outrider.support.time.Deadline;
@@ -112,7 +113,7 @@ class ReadAccess {
                                 || path.startsWith("/api/v1/copies/")
                                 || path.equals("/api/v1/certificates/renewals")
                                 || path.equals("/api/v1/reload")
-                        : path.equals(PeersResource.LOCAL) || path.startsWith(Seal.PATH) || path.equals(Seal.REGISTRY));
+                        : path.equals(NodeReportJson.PATH) || path.startsWith(Seal.PATH) || path.equals(Seal.REGISTRY));
     }
 
     private void accept(HttpServerRequest request, Runnable allowed) {

@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers;
 import org.bolabaden.outrider.fleet.peers.NodeReport;
+import org.bolabaden.outrider.fleet.peers.NodeReportJson;
 import org.bolabaden.outrider.fleet.peers.PeerExchange;
 import org.bolabaden.outrider.fleet.routing.NewsWaiters;
 import org.bolabaden.outrider.fleet.routing.RoutingStage;
@@ -69,7 +70,7 @@ class WaitingPeers {
 
     private static long patience(HttpServerRequest request) {
         return Optional.ofNullable(request.getHeader(PeerExchange.WAIT))
-                .filter(wanted -> request.path().equals(PeersResource.LOCAL)
+                .filter(wanted -> request.path().equals(NodeReportJson.PATH)
                         && MILLIS.matcher(wanted).matches())
                 .map(wanted -> Math.min(Long.parseLong(wanted), LONGEST_MILLIS))
                 .orElse(0L);

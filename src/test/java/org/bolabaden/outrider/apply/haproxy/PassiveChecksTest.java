@@ -118,7 +118,7 @@ class PassiveChecksTest {
     @EnumSource
     void ofManyServersOnlyThoseWithTrafficAreReadAgain(HaproxyVersion version) throws Exception {
         EchoServer echo = opened(new EchoServer("echo"));
-        String[] quiet = IntStream.rangeClosed(0, CounterReader.FEW_SERVERS)
+        String[] quiet = IntStream.rangeClosed(0, SharedReading.FEW_SERVERS)
                 .mapToObj(number -> "server s" + number + " 127.0.0.1:1")
                 .toArray(String[]::new);
         haproxy = opened(HaproxyProcess.of(version)

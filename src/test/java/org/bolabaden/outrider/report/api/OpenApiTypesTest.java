@@ -54,7 +54,7 @@ class OpenApiTypesTest {
 
     @Test
     void soHasTheReportForPeers() {
-        assertDescribes("local", answerOf("get", PeersResource.LOCAL), jackson.constructType(NodeReportJson.class));
+        assertDescribes("local", answerOf("get", NodeReportJson.PATH), jackson.constructType(NodeReportJson.class));
     }
 
     private JsonNode answerOf(Method method) {
