@@ -117,7 +117,8 @@ public final class HostName {
 
     /** Parses an IP address without any DNS lookup. Returns empty if the text is not an address. */
     public static Optional<InetAddress> literal(String text) {
-        // Most names are told here, since the exception for each would cost more than the rest of a lookup in a cache.
+        // A text that begins with a letter and has no colon is no address. This test spares most names a costly
+        // exception below.
         if (!text.isEmpty() && Character.isLetter(text.charAt(0)) && text.indexOf(':') < 0) {
             return Optional.empty();
         }

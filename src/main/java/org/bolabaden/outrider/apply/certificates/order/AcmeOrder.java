@@ -79,7 +79,7 @@ final class AcmeOrder {
         }
     }
 
-    /** Has the authority look for the answers, and waits for its decision. */
+    /** Asks the authority to validate each challenge, and waits until the order is ready or refused. */
     void validate() throws OrderException, InterruptedException {
         try {
             for (Challenge challenge : challenges) {

@@ -26,8 +26,8 @@ public final class TraefikRules {
 
     private final Map<HostPattern, List<HostClaim>> withPaths = new HashMap<>();
     /**
-     * The hosts and paths that the rule for a wildcard host may have to exclude. All other hosts win over a wildcard by
-     * their routers' priority.
+     * The claims whose requests a wildcard's router must not take, although priorities alone would not prevent it. The
+     * wildcard's rule excludes those that it overlaps. Every other claim has a router of a higher priority.
      */
     private final List<HostClaim> beforePatterns = new ArrayList<>();
 

@@ -23,7 +23,7 @@ import org.bolabaden.outrider.config.registry.yaml.Yaml;
 
 /** Describes {@code expect:}, which is a mapping for checks over HTTP and a text for those over TCP. */
 final class ExpectSchema {
-    /** The description, for error messages, of bytes that are written as text. */
+    /** What an error message says is expected of a key whose text stands for bytes. */
     static final String BYTES =
             "a text of 1 to " + EscapedBytes.MOST + " bytes, with \\r, \\n, \\t, \\\\ and \\xHH for what is not text";
 
