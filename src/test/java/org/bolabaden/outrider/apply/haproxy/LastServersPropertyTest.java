@@ -45,7 +45,7 @@ class LastServersPropertyTest {
     record Wish(Admin admin, Role role, boolean proven) {}
 
     @Property(tries = 2_000)
-    void somebodyGoesOnServing(@ForAll("servers") List<One> servers, @ForAll boolean sure) {
+    void aPoolKeepsAServingServer(@ForAll("servers") List<One> servers, @ForAll boolean sure) {
         Map<ServerRef, ServerState> states = new LinkedHashMap<>();
         Map<ServerRef, ProxyStats> stats = new HashMap<>();
         List<ServerPlan> plans = new ArrayList<>();

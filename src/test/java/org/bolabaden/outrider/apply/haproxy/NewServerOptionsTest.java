@@ -48,7 +48,7 @@ class NewServerOptionsTest {
     }
 
     @Test
-    void whatIsEachServersOwnIsTheNewOnesOwn() {
+    void aNewServerGetsItsOwnCookieAndCheckAddress() {
         assertThat(added("""
                 backend site
                   server one 10.0.0.1:80 cookie one addr 10.0.0.1 port 81 check

@@ -44,7 +44,7 @@ class PrimarySwitchDetectorTest {
     }
 
     @Test
-    void nobodyIsToldAsNobody() {
+    void aSwitchToOrFromNoPrimaryIsReported() {
         switches.observe(offering(A), ready(A), ready(A));
 
         assertThat(switches.observe(offering(), ready(A), ready()))

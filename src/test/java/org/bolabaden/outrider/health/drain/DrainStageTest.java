@@ -188,7 +188,7 @@ class DrainStageTest {
     }
 
     @Test
-    void whatTheDiskRefusedIsWrittenOnceItTakesIt() throws IOException, DrainRefusedException {
+    void aDrainThatCouldNotBeSavedIsSavedOnceTheDirectoryIsWritable() throws IOException, DrainRefusedException {
         Path late = Files.writeString(state.resolve("file"), "");
         DrainStage stage = new DrainStage(late, HERE, () -> Peers.NONE, events::add, () -> now);
         stage.add(NODE1, HALF_AN_HOUR, bothUp());

@@ -126,7 +126,7 @@ class OutputStoreTest {
     }
 
     @Test
-    void whatTheDiskRefusedIsWrittenInTheFirstRoundInWhichItTakesIt() throws IOException {
+    void aFailedWriteIsRepeatedOnceTheDirectoryIsWritable() throws IOException {
         Path late = Files.writeString(directory.resolve("file"), "");
         OutputStore store = new OutputStore(late, events::add, Instant::now);
         OutputRecord record = OutputRecord.NONE.live(Optional.of("mark"));

@@ -113,7 +113,7 @@ class DnsLoadTest {
     }
 
     @Test
-    void whatAProviderWillNotTakeIsSaidBeforeItDoesNot() throws Exception {
+    void settingsThatTheProviderWouldRefuseGetAWarning() throws Exception {
         assertThat(advice("dns: {provider: cloudflare, names: [a.example.org], address: 203.0.113.5, ttl: 30s}"))
                 .containsExactly("dns.ttl: is less than Cloudflare takes but for enterprises; expected 1m or more");
         assertThat(advice("node: " + "n".repeat(60) + "." + "n".repeat(20)

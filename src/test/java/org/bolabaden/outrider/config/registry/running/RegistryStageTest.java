@@ -170,7 +170,7 @@ class RegistryStageTest {
     }
 
     @Test
-    void whoSaysAllowShrinkMeansIt() throws ConfigurationException {
+    void allowShrinkAcceptsAMassRemoval() throws ConfigurationException {
         fixture.start();
 
         fixture.write("services.yaml", "version: 1\nallow_shrink: true\n" + RegistryFixture.tcp("a"))
@@ -180,7 +180,7 @@ class RegistryStageTest {
     }
 
     @Test
-    void whoForcesMeansIt() throws ConfigurationException {
+    void aForcedReloadAcceptsAMassRemoval() throws ConfigurationException {
         RegistryStage stage = fixture.start();
         fixture.services("a").reload();
 
@@ -329,7 +329,7 @@ class RegistryStageTest {
     }
 
     @Test
-    void whatTheDiskRefusedIsKeptOnceItTakesIt() throws ConfigurationException, IOException {
+    void aRegistryThatCouldNotBeSavedIsSavedOnceTheDirectoryIsWritable() throws ConfigurationException, IOException {
         java.nio.file.Files.writeString(fixture.state, "a file where a directory should be");
         RegistryStage stage = fixture.start();
         stage.retryFailedWrite();
