@@ -1,5 +1,6 @@
 """What a check costs besides system calls: JMH on the JVM, with the bytes that each step allocates."""
 
+import glob
 import json
 import os
 import subprocess
@@ -56,9 +57,9 @@ def class_path(scratch: str) -> str:
         return os.pathsep.join([*built, CLASSES, written.read().strip()])
 
 
-def compile_to(path: str, options: list[str], *names: str, package: str = "probe") -> None:
+def compile_to(path: str, options: list[str], *names: str) -> None:
     os.makedirs(CLASSES, exist_ok=True)
-    sources = [os.path.join(SOURCES, "org", "bolabaden", "outrider", package, f"{name}.java") for name in names]
+    sources = [source for name in names for source in glob.glob(f"{SOURCES}/**/{name}.java", recursive=True)]
     run([java("javac"), "-nowarn", "-d", CLASSES, "-cp", path, *options, *sources])
 
 

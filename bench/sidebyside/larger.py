@@ -18,7 +18,7 @@ HOW = (
 def measure(scratch: str, trials: int, say) -> str:
     say("larger fleets, simulated")
     path = hotpath.class_path(scratch)
-    hotpath.compile_to(path, ["-proc:none"], "FleetSimulation", package="peers")
+    hotpath.compile_to(path, ["-proc:none"], "FleetSimulation")
     rows = []
     for size in SIZES:
         say(f"{size} nodes")
