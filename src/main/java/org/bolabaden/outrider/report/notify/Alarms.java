@@ -131,7 +131,7 @@ public final class Alarms {
         if (condition == null) {
             return Optional.of(new Notice.End(now, Optional.of(""), true));
         }
-        if (verdict.pending().contains(alarm.subject())) {
+        if (lacksEvidence(alarm)) {
             return Optional.empty();
         }
         return switch (condition) {
@@ -139,5 +139,12 @@ public final class Alarms {
             case PLANNED -> Optional.of(new Notice.End(now, Optional.of("it is out as planned"), true));
             case WELL, TROUBLE, DOWN -> recovered;
         };
+    }
+
+    /** The checks passed while the site's requests failed, so they do not show the end of that outage. */
+    private boolean lacksEvidence(Alarm outage) {
+        return verdict.pending().contains(outage.subject())
+                || (outage.cause().kind() == CauseKind.VISIT
+                        && verdict.unverified().contains(outage.subject()));
     }
 }

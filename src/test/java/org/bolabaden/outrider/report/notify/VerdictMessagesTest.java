@@ -15,6 +15,7 @@ import org.bolabaden.outrider.report.verdict.UpdateGrace;
 import org.bolabaden.outrider.report.verdict.Verdict;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.cause.CauseKind;
+import org.bolabaden.outrider.support.cause.Condition;
 import org.bolabaden.outrider.support.observe.Event;
 import org.junit.jupiter.api.Test;
 
@@ -98,6 +99,38 @@ class VerdictMessagesTest {
         lasts(60, wiki(true));
 
         assertThat(titles()).containsExactly("wiki is down", "wiki is back, after 40 s");
+    }
+
+    private static Verdict unverifiedWiki() {
+        Verdict well = wiki(true);
+        return new Verdict(
+                Condition.UNKNOWN,
+                "wiki is not verified",
+                List.of(),
+                Map.of("wiki", Condition.UNKNOWN),
+                well.nodes(),
+                List.of("wiki"),
+                Set.of(),
+                UpdateGrace.NONE);
+    }
+
+    @Test
+    void anOutageThatARequestHasShownEndsOnlyWhenTheSiteIsSeenToServe() {
+        Cause failed = Cause.ofOutage(CauseKind.VISIT, "wiki", "wiki fails", "502", "", Heard.START, List.of("wiki"));
+        lasts(20, wiki(true, failed));
+        lasts(100, unverifiedWiki());
+        assertThat(titles()).containsExactly("wiki is down");
+
+        lasts(20, wiki(true));
+        assertThat(titles()).containsExactly("wiki is down", "wiki is back, after 2 min");
+    }
+
+    @Test
+    void theChecksEndTheirOwnOutageOfASiteThatCannotBeVerified() {
+        lasts(20, wiki(false));
+        lasts(20, unverifiedWiki());
+
+        assertThat(titles()).containsExactly("wiki is down", "wiki is back, after 20 s");
     }
 
     @Test
