@@ -24,8 +24,8 @@ public record Updates(Map<String, Update> running, Map<String, Instant> down) {
     private static final Duration WITHOUT_SUCCESSOR = Duration.ofSeconds(15);
     // The predecessor's last answer may count for nearly this long.
     private static final Duration SERVED = Duration.ofSeconds(12);
-    // An application that starts refuses connections, is slow or answers 503. Its own errors after this time are a
-    // broken release's.
+    // An application that starts refuses connections, is slow, or answers 404 or 503. Its own errors after this time
+    // are a broken release's.
     private static final Duration OWN_ERRORS = Duration.ofSeconds(25);
     // The checks may see a stop a moment before its announcement arrives.
     private static final Duration ANNOUNCEMENT_LAG = Duration.ofSeconds(5);

@@ -59,9 +59,9 @@ public record WayEvidence(
         return "is answered with " + status;
     }
 
-    /** Returns true if the words tell of an error that a running application gives. */
+    /** Returns true if the words tell of an error that a running application gives. Many answer 404 while they start. */
     static boolean tellsOfOwnError(String words) {
-        return Stream.of(400, 404, 500).map(WayEvidence::answeredWith).anyMatch(words::contains);
+        return Stream.of(400, 500).map(WayEvidence::answeredWith).anyMatch(words::contains);
     }
 
     /** Creates evidence that has no answer to show. */

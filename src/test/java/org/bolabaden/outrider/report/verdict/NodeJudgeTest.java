@@ -245,7 +245,7 @@ class NodeJudgeTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"500,false", "503,true"})
+    @CsvSource({"500,false", "404,true", "503,true"})
     void aSuccessorThatKeepsAnsweringWithItsOwnErrorIsNoLongerUpdating(int status, boolean excused) {
         Updates updates = Updates.NONE.hearing(Map.of("site", new UpdateNote(UpdateStep.STARTED, 1)), NOW);
         Verdict verdict = Verdict.of(
