@@ -10,7 +10,6 @@ import java.io.InputStreamReader;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -21,16 +20,10 @@ import java.util.Map;
 import org.bolabaden.outrider.apply.haproxy.HaproxyProcess;
 import org.bolabaden.outrider.apply.haproxy.HaproxyVersion;
 import org.bolabaden.outrider.apply.render.model.HopModel;
-import org.bolabaden.outrider.apply.render.model.MaintenanceModel;
-import org.bolabaden.outrider.apply.render.model.TemplateModel;
-import org.bolabaden.outrider.apply.render.model.TemplateModelBuilder;
 import org.bolabaden.outrider.apply.render.model.TurnsModel;
 import org.bolabaden.outrider.config.registry.HopNames;
-import org.bolabaden.outrider.config.registry.NodeSettings.Template;
-import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
 import org.bolabaden.outrider.endtoend.rig.HttpMessage;
 import org.bolabaden.outrider.fleet.discovery.passthrough.Relay;
-import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.support.process.FreePorts;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -282,26 +275,7 @@ class HopInHaproxyTest {
                 twins,
                 turns(twins),
                 List.of());
-        Path home = Files.createTempDirectory(directory, "node");
-        Files.writeString(home.resolve("watcher.yaml"), "node: alder");
-        TemplateModel plain = TemplateModelBuilder.of(
-                "1", "1", new ConfigurationDirectory(home, Map.of()).settings(), new Plan(1, Map.of()), true);
-        OutputsFixture node = new OutputsFixture(home);
-        node.add(new Template("builtin:haproxy-tcp", home.resolve("output"), List.of(), List.of()));
-        node.model = new TemplateModel(
-                plain.version(),
-                plain.registry(),
-                plain.node(),
-                plain.haproxy(),
-                plain.traefik(),
-                List.of(),
-                List.of(),
-                List.of(),
-                hop,
-                MaintenanceModel.NONE);
-        node.apply();
-        String text = Files.readString(home.resolve("output"));
-        return "global\n  maxconn 300\n" + text.substring(0, text.indexOf("defaults outrider:tcp"));
+        return RenderedHop.of(hop, directory);
     }
 
     /** This node is alder. */

@@ -39,6 +39,10 @@ public final class GrpcEcho implements AutoCloseable {
             .setType(MethodDescriptor.MethodType.BIDI_STREAMING)
             .setFullMethodName("test.Echo/Talk")
             .build();
+    private static final MethodDescriptor<String, String> IGNORE =
+            TALK.toBuilder().setFullMethodName("test.Echo/Ignore").build();
+    // That is more than the windows and sockets on the way hold.
+    private static final int FLOOD_MEGABYTES = 32;
 
     private final Fleet fleet;
     private final EventLoopGroup threads = new NioEventLoopGroup(1);
@@ -55,6 +59,7 @@ public final class GrpcEcho implements AutoCloseable {
                     .workerEventLoopGroup(threads)
                     .addService(ServerServiceDefinition.builder("test.Echo")
                             .addMethod(TALK, GrpcEcho::serve)
+                            .addMethod(IGNORE, (_, _) -> new ServerCall.Listener<>() {})
                             .build())
                     .build()
                     .start();
@@ -106,6 +111,17 @@ public final class GrpcEcho implements AutoCloseable {
         call.halfClose();
         answers.add(received.poll(20, TimeUnit.SECONDS));
         return answers;
+    }
+
+    /** Begins a call with long messages whose echoes the client never reads, or which the server never reads. The caller cancels it. */
+    public ClientCall<String, String> flood(FleetNode node, String host, boolean serverReads) throws IOException {
+        ClientCall<String, String> call = connect(node, host).newCall(serverReads ? TALK : IGNORE, CallOptions.DEFAULT);
+        call.start(new ClientCall.Listener<>() {}, new Metadata());
+        String megabyte = "x".repeat(1_000_000);
+        for (int sent = 0; sent < FLOOD_MEGABYTES; sent++) {
+            call.sendMessage(megabyte);
+        }
+        return call;
     }
 
     private ManagedChannel connect(FleetNode node, String host) throws IOException {

@@ -2,9 +2,11 @@ package org.bolabaden.outrider.endtoend.stories;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.grpc.ClientCall;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Base64;
 import java.util.HexFormat;
 import java.util.List;
@@ -35,6 +37,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Every kind of traffic passes the PROXY hop with the visitor's own address, and only Traefik can use HAProxy's listener. */
 class ProxyHopTrafficIT {
@@ -78,6 +81,20 @@ class ProxyHopTrafficIT {
             assertThat(grpc.talk(node, "grpc.example.org", "one", "two"))
                     .as(node.name())
                     .containsExactly("echo of one", "echo of two", "OUT_OF_RANGE: no more, visitor " + STRANGER);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aGrpcStreamThatOneSideDoesNotReadHoldsUpNoOtherCall(boolean serverReads) throws Exception {
+        ClientCall<String, String> unread = grpc.flood(other, "grpc.example.org", serverReads);
+        try {
+            // Nothing tells when the buffers on the way are full.
+            Thread.sleep(Duration.ofSeconds(2));
+
+            assertThat(grpc.talk(other, "grpc.example.org", "one")).startsWith("echo of one");
+        } finally {
+            unread.cancel("the test is over", null);
         }
     }
 

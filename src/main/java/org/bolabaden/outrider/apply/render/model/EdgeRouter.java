@@ -24,7 +24,7 @@ import org.bolabaden.outrider.config.registry.RouteVariant;
  * @param serverName the name to ask the other nodes for by TLS; empty: Traefik sends the requests on without TLS
  * @param ca the file with the authorities of the nodes' certificates; empty: the system's
  * @param to the destination that Traefik names to HAProxy on the PROXY hop; empty: the hop is by headers
- * @param http2 whether it is HTTP/2 all the way
+ * @param http2 whether the owner is asked by HTTP/2
  * @param balance how requests are spread: {@code leastconn}, for example
  * @param sticky whether Traefik keeps a visitor with one node
  * @param sessions the router that does so on the PROXY hop while this node's own container serves

@@ -80,7 +80,7 @@ public record HopModel(
         return String.join(" ", AddressRange.PRIVATE);
     }
 
-    /** The milliseconds between the looks of a stream that waits for its client's first connection. Then it makes its own. */
+    /** The milliseconds for which a stream waits for its client's first connection, in copies of an earlier release's template. */
     public List<Integer> pauses() {
         return List.of(50, 100, 200, 400, 800, 1600);
     }

@@ -1,0 +1,41 @@
+package org.bolabaden.outrider.apply.render;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.bolabaden.outrider.apply.render.model.HopModel;
+import org.bolabaden.outrider.apply.render.model.MaintenanceModel;
+import org.bolabaden.outrider.apply.render.model.TemplateModel;
+import org.bolabaden.outrider.apply.render.model.TemplateModelBuilder;
+import org.bolabaden.outrider.config.registry.NodeSettings.Template;
+import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
+import org.bolabaden.outrider.plan.Plan;
+
+/** Renders the hop's sections of HAProxy's file, on a node that is called alder. */
+final class RenderedHop {
+    private RenderedHop() {}
+
+    static String of(HopModel hop, Path directory) throws Exception {
+        Path home = Files.createTempDirectory(directory, "node");
+        Files.writeString(home.resolve("watcher.yaml"), "node: alder");
+        TemplateModel plain = TemplateModelBuilder.of(
+                "1", "1", new ConfigurationDirectory(home, Map.of()).settings(), new Plan(1, Map.of()), true);
+        OutputsFixture node = new OutputsFixture(home);
+        node.add(new Template("builtin:haproxy-tcp", home.resolve("output"), List.of(), List.of()));
+        node.model = new TemplateModel(
+                plain.version(),
+                plain.registry(),
+                plain.node(),
+                plain.haproxy(),
+                plain.traefik(),
+                List.of(),
+                List.of(),
+                List.of(),
+                hop,
+                MaintenanceModel.NONE);
+        node.apply();
+        String text = Files.readString(home.resolve("output"));
+        return "global\n  maxconn 300\n" + text.substring(0, text.indexOf("defaults outrider:tcp"));
+    }
+}
