@@ -31,13 +31,13 @@ FILLERS = 200
 VISITORS = 500
 
 
-def measure(scratch: str, artefact: str, say: Callable[[str], None]) -> str:
+def measure(scratch: str, artefact: str, congestion: str, say: Callable[[str], None]) -> str:
     if lack := distance.lacking():
         return lack
     directory = os.path.join(scratch, "crowd")
     os.makedirs(directory)
     say(f"crowd, {artefact}: two nodes are installed")
-    with fleet(directory, artefact, {KB, 20 * KB, MB, 32 * MB}, VISITORS) as nodes:
+    with fleet(directory, artefact, {KB, 20 * KB, MB, 32 * MB}, VISITORS, congestion) as nodes:
         with nodes.link(ROUND_TRIP):
             nodes.await_routes()
             parts = [distance.proxies(), _events(nodes), _crowds(nodes, say)]
@@ -69,7 +69,7 @@ def _crowds(nodes: Fleet, say: Callable[[str], None]) -> str:
         rows.append([f"{title} ({len(crowd)}, {load.together})", *done.cells(), f"{nodes.hop_count('srv_icur'):,}", failed])
         say(" | ".join(rows[-1]))
     head = ["step (visitors, at once)", "median, ms: PROXY hop / hand-written", "PROXY hop to hand-written", "handshakes", "kept", "failed visits"]
-    return f"{figures.table(head, rows)}\nThe machine's load was {os.getloadavg()[0]:.0f}.\n"
+    return f"{figures.table(head, rows)}\n{distance.conditions(nodes)}\n"
 
 
 def _events(nodes: Fleet) -> str:

@@ -1,30 +1,30 @@
-"""The PROXY hop as visitors meet it over a long link, beside a hand-written router and a link that the HAProxies share."""
+"""The PROXY hop as visitors meet it over a long link, beside a hand-written router."""
 
 import os
 import shutil
 import time
 from collections import Counter
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterable, Iterator
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass, replace
-from pathlib import Path
 
 from . import figures, installed, network
 from .distancefleet import GRPC, HAND_WRITTEN, PROXY_HOP, ROUTES, TITLES, WEB, Fleet, fleet
 from .h2load import Failed, Requests
 
 ROUND_TRIPS = [0, 30, 100]
+# Most hosts have CUBIC, under which a connection that has been idle starts slowly again.
+CONGESTION_CONTROLS = ["cubic", "bbr"]
 PAUSE = 40.0
 KB, MB = 1000, 1000_000
 HOW = (
     "Two nodes in network namespaces, on the files that `bootstrap.sh` makes, without Docker. A relay delays each frame between them, and "
     "loses or limits nothing on purpose. Visitors ask the node that lacks the container, by h2load over HTTP/2, each from an address of its "
-    "own; their own handshake is left out. Three routes take turns: the *PROXY hop*; a *hand-written* router from Traefik to Traefik, whose "
-    "HTTP/2 connection all visitors share, and behind which the owner sees a node's address; and a trial of a *shared link*, which Outrider "
-    "does not have: HTTP/2 between two HAProxies, of which the owner's writes the PROXY header. A *new* visitor has never asked before, and a "
+    "own; their own handshake is left out. Two routes take turns: the *PROXY hop*, and a *hand-written* router from Traefik to Traefik, whose "
+    "HTTP/2 connection all visitors share, and behind which the owner sees a node's address. A *new* visitor has never asked before, and a "
     f"*returning* one is the same visitor at least {PAUSE:g} s later. A page is one request and then thirty at once. nginx serves the files, "
     "and nghttpd answers the gRPC calls with a recorded message and its trailer. *Handshakes* are the connections that the PROXY hop opened "
-    "for each visitor. Each table has new nodes, because the visitors of all three would need more connections than HAProxy keeps. Both nodes, "
+    "for each visitor. Each table has new nodes, because the visitors of all tables would need more connections than HAProxy keeps. Both nodes, "
     "the relay and the visitors share the machine's processors."
 )
 
@@ -91,12 +91,16 @@ def lacking() -> str:
 
 
 def proxies() -> str:
-    releases = f"Traefik {installed.release('traefik')} and HAProxy {installed.release('haproxy')}"
-    congestion_control = Path("/proc/sys/net/ipv4/tcp_congestion_control").read_text().strip()
-    return f"The proxies of this part are {releases}. TCP's congestion control is {congestion_control}.\n"
+    return f"The proxies of this part are Traefik {installed.release('traefik')} and HAProxy {installed.release('haproxy')}.\n"
 
 
-def measure(scratch: str, artefact: str, most_visitors: int, say: Callable[[str], None]) -> str:
+def conditions(nodes: Fleet) -> str:
+    seen = " and ".join(sorted(nodes.congestion_controls()))
+    return f"TCP's congestion control between the nodes was {seen}. The machine's load was {os.getloadavg()[0]:.0f}."
+
+
+def measure(scratch: str, artefact: str, most_visitors: int, links: Iterable[tuple[int, str]], say: Callable[[str], None]) -> str:
+    """Makes one table for each link, which is a round trip in milliseconds and a congestion control."""
     if lack := lacking():
         return lack
     loads = [replace(load, visitors=min(load.visitors, most_visitors)) for load in LOADS]
@@ -104,11 +108,11 @@ def measure(scratch: str, artefact: str, most_visitors: int, say: Callable[[str]
     # Visitor 0 only waits for the routes.
     visitor_count = 1 + sum(load.visitors for load in loads)
     parts = [proxies()]
-    for round_trip in ROUND_TRIPS:
-        say(f"distance, {artefact}: two nodes are installed, {round_trip} ms apart")
-        directory = os.path.join(scratch, f"distance{round_trip}")
+    for round_trip, congestion in links:
+        say(f"distance, {artefact}: two nodes are installed, {round_trip} ms apart, under {congestion}")
+        directory = os.path.join(scratch, f"distance{round_trip}{congestion}")
         os.makedirs(directory)
-        with fleet(directory, artefact, sizes, visitor_count) as nodes, nodes.link(round_trip):
+        with fleet(directory, artefact, sizes, visitor_count, congestion) as nodes, nodes.link(round_trip):
             nodes.await_routes()
             parts.append(_table(nodes, round_trip, loads, iter(range(1, visitor_count))))
     return "\n".join(parts)
@@ -124,17 +128,14 @@ def _table(nodes: Fleet, round_trip: int, loads: list[Load], strangers: Iterator
         rows.append([f"{load.title} ({load.visitors}, {min(load.together, load.visitors)})", *new[load].cells(), *rounds[-1].cells()])
     routes, others = " / ".join(TITLES.values()), ["PROXY hop to hand-written", "handshakes"]
     head = [f"round trip of {round_trip} ms; median, ms (visitors, at once)", f"new: {routes}", *others, f"returning: {routes}", *others]
-    return f"{figures.table(head, rows)}\n{_remarks(rounds, nodes.hop_count('srv_icur'))}\n"
+    return f"{figures.table(head, rows)}\n{_remarks(rounds, nodes.hop_count('srv_icur'))} {conditions(nodes)}\n"
 
 
 def _remarks(rounds: list[Round], kept: int) -> str:
     failures = Counter(failure for one in rounds for failure in one.failures())
     failed = "; ".join(f"{count} ({failure})" for failure, count in failures.items()) or "none"
     past = sum(one.past_haproxy for one in rounds)
-    return (
-        f"Failed visits: {failed}. Requests of the PROXY hop that went past HAProxy: {past}. "
-        f"Connections that HAProxy kept at the end: {kept:,}. The machine's load was {os.getloadavg()[0]:.0f}."
-    )
+    return f"Failed visits: {failed}. Requests of the PROXY hop that went past HAProxy: {past}. Connections that HAProxy kept at the end: {kept:,}."
 
 
 def visit_all(nodes: Fleet, load: Load, crowd: list[int], routes: list[str]) -> Round:

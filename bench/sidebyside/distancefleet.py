@@ -1,4 +1,4 @@
-"""Two installed nodes with a long link between them, and three routes from the one to the other's containers."""
+"""Two installed nodes with a long link between them, and two routes from the one to the other's containers."""
 
 import contextlib
 import csv
@@ -7,6 +7,7 @@ import json
 import os
 import secrets
 import struct
+import subprocess
 import sys
 from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
@@ -20,11 +21,11 @@ from .processes import await_that, running
 
 ENTRY, OWNER = "alder", "cedar"
 # Each route has a host name for the web server and one for the gRPC server, such as web-hand.example.org.
-PROXY_HOP, HAND_WRITTEN, SHARED_LINK = "own", "hand", "shared"
-TITLES = {PROXY_HOP: "PROXY hop", HAND_WRITTEN: "hand-written", SHARED_LINK: "shared link"}
+PROXY_HOP, HAND_WRITTEN = "own", "hand"
+TITLES = {PROXY_HOP: "PROXY hop", HAND_WRITTEN: "hand-written"}
 ROUTES = list(TITLES)
 WEB, GRPC, EVENTS = "web", "grpc", "events"
-WEB_PORT, GRPC_PORT, EVENTS_PORT, SHARED_IN_PORT, SHARED_LINK_PORT = 8000, 8001, 8002, 9500, 9501
+WEB_PORT, GRPC_PORT, EVENTS_PORT = 8000, 8001, 8002
 # h2load cannot choose its source address. So each visitor asks at another address of ENTRY, and the route to it sets the source.
 ENTRY_NETWORK = "198.19.0.0/16"
 RELAY = Path(outrider.ROOT, "src/test/resources/fleet/delay.py")
@@ -38,29 +39,6 @@ http {{
   uwsgi_temp_path {dir}; scgi_temp_path {dir};
   server {{ listen 127.0.0.1:{port} backlog=4096; root {dir}; location = / {{ return 200; }} }}
 }}
-"""
-
-# A trial of what Outrider does not build: all visitors share the HTTP/2 connections between two HAProxies, and the owner's HAProxy
-# writes the PROXY header. It does not authenticate the other node, so it is no sample for a real fleet.
-SHARED = """
-defaults shared
-  mode http
-  http-reuse always
-  timeout connect 3s
-  timeout client 5m
-  timeout server 5m
-  default-server ssl verify required ca-file {scratch}/nodes.pem sni str(web-own.example.org) alpn h2 proto h2 pool-purge-delay 5m
-
-listen shared:in from shared
-  bind 127.0.0.1:{in_port}
-  server owner {owner}:{link_port}
-
-listen shared:link from shared
-  bind {own}:{link_port} ssl crt {scratch}/both.pem alpn h2
-  http-request set-src req.hdr(x-forwarded-for,-1)
-  http-request set-src-port int(1)
-  http-request del-header x-forwarded-for
-  server traefik {own}:443 send-proxy-v2 pool-low-conn 1000
 """
 
 
@@ -104,12 +82,7 @@ class Fleet:
         containers = {WEB: f"http://127.0.0.1:{WEB_PORT}", GRPC: f"h2c://127.0.0.1:{GRPC_PORT}", EVENTS: f"http://127.0.0.1:{EVENTS_PORT}"}
         self._write_routes(self.owner, {(server, PROXY_HOP): url for server, url in containers.items()})
         by_hand = {(server, HAND_WRITTEN): f"https://{self.owner.address}" for server in (WEB, GRPC)}
-        shared = {(server, SHARED_LINK): f"h2c://127.0.0.1:{SHARED_IN_PORT}" for server in (WEB, GRPC)}
-        self._write_routes(self.entry, by_hand | shared)
-        for node in (self.entry, self.owner):
-            places = {"own": node.address, "owner": self.owner.address, "in_port": SHARED_IN_PORT, "link_port": SHARED_LINK_PORT}
-            with (node.etc / "haproxy/base.cfg").open("a") as file:
-                file.write(SHARED.format(scratch=self._scratch, **places))
+        self._write_routes(self.entry, by_hand)
 
     def _write_routes(self, node: InstalledNode, urls: dict[tuple[str, str], str]) -> None:
         """Writes a router for each server and route. Those of ENTRY ask for the owner's host name, so all routes end at one router."""
@@ -152,6 +125,17 @@ class Fleet:
         with running(command, f"{self._scratch}/relay.log"):
             yield
 
+    def control_congestion(self, algorithm: str) -> None:
+        """Sets TCP's congestion control between the nodes. Call it before they connect."""
+        for host in (ENTRY, OWNER):
+            self._lan.control_congestion(host, algorithm)
+
+    def congestion_controls(self) -> set[str]:
+        """Returns the congestion controls of the owner's present HTTPS connections with ENTRY."""
+        command = self._lan.on(OWNER, "ss", "-Htin", "state", "established", f"sport = :443 and dst {self.entry.address}")
+        known = Path("/proc/sys/net/ipv4/tcp_available_congestion_control").read_text().split()
+        return set(subprocess.check_output(command, text=True).split()).intersection(known)
+
     def await_routes(self) -> None:
         await_that(f"{ENTRY} has the PROXY hop", lambda: self.entry.hop_to(OWNER) == "proxy", PATIENCE, pause=0.5)
         await_that("all routes answer", self._all_answer, PATIENCE, pause=0.5)
@@ -180,16 +164,17 @@ class Fleet:
         return events.delays(node.address, _host(EVENTS, PROXY_HOP))
 
     def hop_count(self, column: str) -> int:
-        """Returns one of HAProxy's counters, summed over the servers of the PROXY hop."""
+        """Returns one of HAProxy's counters, summed over the servers that lead to OWNER."""
         rows = csv.DictReader(self.entry.haproxy.ask("show stat -1 4 -1").splitlines())
-        return sum(int(row[column]) for row in rows if row["# pxname"].startswith("outrider:hop:"))
+        return sum(int(row[column]) for row in rows if row["# pxname"].startswith("outrider:hop:") and row["svname"] == OWNER)
 
 
 @contextlib.contextmanager
-def fleet(scratch: str, artefact: str, sizes: set[int], visitor_count: int) -> Iterator[Fleet]:
+def fleet(scratch: str, artefact: str, sizes: set[int], visitor_count: int, congestion: str) -> Iterator[Fleet]:
     """The running nodes, with a file of each size, and not yet linked. The calling thread is on the visitors' host meanwhile."""
     with Lan(ENTRY, OWNER, VISITORS) as lan, lan.entered(VISITORS), contextlib.ExitStack() as stack:
         nodes = Fleet(stack, lan, scratch)
+        nodes.control_congestion(congestion)
         nodes.install(sizes, visitor_count)
         nodes.start(artefact)
         yield nodes

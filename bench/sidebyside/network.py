@@ -150,6 +150,10 @@ class Lan:
         routes = "".join(f"route add {destination} via {self.address(via)} src {source}\n" for destination, source in sources.items())
         subprocess.run(["ip", "-n", self.name(host), "-batch", "-"], input=routes, text=True, check=True)
 
+    def control_congestion(self, host: str, algorithm: str) -> None:
+        """Sets TCP's congestion control on the host's route to the others. A namespace's sysctl takes only what the machine allows all users."""
+        _run("ip", "-n", self.name(host), "route", "replace", "10.97.0.0/24", "dev", "eth0", "src", self.address(host), "congctl", algorithm)
+
     def enter(self, host: str) -> None:
         """Moves the calling thread into that host's network namespace, where it opens all later sockets."""
         with open(f"/var/run/netns/{self.name(host)}") as namespace:
