@@ -50,22 +50,43 @@ public final class Bootstrapped {
     public static Bootstrapped in(Path root, Map<String, String> own) {
         Map<String, String> settings = new HashMap<>(NODE);
         settings.putAll(own);
-        Ended ended = run(root, settings);
-        assertThat(ended.exit()).as(ended.said()).isZero();
-        return new Bootstrapped(root);
+        return made(root, settings, List.of());
     }
 
     /** Makes the first node of a fleet by the options alone, with every default of today. */
     public static Bootstrapped first(Path root, Map<String, String> environment) {
-        Ended ended = run(
+        return made(
                 root,
                 environment,
-                "--domain=example.org",
-                "--email=admin@example.org",
-                "--name=node1.example.org",
-                "--address=10.8.0.1");
-        assertThat(ended.exit()).as(ended.said()).isZero();
+                List.of(
+                        "--domain=example.org",
+                        "--email=admin@example.org",
+                        "--name=node1.example.org",
+                        "--address=10.8.0.1"));
+    }
+
+    /** Nodes of the same input may have the same secrets. */
+    private static Bootstrapped made(Path root, Map<String, String> environment, List<String> options) {
+        FirstRuns.make(root, new TreeMap<>(environment) + " " + options, into -> succeed(into, environment, options));
         return new Bootstrapped(root);
+    }
+
+    /** Makes it with {@code --ca-file}. The script only copies that file, so nodes that differ in it share a run. */
+    public static void trusting(Path authority, Path root, Map<String, String> environment, List<String> options) {
+        List<String> all = Stream.concat(Stream.of("--ca-file=" + authority), options.stream())
+                .toList();
+        FirstRuns.make(
+                root, new TreeMap<>(environment) + " --ca-file " + options, into -> succeed(into, environment, all));
+        try {
+            Files.write(new Bootstrapped(root).etc().resolve("ca.pem"), Files.readAllBytes(authority));
+        } catch (IOException failed) {
+            throw new AssertionError(failed);
+        }
+    }
+
+    private static void succeed(Path root, Map<String, String> environment, List<String> options) {
+        Ended ended = run(root, environment, options.toArray(String[]::new));
+        assertThat(ended.exit()).as(ended.said()).isZero();
     }
 
     /** The node that another script has made there. */

@@ -1,13 +1,10 @@
 package org.bolabaden.outrider.endtoend.rig;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.UUID;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.deployment.Bootstrapped;
@@ -18,8 +15,8 @@ public final class Installer {
     private static final String AUTHORITY = "https://10.99.0.53:14000/dir";
 
     private final Map<String, String> secrets = Map.of(
-            "PEERS_TOKEN", UUID.randomUUID().toString(),
-            "REDIS_PASSWORD", UUID.randomUUID().toString());
+            "PEERS_TOKEN", "7c0f6b1e-52d4-4a39-9e86-b3d1f04a27c5",
+            "REDIS_PASSWORD", "e41a9d73-08bc-4f65-a2d7-6c95e8b130fa");
     private final List<String> options = new ArrayList<>();
     private Function<FleetNode, String> names = FleetNode::name;
     private Function<FleetNode, String> addresses = FleetNode::privateAddress;
@@ -64,11 +61,9 @@ public final class Installer {
                 "--name=" + names.apply(host),
                 "--address=" + addresses.apply(host),
                 "--nodes=" + nodes,
-                "--authority=" + AUTHORITY,
-                "--ca-file=" + trusted));
+                "--authority=" + AUTHORITY));
         words.addAll(options);
-        Bootstrapped.Ended ended = Bootstrapped.run(host.directory(), secrets, words.toArray(String[]::new));
-        assertThat(ended.exit()).as(ended.said()).isZero();
+        Bootstrapped.trusting(trusted, host.directory(), secrets, words);
         return new InstalledNode(host, ComposeServices.of(names.apply(host), addresses.apply(host)), trusted);
     }
 }
