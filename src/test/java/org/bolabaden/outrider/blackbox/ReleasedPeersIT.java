@@ -14,19 +14,14 @@ import java.util.stream.StreamSupport;
 import org.bolabaden.outrider.released.Released;
 import org.bolabaden.outrider.released.ReleasedProgram;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
-import org.junit.jupiter.params.Parameter;
-import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** A node of an earlier release and one of today are peers, while a fleet is upgraded and when that is taken back. */
 @Execution(ExecutionMode.CONCURRENT)
-@ParameterizedClass
-@MethodSource(Released.EACH)
 class ReleasedPeersIT {
     private static final Duration SOON = Duration.ofSeconds(30);
     private static final int EARLIER = 1;
@@ -35,15 +30,23 @@ class ReleasedPeersIT {
     @TempDir
     Path directory;
 
-    @Parameter
-    Path release;
-
+    private String release;
     private List<String> released;
     private NodesInNamespaces nodes;
 
-    @BeforeEach
-    void twoNodes() throws IOException {
-        released = ReleasedProgram.command(release.getFileName().toString());
+    static List<String> oldestAndNewest() {
+        return ReleasedProgram.spanning(ReleasedProgram.COMMITS);
+    }
+
+    static List<String> eachRelease() {
+        return Released.releases().stream()
+                .map(release -> release.getFileName().toString())
+                .toList();
+    }
+
+    private void twoNodes(String commit) throws IOException {
+        release = commit;
+        released = ReleasedProgram.command(commit);
         nodes = new NodesInNamespaces(directory, 2);
     }
 
@@ -85,7 +88,7 @@ class ReleasedPeersIT {
 
     /** Later releases prove that they have the token without sending it. */
     private boolean sendsItsToken() {
-        return release.endsWith("7df14a8");
+        return release.equals("7df14a8");
     }
 
     private void change(int by, String method, int node) {
@@ -122,22 +125,32 @@ class ReleasedPeersIT {
         undrain(TODAY, EARLIER);
     }
 
-    @Test
-    void withoutATokenTheyAreWhatTheyWere() {
+    @ParameterizedTest
+    @MethodSource("oldestAndNewest")
+    void withoutATokenTheyAreWhatTheyWere(String commit) throws IOException {
+        twoNodes(commit);
         startBothAtOnce("");
 
         awaitPeers(false);
         assertDrainsAreShared();
     }
 
-    @Test
-    void withATokenTheyFindEachOtherWhoeverOfThemIsRestartedUpgradedOrSetBack() throws IOException {
+    @ParameterizedTest
+    @MethodSource("eachRelease")
+    void withATokenTheyFindEachOtherWhoeverOfThemIsRestartedUpgradedOrSetBack(String commit) throws IOException {
+        twoNodes(commit);
         startBothAtOnce("token_file: " + Files.writeString(directory.resolve("token"), "s3cret\n") + ", ");
         awaitPeers(sendsItsToken());
         assertDrainsAreShared();
 
         restart(TODAY, List.of());
         awaitPeers(sendsItsToken());
+        if (oldestAndNewest().contains(commit)) {
+            restartUpgradeAndSetBackTheEarlierNode();
+        }
+    }
+
+    private void restartUpgradeAndSetBackTheEarlierNode() {
         restart(EARLIER, released);
         assertDrainsAreShared();
 

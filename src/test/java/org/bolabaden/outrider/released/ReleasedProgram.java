@@ -7,7 +7,17 @@ import org.junit.jupiter.api.Assumptions;
 
 /** The program of an earlier release, which {@code .ci/released} builds; where it is absent, its tests are skipped. */
 public final class ReleasedProgram {
+    /** All releases, from the oldest to the newest. */
+    public static final List<String> COMMITS = List.of("7df14a8", "151b60d", "0946195", "a2d4c0e", "633e50a");
+
     private ReleasedProgram() {}
+
+    /** The first and the last of those releases, for a long story. {@code -Doutrider.releases=all} takes them all. */
+    public static List<String> spanning(List<String> commits) {
+        return "all".equals(System.getProperty("outrider.releases"))
+                ? commits
+                : List.of(commits.getFirst(), commits.getLast());
+    }
 
     /** How the release of that commit is started, without its arguments. */
     public static List<String> command(String commit) {
@@ -20,6 +30,10 @@ public final class ReleasedProgram {
                 "-XX:+UseSerialGC",
                 "-Xmx64m",
                 "-XX:TieredStopAtLevel=1",
+                // A release starts many times in a run. These spare a start two full collections and a quarter of its time.
+                "-XX:MetaspaceSize=128m",
+                "-XX:+UnlockDiagnosticVMOptions",
+                "-XX:-BytecodeVerificationRemote",
                 "-jar",
                 program.toString());
     }

@@ -23,6 +23,7 @@ import org.bolabaden.outrider.support.observe.GuardsOrWrites;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A fleet of an earlier release is upgraded one node after the other, while visitors come. */
@@ -57,8 +58,13 @@ class UpgradeIT {
         Sites.awaitHeard(fleet, alder, birch);
     }
 
+    /** The oldest release discovers nothing. */
+    static List<String> releases() {
+        return ReleasedProgram.spanning(ReleasedProgram.COMMITS.stream().skip(1).toList());
+    }
+
     @ParameterizedTest
-    @ValueSource(strings = {"151b60d", "0946195", "a2d4c0e", "633e50a"})
+    @MethodSource("releases")
     void theNodesServeEachOtherThroughoutAndEndOnTheProxyHop(String release) throws IOException {
         twoNodesOf(release);
         String[] urls = {Sites.url("books"), Sites.url("films"), "http://blog.example.org/"};
