@@ -11,6 +11,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.awaitility.core.ConditionFactory;
 import org.bolabaden.outrider.apply.haproxy.HaproxyVersion;
 import org.bolabaden.outrider.health.probe.TestingHttpServer;
 import org.junit.jupiter.api.AfterEach;
@@ -66,9 +67,9 @@ class ReplacedRegistryIT {
     }
 
     /** How many servers there are of each status, among those that begin so. */
-    private Map<String, Integer> statuses(String begin) {
+    private Map<String, Integer> statuses(String begin, List<List<String>> rows) {
         Map<String, Integer> found = new HashMap<>();
-        for (List<String> row : rows()) {
+        for (List<String> row : rows) {
             if (row.get(0).startsWith(begin) && !List.of("FRONTEND", "BACKEND").contains(row.get(1))) {
                 found.merge(row.get(17), 1, Integer::sum);
             }
@@ -85,8 +86,8 @@ class ReplacedRegistryIT {
     }
 
     /** Returns true if HAProxy has a server at the dead port that is not in maintenance. */
-    private boolean isAnyDeadOneReady() {
-        return rows().stream()
+    private boolean isAnyDeadOneReady(List<List<String>> rows) {
+        return rows.stream()
                 .anyMatch(row -> row.get(1).endsWith(":" + dead) && !row.get(17).startsWith("MAINT"));
     }
 
@@ -98,6 +99,11 @@ class ReplacedRegistryIT {
                 .count();
     }
 
+    /** An answer about two thousand backends costs more than the usual pause between two questions. */
+    private static ConditionFactory seldom() {
+        return await().atMost(PATIENCE).pollInterval(Duration.ofSeconds(1));
+    }
+
     @Test
     void theOthersTakeOverAndNothingOfTheFirstIsLeft() throws IOException {
         int all = SERVICES * BACKENDS;
@@ -105,20 +111,21 @@ class ReplacedRegistryIT {
         // The first rendering waits up to 30 s for the first checks of all backends.
         await().atMost(PATIENCE).until(() -> Files.exists(directory.resolve("haproxy.cfg")));
         edge.start();
-        await().atMost(PATIENCE).until(() -> statuses("first").getOrDefault("UP", 0) == all);
-        await().atMost(PATIENCE).until(() -> count("1") == all || count("1.0") == all);
+        seldom().until(() -> statuses("first", rows()).getOrDefault("UP", 0) == all);
+        seldom().until(() -> count("1") == all || count("1.0") == all);
         Footprint before = Footprint.of(sidecar);
         AtomicBoolean early = new AtomicBoolean();
 
         sidecar.services(services("second", 2, true));
         await().atMost(PATIENCE).pollInterval(Duration.ofMillis(20)).until(() -> {
-            early.compareAndSet(false, isAnyDeadOneReady());
-            Map<String, Integer> now = statuses("second");
+            List<List<String>> rows = rows();
+            early.compareAndSet(false, isAnyDeadOneReady(rows));
+            Map<String, Integer> now = statuses("second", rows);
             return now.getOrDefault("UP", 0) == all / 2 && now.getOrDefault("MAINT", 0) == all / 2;
         });
 
         assertThat(early).as("one that is dead was given sessions").isFalse();
-        assertThat(statuses("first")).isEmpty();
+        assertThat(statuses("first", rows())).isEmpty();
         assertThat(sidecar.events())
                 .extracting(event -> event.path("event").asText())
                 .doesNotContain("registry_held", "reload_failed", "output_rejected", "probe_limited", "thread_stuck");

@@ -11,6 +11,9 @@ import java.util.Optional;
 public final class NodeHaproxy extends Daemon {
     /** HAProxy does not start without a listener, and the rendered file may have none. */
     private static final String OWN = """
+            global
+              # No test uses HAProxy's own HTTP client, whose authorities take most of a start to load.
+              httpclient.ssl.verify none
             frontend own
               mode http
               timeout client 5s
