@@ -57,6 +57,12 @@
 
     <!-- In how many processes tests run. Most of them wait for real programs, so that several take little more than one. -->
     <outrider.test.processes>4</outrider.test.processes>
+    <!-- The JVM's compilers in unit tests. The optimising one pays only for those that compute for seconds. -->
+    <outrider.test.compiler>-XX:TieredStopAtLevel=1</outrider.test.compiler>
+    <!-- Room for all classes and their code, which spares full collections. Only Linux knows the huge pages. -->
+    <outrider.test.jvm>-XX:+UseSerialGC -XX:MetaspaceSize=256m -XX:ReservedCodeCacheSize=240m -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages</outrider.test.jvm>
+    <!-- Traefik and the other Go programs of the tests trade memory for processor time. An installed node's get no variable of the tests. -->
+    <outrider.test.gogc>400</outrider.test.gogc>
     <!-- Black-box tests that run at the same time as others keep their files apart by another name. -->
     <outrider.test.run>failsafe</outrider.test.run>
     <!-- Tests make certificates with the JDK's keytool without starting it as a program. -->
@@ -462,7 +468,10 @@
         <version>${surefire.version}</version>
         <configuration>
           <!-- The simulation's strands are carried by its own thread. -->
-          <argLine>@{argLine} -Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=1 --add-opens java.base/java.lang=ALL-UNNAMED --enable-native-access=ALL-UNNAMED ${keytool.here}</argLine>
+          <argLine>@{argLine} -Xmx1g ${outrider.test.jvm} ${outrider.test.compiler} --add-opens java.base/java.lang=ALL-UNNAMED --enable-native-access=ALL-UNNAMED ${keytool.here}</argLine>
+          <environmentVariables>
+            <GOGC>${outrider.test.gogc}</GOGC>
+          </environmentVariables>
           <forkCount>${outrider.test.processes}</forkCount>
           <systemPropertyVariables>
             <java.util.logging.manager>org.jboss.logmanager.LogManager</java.util.logging.manager>
@@ -482,9 +491,12 @@
         </executions>
         <configuration>
           <!-- They wait for what other processes compute. -->
-          <argLine>@{argLine} -Xmx512m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 --enable-native-access=ALL-UNNAMED ${keytool.here}</argLine>
+          <argLine>@{argLine} -Xmx512m ${outrider.test.jvm} -XX:TieredStopAtLevel=1 --enable-native-access=ALL-UNNAMED ${keytool.here}</argLine>
+          <environmentVariables>
+            <GOGC>${outrider.test.gogc}</GOGC>
+          </environmentVariables>
           <forkCount>${outrider.test.processes}</forkCount>
-          <!-- Each machine runs the same classes together. The last ones, those of the oracle, keep all processors busy. -->
+          <!-- Each machine runs the same classes together. -->
           <runOrder>alphabetical</runOrder>
           <reportsDirectory>${project.build.directory}/${outrider.test.run}-reports</reportsDirectory>
           <summaryFile>${project.build.directory}/${outrider.test.run}-reports/failsafe-summary.xml</summaryFile>

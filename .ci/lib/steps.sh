@@ -8,7 +8,17 @@ NO_GRAALVM="no native-image; set GRAALVM_HOME to a GraalVM or Mandrel for JDK $J
 # Use file locks, because several Maven processes download into one local repository at the same time.
 export MAVEN_ARGS="${MAVEN_ARGS:-} -Daether.syncContext.named.factory=file-lock -Daether.syncContext.named.nameMapper=file-gav"
 # Other stages keep the processors busy, so Maven gets the collector that takes the least processor time.
-export MAVEN_OPTS="${MAVEN_OPTS:-} -XX:+UseSerialGC -Xms1g -XX:+UseTransparentHugePages"
+export MAVEN_OPTS="${MAVEN_OPTS:-} -XX:+UseSerialGC -Xms1g -XX:+UseTransparentHugePages -XX:MetaspaceSize=256m -XX:ReservedCodeCacheSize=240m"
+# With less inlining, the JVM's optimising compiler spends less time on a program that runs for a minute or two.
+THRIFTY_COMPILER=(MaxInlineLevel=6 FreqInlineSize=120 InlineSmallCode=800 LoopOptsCount=5)
+# Switches that compiler on, for the hottest methods alone. By default neither Maven nor a test has it.
+OPTIMISING="-XX:TieredStopAtLevel=4 ${THRIFTY_COMPILER[*]/#/-XX:} -XX:Tier4InvocationThreshold=15000"
+OPTIMISING+=" -XX:Tier4MinInvocationThreshold=2000 -XX:Tier4CompileThreshold=40000"
+
+# Runs a command whose Maven computes for long enough to gain by the optimising compiler.
+optimised() { # COMMAND...
+    MAVEN_OPTS="$MAVEN_OPTS $OPTIMISING" "$@"
+}
 
 set_up() { # LEVEL of .ci/programs
     local began=$SECONDS
@@ -27,7 +37,7 @@ build() { ./mvnw "$@" -DskipTests -Dspotless.check.skip; }
 build_if_changed() {
     if is_current target/.verify-built src .mvn && [ -e target/quarkus-app/quarkus-run.jar ] && [ -d target/test-classes ]; then return; fi
     touch target/.verify-building
-    build package $NO_ANALYSIS -Dcyclonedx.skip && mv target/.verify-building target/.verify-built
+    optimised build package $NO_ANALYSIS -Dcyclonedx.skip && mv target/.verify-building target/.verify-built
 }
 
 # Without the profile "quick", which is for a plain ./mvnw test, only the arguments choose the tests.
@@ -54,7 +64,7 @@ test_jdk_channels() {
 
 # Where the native executable passes all black-box tests, the JVM build gets those that cover what differs.
 test_jvm_beside_native() {
-    test_stage jvm black_box -Dgroups=both -Doutrider.oracle.rounds=1
+    test_stage jvm black_box -Dgroups=both -Doutrider.oracle.small=true
 }
 
 # A shallow clone cannot build the earlier releases. The summary then names their tests as skipped.
@@ -71,7 +81,7 @@ build_image() {
     key=$(executable_key "$graalvm") || return
     if take_kept_executable "$key"; then
         say "the sources have not changed, so the executable comes from $KEPT_EXECUTABLES"
-        ./mvnw cyclonedx:makeBom jdeb:jdeb@default -Dnative
+        optimised ./mvnw cyclonedx:makeBom jdeb:jdeb@default -Dnative
     else
         compile_image || return
         # A source that was edited since javac ran is not in this executable.
@@ -80,9 +90,9 @@ build_image() {
 }
 
 # Runs at a low priority, so that the tests get the processors first. The options are for the builder's own JVM, and
-# do not change the executable: with less inlining, that JVM spends less of its time on compiling the builder.
+# do not change the executable.
 compile_image() {
-    local builder=(+UseTransparentHugePages MaxInlineLevel=6 FreqInlineSize=120 InlineSmallCode=800 LoopOptsCount=5)
+    local builder=(+UseTransparentHugePages "${THRIFTY_COMPILER[@]}")
     with_graalvm "$graalvm" nice -n 15 ./mvnw cyclonedx:makeBom quarkus:build jdeb:jdeb@default -Dnative \
         -Dquarkus.native.additional-build-args-append="$(IFS=, && echo "${builder[*]/#/-J-XX:}")"
 }
@@ -96,10 +106,13 @@ is_current() { # FILE SOURCE...
 test_native() {
     local whole_nodes='%regex[.*/outrider/(damage|deployment|endtoend|oracle|released)/.*IT.class]' name again=()
     local run=(black_box -Doutrider.artefact=native -Doutrider.test.processes=3)
-    begin fleets "${run[@]}" -Dit.test="$whole_nodes" -Doutrider.test.run=fleets
+    begin fleets "${run[@]}" -Dit.test="$whole_nodes,!OracleIT,!PlantedFaultsIT" -Doutrider.test.run=fleets
     attempt native "${run[@]}" -Dit.test="*IT,!$whole_nodes" || again+=(native)
     attempt fleets await fleets || again+=(fleets)
     for name in "${again[@]}"; do repeat_if_late "$name" "${run[@]}"; done
+    # These fleets read hundreds of routers each second. Beside other tests they live ten times as long, and cost twice as much.
+    test_stage oracle black_box -Doutrider.artefact=native -Doutrider.test.processes=1 -Doutrider.test.run=oracle \
+        -Dit.test=OracleIT,PlantedFaultsIT
 }
 
 test_acceptance() {

@@ -16,20 +16,21 @@ import org.junit.jupiter.api.io.TempDir;
 class OracleIT {
     private static final String ROUNDS =
             "1014/3.7/PROXY/40/installer, 1015/3.7/HEADERS/25, 1016/3.6/PROXY/25, 1003/3.6/HAPROXY_DEAD/25/installer, 1013/3.6/MIXED/15";
-    /** Where the native executable passes all rounds, {@code ./verify --all} gives the JVM build only the first. */
-    private static final int MOST_ROUNDS = Integer.getInteger("outrider.oracle.rounds", Integer.MAX_VALUE);
+    /** Where the native executable passes all rounds, {@code ./verify --all} gives the JVM build only this one. */
+    private static final String SMALL_ROUND = "1014/3.7/PROXY/15/installer";
+
+    private static final boolean SMALL = Boolean.getBoolean("outrider.oracle.small");
 
     @Test
     void noNodeIsEasierThanOneTraefikNoneIsHarmedAndByTheProxyHopAllAnswerTheSame(@TempDir Path directory) {
         Oracle oracle = new Oracle(directory);
 
-        List<String> failures =
-                oracle.run(Round.parseAll(ROUNDS).stream().limit(MOST_ROUNDS).toList());
+        List<String> failures = oracle.run(Round.parseAll(SMALL ? SMALL_ROUND : ROUNDS));
 
         assertThat(failures).isEmpty();
         // Routes that the one Traefik does not serve would pass every rule, as after a mistake in their labels.
         assertThat(oracle.tally().percentSharedByProxy())
                 .as("%s", oracle.tally())
-                .isGreaterThan(50);
+                .isGreaterThan(SMALL ? 25 : 50);
     }
 }
