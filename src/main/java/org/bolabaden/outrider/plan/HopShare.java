@@ -1,6 +1,8 @@
 package org.bolabaden.outrider.plan;
 
 import java.util.Set;
+import java.util.function.Predicate;
+import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.NodeName;
 import org.bolabaden.outrider.config.registry.RouteVariant;
 import org.bolabaden.outrider.config.registry.Weight;
@@ -24,9 +26,17 @@ public record HopShare(Weight weight, Set<ServerPlan.Caveat> caveats) {
 
     /** Returns a node's weight in the HAProxy pool that forwards a route's HTTP or HTTPS requests to its owners. */
     public static HopShare of(NodeName node, ServicePlan plan, RouteVariant variant) {
+        return of(plan, backend -> backend.node().equals(node) && variant.edges().containsKey(node));
+    }
+
+    /** Returns this node's weight in a {@link SharePool}. */
+    static HopShare ofOwnCopy(ServicePlan plan) {
+        return of(plan, Backend::local);
+    }
+
+    private static HopShare of(ServicePlan plan, Predicate<Backend> owner) {
         return plan.servers().stream()
-                .filter(server ->
-                        server.backend().node().equals(node) && variant.edges().containsKey(node))
+                .filter(server -> owner.test(server.backend()))
                 .findFirst()
                 .map(server -> new HopShare(
                         server.admin() == ServerPlan.Admin.READY ? server.weight() : Weight.ZERO, server.caveats()))

@@ -2,6 +2,7 @@ package org.bolabaden.outrider.plan;
 
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Set;
 import org.bolabaden.outrider.config.registry.BackendId;
 import org.bolabaden.outrider.config.registry.ServiceName;
 import org.bolabaden.outrider.health.outliers.Outliers;
@@ -29,19 +30,23 @@ record OutlierRules(Outliers outliers) {
                 checked.answer());
     }
 
-    /** Returns the plan with a mark on the servers whose requests Traefik must count separately. */
+    /** Returns the plan with marks on the servers of the pools that the proxies must count or spread in another way. */
     Plan applied(Plan plan) {
-        if (outliers.countedApart().isEmpty()) {
+        Plan counted = marked(plan, outliers.countedApart(), Caveat.COUNTED_APART);
+        Plan spread = marked(counted, outliers.byLoad(), Caveat.BY_LOAD);
+        return marked(spread, outliers.sharedLately(), Caveat.SHARED_LATELY);
+    }
+
+    private static Plan marked(Plan plan, Set<ServiceName> names, Caveat caveat) {
+        if (names.isEmpty()) {
             return plan;
         }
         Map<ServiceName, ServicePlan> services = new LinkedHashMap<>(plan.services());
-
-        outliers.countedApart()
-                .forEach(name -> services.computeIfPresent(
-                        name,
-                        (_, service) -> service.with(service.servers().stream()
-                                .map(server -> server.with(Caveat.COUNTED_APART))
-                                .toList())));
+        names.forEach(name -> services.computeIfPresent(
+                name,
+                (_, service) -> service.with(service.servers().stream()
+                        .map(server -> server.with(caveat))
+                        .toList())));
         return plan.with(services);
     }
 }

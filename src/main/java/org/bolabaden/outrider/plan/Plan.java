@@ -46,6 +46,11 @@ public record Plan(
         this(sequence, services, Forwarding.NONE, PlannedRouting.NONE);
     }
 
+    @Override
+    public boolean canShare(ServiceName service) {
+        return forwarding.waysBack().containsKey(service);
+    }
+
     /** Returns this plan with other plans for its services. */
     public Plan with(Map<ServiceName, ServicePlan> others) {
         return new Plan(sequence, others, forwarding, routing, closed);

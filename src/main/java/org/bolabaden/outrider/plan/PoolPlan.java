@@ -74,12 +74,10 @@ final class PoolPlan {
     }
 
     private static Optional<String> shared(Service service, PlanInput input) {
-        if (!service.hasLocal()
-                || service.route().isPresent()
-                || service.copies().takesTurns()) {
+        if (!service.hasLocal() || service.copies().takesTurns()) {
             return Optional.empty();
         }
-        return input.rules().localFirst()
+        return input.rules().localFirst() || service.route().isPresent()
                 ? input.shares(service).localShares().map(why -> "the local backend could not keep up: " + why)
                 : Optional.of("local_first is off");
     }

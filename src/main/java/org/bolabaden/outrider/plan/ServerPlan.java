@@ -66,6 +66,10 @@ public record ServerPlan(
         NEEDED,
         /** The server's pool has a local server, and does not prefer it. */
         SHARED,
+        /** The server's pool is {@link #SHARED} or was so lately. HAProxy keeps what that needs, so that the next peak takes no reload. */
+        SHARED_LATELY,
+        /** The server's pool is {@link #SHARED}, and Traefik shall go by the open requests. */
+        BY_LOAD,
         /** HAProxy's own check has taken the server out and will bring it back, so it is not held down. */
         LEFT_TO_HAPROXY,
         /** The server comes from a followed HAProxy, so it is never added, moved or deleted. */

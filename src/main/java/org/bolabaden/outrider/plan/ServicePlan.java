@@ -37,12 +37,17 @@ public record ServicePlan(
 
     /** Returns true if Traefik shall count the requests of each server apart. */
     public boolean countedApart() {
-        return servers.stream().anyMatch(server -> server.caveats().contains(ServerPlan.Caveat.COUNTED_APART));
+        return has(ServerPlan.Caveat.COUNTED_APART);
     }
 
     /** Returns true if the service's local servers are to get no more visitors than the others. */
     public boolean isShared() {
-        return servers.stream().anyMatch(server -> server.caveats().contains(ServerPlan.Caveat.SHARED));
+        return has(ServerPlan.Caveat.SHARED);
+    }
+
+    /** Returns true if one of the servers has that caveat. */
+    public boolean has(ServerPlan.Caveat caveat) {
+        return servers.stream().anyMatch(server -> server.caveats().contains(caveat));
     }
 
     public boolean hasLoweredWeight() {

@@ -1,7 +1,11 @@
 package org.bolabaden.outrider.apply.haproxy;
 
+import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.BackendId;
@@ -15,6 +19,7 @@ import org.bolabaden.outrider.plan.HopShare;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.plan.ServerPlan;
 import org.bolabaden.outrider.plan.ServicePlan;
+import org.bolabaden.outrider.plan.SharePool;
 import org.bolabaden.outrider.support.names.Endpoint;
 
 /**
@@ -35,12 +40,27 @@ final class HopBackends {
         return new ServerRef(pool, owner.node().value());
     }
 
+    /** Returns the copy behind each server of the {@link SharePool}s that HAProxy has. */
+    static Map<ServerRef, BackendId> sharing(Collection<Service> services, Set<String> present) {
+        Map<ServerRef, BackendId> copies = new HashMap<>();
+        for (Service service : services) {
+            service.route().stream()
+                    .flatMap(route -> route.variants().stream())
+                    .map(variant -> HopNames.ofShare(service.name(), variant.scheme()))
+                    .filter(present::contains)
+                    .forEach(pool -> service.backends().forEach(copy -> copies.put(server(pool, copy), copy.id())));
+        }
+        return copies;
+    }
+
     /** Returns the desired state of the hop's pools, for the servers that HAProxy already has. */
     static Stream<DesiredState.Pool> pools(Plan plan, ActualState actual) {
         List<Forwarding.Target> targets =
                 plan.forwarding().listener().map(Forwarding.Listener::targets).orElse(List.of());
         return plan.services().values().stream()
-                .flatMap(service -> pooled(service.service()).map(variant -> pool(service, variant, targets, actual)))
+                .flatMap(service -> Stream.concat(
+                        pooled(service.service()).map(variant -> pool(service, variant, targets, actual)),
+                        SharePool.of(service, plan.forwarding()).map(share -> pool(service, share, actual))))
                 .filter(pool -> !pool.servers().isEmpty());
     }
 
@@ -52,21 +72,28 @@ final class HopBackends {
 
     private static DesiredState.Pool pool(
             ServicePlan plan, RouteVariant variant, List<Forwarding.Target> targets, ActualState actual) {
-        List<DesiredState.Server> servers = targets.stream()
-                .filter(target -> target.scheme() == variant.scheme())
-                .map(target -> server(plan, variant, target))
-                .filter(server -> actual.server(server.ref()).isPresent())
-                .toList();
+        String name = HopNames.ofPool(plan.service().name(), variant.scheme());
+        return present(
+                targets.stream()
+                        .filter(target -> target.scheme() == variant.scheme())
+                        .map(target -> server(plan, name, target, HopShare.of(target.node(), plan, variant))),
+                actual);
+    }
+
+    private static DesiredState.Pool pool(ServicePlan plan, SharePool pool, ActualState actual) {
+        return present(pool.servers().stream().map(one -> server(plan, pool.name(), one.target(), one.share())), actual);
+    }
+
+    private static DesiredState.Pool present(Stream<DesiredState.Server> all, ActualState actual) {
+        List<DesiredState.Server> servers =
+                all.filter(server -> actual.server(server.ref()).isPresent()).toList();
         return new DesiredState.Pool(servers, List.of(), false, false);
     }
 
-    private static DesiredState.Server server(ServicePlan plan, RouteVariant variant, Forwarding.Target target) {
+    private static DesiredState.Server server(ServicePlan plan, String pool, Forwarding.Target target, HopShare share) {
         ServiceName service = plan.service().name();
-        HopShare share = HopShare.of(target.node(), plan, variant);
         return new DesiredState.Server(
-                new ServerRef(
-                        HopNames.ofPool(service, variant.scheme()),
-                        target.node().value()),
+                new ServerRef(pool, target.node().value()),
                 new BackendId(service, Endpoint.of(target.edge())),
                 share.weight().value() > 0 ? ServerPlan.Admin.READY : ServerPlan.Admin.DRAIN,
                 share.weight(),

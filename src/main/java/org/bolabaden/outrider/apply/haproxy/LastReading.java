@@ -93,6 +93,7 @@ final class LastReading {
         mapping = next;
         Map<String, BackendId> inverted = HashMap.newHashMap(next.servers().size());
         next.servers().forEach((backend, server) -> inverted.put(server.toString(), backend));
+        next.alsoCounted().forEach((server, backend) -> inverted.put(server.toString(), backend));
         bound = Map.copyOf(inverted);
     }
 

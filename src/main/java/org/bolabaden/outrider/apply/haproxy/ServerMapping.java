@@ -18,8 +18,10 @@ import org.bolabaden.outrider.support.names.HostName;
  *
  * @param backends HAProxy's backend of each service that has one
  * @param servers HAProxy's server of each backend that has one
+ * @param alsoCounted further servers whose counters tell of a backend
  */
-record ServerMapping(Map<ServiceName, String> backends, Map<BackendId, ServerRef> servers) {
+record ServerMapping(
+        Map<ServiceName, String> backends, Map<BackendId, ServerRef> servers, Map<ServerRef, BackendId> alsoCounted) {
     static final ServerMapping NONE = new ServerMapping(Map.of(), Map.of());
 
     private static final Pattern PORT = Pattern.compile("[1-9][0-9]{0,4}");
@@ -28,6 +30,11 @@ record ServerMapping(Map<ServiceName, String> backends, Map<BackendId, ServerRef
         // Map.copyOf is avoided: numbered names have consecutive hashes, which make its linear probing slow.
         backends = Collections.unmodifiableMap(new HashMap<>(backends));
         servers = Collections.unmodifiableMap(new HashMap<>(servers));
+        alsoCounted = Map.copyOf(alsoCounted);
+    }
+
+    ServerMapping(Map<ServiceName, String> backends, Map<BackendId, ServerRef> servers) {
+        this(backends, servers, Map.of());
     }
 
     /**

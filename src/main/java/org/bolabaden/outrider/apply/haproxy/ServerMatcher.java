@@ -113,7 +113,7 @@ final class ServerMatcher {
                 bindServers(backend, service.backends());
             }
         }
-        return new ServerMapping(backends, servers);
+        return new ServerMapping(backends, servers, HopBackends.sharing(services, present.keySet()));
     }
 
     /** A followed server that HAProxy has moved since is another one, for which the verdict does not hold. */

@@ -27,30 +27,28 @@ final class ServerResponses {
             Map<String, BackendId> bound,
             Instant at) {
         Map<BackendId, ResponseCounts> next = new HashMap<>();
+        Map<BackendId, ResponseCounts> sums = new HashMap<>(last.orElse(Map.of()));
         now.forEach((server, counters) -> {
             BackendId backend = counters.responses().equals(ResponseCounts.NONE) ? null : bound.get(server);
             if (backend != null) {
-                next.put(backend, added(backend, earlier.getOrDefault(server, counters), counters));
+                ServerCounters before = earlier.getOrDefault(server, counters);
+                if (counters.responses().answered() > before.responses().answered()) {
+                    listener.answered(backend, lastAt);
+                }
+                boolean newWorker = counters.time().responses() < before.time().responses();
+                if (newWorker) {
+                    sums.remove(backend);
+                }
+                ResponseTimes added = counters.time().since(newWorker ? SlidingMean.NONE : before.time());
+                next.merge(backend, counters.responses().with(added), ResponseCounts::plus);
             }
         });
+        next.replaceAll((backend, counts) -> counts.with(
+                sums.getOrDefault(backend, ResponseCounts.NONE).times().plus(counts.times())));
         last = now.isEmpty() || bound.isEmpty() ? Optional.empty() : Optional.of(next);
         lastAt = at;
         counts.set(last);
         listener.counted();
-    }
-
-    private ResponseCounts added(BackendId backend, ServerCounters before, ServerCounters now) {
-        if (now.responses().answered() > before.responses().answered()) {
-            listener.answered(backend, lastAt);
-        }
-        boolean newWorker = now.time().responses() < before.time().responses();
-        ResponseTimes sum =
-                last.map(all -> all.get(backend)).map(ResponseCounts::times).orElse(ResponseTimes.NONE);
-        return now.responses()
-                .with(
-                        newWorker
-                                ? now.time().since(SlidingMean.NONE)
-                                : sum.plus(now.time().since(before.time())));
     }
 
     /** Returns the counts of the backends that have had HTTP requests; empty without a reading. */

@@ -2,8 +2,11 @@ package org.bolabaden.outrider.config.registry;
 
 import java.net.URI;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.support.names.ClaimedHost;
 import org.bolabaden.outrider.support.names.Endpoint;
@@ -17,6 +20,8 @@ import org.bolabaden.outrider.support.names.Endpoint;
  * @param authorities the certificates of {@code discovery.ca_file} as PEM text; empty: the system's are used
  * @param here the entry points at which this node takes visitors
  * @param marks by which the nodes know each other's requests
+ * @param waysBack for each route whose copy here may share its visitors, this node's entry points by which the visitors that it keeps
+ *     come back to its labels
  */
 public record Forwarding(
         Optional<Listener> listener,
@@ -24,7 +29,8 @@ public record Forwarding(
         List<String> peers,
         String authorities,
         EntryPoints here,
-        FleetMarks marks) {
+        FleetMarks marks,
+        Map<ServiceName, List<Target>> waysBack) {
 
     /** The forwarding settings of a node without discovery: no listener, no refused routes and no peers. */
     public static final Forwarding NONE =
@@ -33,6 +39,29 @@ public record Forwarding(
     public Forwarding {
         closed = List.copyOf(closed);
         peers = List.copyOf(peers);
+        waysBack = Collections.unmodifiableMap(new TreeMap<>(waysBack));
+    }
+
+    /** Creates the settings of a node none of whose copies may share its visitors. */
+    public Forwarding(
+            Optional<Listener> listener,
+            List<Closed> closed,
+            List<String> peers,
+            String authorities,
+            EntryPoints here,
+            FleetMarks marks) {
+        this(listener, closed, peers, authorities, here, marks, Map.of());
+    }
+
+    public Forwarding withWaysBack(Map<ServiceName, List<Target>> ways) {
+        return new Forwarding(listener, closed, peers, authorities, here, marks, ways);
+    }
+
+    /** Returns this node's entry point as one more owner of the route; empty if its copy never shares the visitors of that scheme. */
+    public Optional<Target> wayBack(ServiceName service, EdgeScheme scheme) {
+        return waysBack.getOrDefault(service, List.of()).stream()
+                .filter(own -> own.scheme() == scheme)
+                .findFirst();
     }
 
     /**

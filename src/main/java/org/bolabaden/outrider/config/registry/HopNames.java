@@ -36,6 +36,11 @@ public final class HopNames {
         return PREFIX + "sticky:" + scheme.word() + ":" + service.value();
     }
 
+    /** Returns the name of the HAProxy backend that spreads the visitors of this node's busy copy over all copies. */
+    public static String ofShare(ServiceName service, EdgeScheme scheme) {
+        return PREFIX + "share:" + scheme.word() + ":" + service.value();
+    }
+
     /** Returns the name of the HAProxy backend for the WebSockets of a {@code one-at-a-time} service. The template derives it likewise. */
     public static String ofWebSockets(ServiceName service, EdgeScheme scheme) {
         return ofPool(service, scheme) + ":websockets";

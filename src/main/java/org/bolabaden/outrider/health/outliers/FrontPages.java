@@ -69,12 +69,10 @@ record FrontPages(Instant asked, Map<BackendId, String> failing, Set<BackendId> 
     static CompletableFuture<FrontPages> ask(Twins twins, OutlierStage.Prober prober, Instant now) {
         Map<BackendId, List<CompletableFuture<ProbeResult>>> asked = new HashMap<>();
         for (Backend backend : twins.up()) {
-            Check check = request(twins.service(), backend);
             asked.put(
                     backend.id(),
                     IntStream.range(0, REQUESTS_EACH)
-                            .mapToObj(number -> backend.of(unscheduled(twins.service(), number), check))
-                            .map(one -> prober.probe(backend, one).toCompletableFuture())
+                            .mapToObj(number -> askOnce(twins.service(), backend, "page-" + number, TIMEOUT, prober))
                             .toList());
         }
         return CompletableFuture.allOf(
@@ -115,14 +113,19 @@ record FrontPages(Instant asked, Map<BackendId, String> failing, Set<BackendId> 
     }
 
     /**
-     * Returns a unique service name for one request, since the probe engine runs only one check for each backend id.
+     * Requests the front page from one backend.
+     *
+     * @param name unique among the backend's running requests, since the probe engine runs only one check for each backend id
      */
-    private static ServiceName unscheduled(Service service, int number) {
-        return new ServiceName("front-page-" + number + "-"
-                + Integer.toHexString(service.name().hashCode()));
+    static CompletableFuture<ProbeResult> askOnce(
+            Service service, Backend backend, String name, Duration timeout, OutlierStage.Prober prober) {
+        ServiceName unscheduled = new ServiceName(
+                "front-" + name + "-" + Integer.toHexString(service.name().hashCode()));
+        return prober.probe(backend, backend.of(unscheduled, request(service, backend, timeout)))
+                .toCompletableFuture();
     }
 
-    private static Check request(Service service, Backend backend) {
+    private static Check request(Service service, Backend backend, Duration timeout) {
         List<HostPattern> hosts = backend.url().isEmpty() ? service.hosts() : List.of();
         Optional<String> host = service.route()
                 .map(DiscoveredRoute::askedName)
@@ -131,7 +134,7 @@ record FrontPages(Instant asked, Map<BackendId, String> failing, Set<BackendId> 
                         .map(pattern -> HostPattern.sample(pattern.text()))
                         .findFirst());
         return new Check.Http(
-                new Check.Common(new Check.Schedule(TIMEOUT, TIMEOUT)),
+                new Check.Common(new Check.Schedule(timeout, timeout)),
                 new Check.Http.Request(
                         "GET",
                         path(service),

@@ -1,5 +1,7 @@
 package org.bolabaden.outrider.health.outliers;
 
+import java.util.List;
+import java.util.stream.IntStream;
 import org.bolabaden.outrider.support.observe.ResponseTimes;
 
 /**
@@ -22,6 +24,28 @@ record Outcomes(long answered, long failed, long unanswered, ResponseTimes times
                 failed + other.failed,
                 unanswered + other.unanswered,
                 times.plus(other.times));
+    }
+
+    /** Returns so many parts that are as equal as whole requests allow. */
+    List<Outcomes> split(int parts) {
+        return IntStream.range(0, parts)
+                .mapToObj(part -> {
+                    long responses = part(times.responses(), part, parts);
+                    return new Outcomes(
+                            part(answered, part, parts),
+                            part(failed, part, parts),
+                            part(unanswered, part, parts),
+                            new ResponseTimes(
+                                    responses,
+                                    part(times.rejections(), part, parts),
+                                    times.seconds() * (double) responses / (double) Math.max(1, times.responses()),
+                                    times.blur()));
+                })
+                .toList();
+    }
+
+    private static long part(long whole, int part, int parts) {
+        return Math.floorDiv(whole + part, parts);
     }
 
     long bad() {

@@ -12,14 +12,22 @@ import org.bolabaden.outrider.health.weights.PoolShares;
  * @param ejected why each backend is out
  * @param shares what the controller of weights asks of each pool in which something is wrong
  * @param countedApart services whose servers each get a service of their own in Traefik, which counts by service alone
+ * @param byLoad services whose local backend shares its visitors, and whose requests Traefik shall give to the least busy server
+ * @param sharedLately services whose container with Traefik's labels on this node shares its visitors, or did so in the last hours
  */
 public record Outliers(
-        Map<BackendId, String> ejected, Map<ServiceName, PoolShares> shares, Set<ServiceName> countedApart) {
-    public static final Outliers NONE = new Outliers(Map.of(), Map.of(), Set.of());
+        Map<BackendId, String> ejected,
+        Map<ServiceName, PoolShares> shares,
+        Set<ServiceName> countedApart,
+        Set<ServiceName> byLoad,
+        Set<ServiceName> sharedLately) {
+    public static final Outliers NONE = new Outliers(Map.of(), Map.of(), Set.of(), Set.of(), Set.of());
 
     public Outliers {
         ejected = Map.copyOf(ejected);
         shares = Map.copyOf(shares);
         countedApart = Set.copyOf(countedApart);
+        byLoad = Set.copyOf(byLoad);
+        sharedLately = Set.copyOf(sharedLately);
     }
 }

@@ -14,6 +14,9 @@ public interface Rotation {
 
     Map<ServiceName, ? extends Members> services();
 
+    /** Returns true if this node's container with Traefik's labels can share the visitors of that service. */
+    boolean canShare(ServiceName service);
+
     /** The backends of one service that are in rotation. */
     interface Members {
         Service service();

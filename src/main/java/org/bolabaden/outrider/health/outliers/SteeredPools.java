@@ -8,6 +8,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.BackendId;
 import org.bolabaden.outrider.config.registry.NodeSettings;
@@ -28,6 +29,8 @@ public final class SteeredPools {
     private final OutlierStage.Inputs inputs;
     private final CounterGrowth<BackendId> haproxy = new CounterGrowth<>();
     private final Map<ServiceName, SteeredPool> pools = new HashMap<>();
+    private final Map<ServiceName, CompletableFuture<PageRace>> races = new HashMap<>();
+    private int raceNumber;
 
     SteeredPools(OutlierStage.Inputs inputs) {
         this.inputs = inputs;
@@ -58,12 +61,14 @@ public final class SteeredPools {
         Set<BackendId> busy = inputs.health().busy();
         Stream.concat(busy.stream(), suspicions.keySet().stream()).forEach(backend -> pool(backend, now));
         pools.keySet().removeIf(service -> !isPool(rotation.services().get(service)));
+        races.keySet().retainAll(pools.keySet());
         WeightController.Rules rules = new WeightController.Rules(
                 settings.pool().latencyWeights().map(PoolRules.LatencyWeights::floor), settings.passive());
         pools.forEach((service, pool) -> {
             if (all || pool.isLively(now)) {
                 Twins twins =
                         Twins.of(Objects.requireNonNull(rotation.services().get(service)), inputs.health()::of);
+                endRace(service, pool, now);
                 pool.step(
                         new SteeredPool.Facts(
                                 twins,
@@ -71,11 +76,23 @@ public final class SteeredPools {
                                 busy,
                                 counts.orElse(Map.of()),
                                 inputs.keepsWeights().test(service) ? FIXED : rules,
-                                settings.pool().localFirst()),
+                                settings.pool().localFirst(),
+                                rotation.canShare(service)),
                         now);
+                if (pool.wantsRace()) {
+                    races.computeIfAbsent(service, _ -> PageRace.run(twins, inputs.prober(), raceNumber++));
+                }
             }
         });
         pools.values().removeIf(pool -> all && pool.isIdle(now));
+    }
+
+    private void endRace(ServiceName service, SteeredPool pool, Instant now) {
+        CompletableFuture<PageRace> race = races.get(service);
+        if (race != null && race.isDone()) {
+            races.keySet().remove(service);
+            pool.take(race.join(), now);
+        }
     }
 
     private static boolean isPool(Rotation.@Nullable Members service) {
@@ -90,6 +107,8 @@ public final class SteeredPools {
     Outliers forPlan(OutlierReport report, Instant now) {
         Map<ServiceName, PoolShares> shares = new HashMap<>();
         Set<ServiceName> apart = new HashSet<>(report.countedApart());
+        Set<ServiceName> byLoad = new HashSet<>();
+        Set<ServiceName> sharedLately = new HashSet<>();
         pools.forEach((service, pool) -> {
             if (!pool.isCalm()) {
                 shares.put(service, pool.shares());
@@ -97,8 +116,14 @@ public final class SteeredPools {
             if (pool.isCountedApart(now)) {
                 apart.add(service);
             }
+            if (pool.goesByLoad()) {
+                byLoad.add(service);
+            }
+            if (pool.hasSharedLately(now)) {
+                sharedLately.add(service);
+            }
         });
-        return new Outliers(report.having(Suspicion.Ejection.class), shares, apart);
+        return new Outliers(report.having(Suspicion.Ejection.class), shares, apart, byLoad, sharedLately);
     }
 
     /** Returns the evidence for each pool that is certainly overloaded. */

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 /** Tells which backends stand behind a service in Traefik's metrics. Pure. */
 final class TraefikServices {
     // builtin:traefik-http names Traefik's services SERVICE[:POOL][:hosts|:edges][:at:SERVER], and those of another
-    // node SERVICE[:http][:shared][:at:SERVER].
+    // node SERVICE[:http][:shared][:share|:at:SERVER].
     private static final String PROVIDER = "@file";
     private static final String AT = ":at:";
 
@@ -59,6 +59,9 @@ final class TraefikServices {
         String[] poolAndServer =
                 name.substring(0, name.length() - PROVIDER.length()).split(AT, 2);
         List<String> parts = List.of(poolAndServer[0].split(":", -1));
+        if (parts.size() > 1 && parts.getLast().equals("share")) {
+            return planned(parts.getFirst()).flatMap(service -> sharing(service, parts.contains("http")));
+        }
         return planned(parts.getFirst())
                 // The user's file may name a container's own service like its host.
                 .filter(service ->
@@ -70,6 +73,16 @@ final class TraefikServices {
                                 : isIn(parts.subList(1, parts.size()), backend, service.service()))
                         .map(Backend::id)
                         .collect(Collectors.toSet()))
+                .filter(backends -> !backends.isEmpty());
+    }
+
+    /** Returns the copies that share the visitors of this node's busy one; empty on the PROXY hop, where HAProxy counts each. */
+    private Optional<Set<BackendId>> sharing(Rotation.Members service, boolean second) {
+        return service.service()
+                .route()
+                .map(route -> second ? route.variants().getLast() : route.variants().getFirst())
+                .filter(variant -> variant.hopKind() == RouteVariant.HopKind.HEADERS)
+                .map(_ -> members(service).map(Backend::id).collect(Collectors.toSet()))
                 .filter(backends -> !backends.isEmpty());
     }
 

@@ -21,6 +21,9 @@ import org.bolabaden.outrider.config.registry.Percent;
  *
  * <p>That rule applies to a server only after {@link ServerTimes} or {@link ServerErrors} has ruled out chance, or while it is on trial.
  * Their evidence fades, so a pool with few visitors keeps its weights.
+ *
+ * <p>{@link LocalPreference} decides when the local servers share their visitors. Behind Traefik, whose times come too late to
+ * follow a queue, the proxy then goes by the open requests, and {@link LentRoom} protects the other servers.
  */
 public final class WeightController {
     private static final double RATE_MEMORY = 3;
@@ -44,6 +47,8 @@ public final class WeightController {
     private final LocalPreference preference = new LocalPreference();
     private final FadingMean rate = new FadingMean();
     private final FadingMean elsewhere = new FadingMean();
+    private final FadingMean served = new FadingMean();
+    private final Map<BackendId, LentRoom> lenders = new HashMap<>();
     private double overloadedFor;
     private double caution = 1;
 
@@ -61,19 +66,46 @@ public final class WeightController {
      *
      * @param delay how long the proxy takes to apply a weight
      */
-    public PoolShares step(List<PoolMember> members, Rules rules, Duration sinceLast, Duration delay) {
+    public PoolShares step(
+            List<PoolMember> members, Rules rules, LocalQueue queue, Duration sinceLast, Duration delay) {
         double elapsed = Math.max(1, sinceLast.toNanos()) / 1e9;
         record(members, elapsed);
         List<PoolMember> locals = members.stream().filter(PoolMember::preferred).toList();
         boolean prefers = !locals.isEmpty() && locals.size() < members.size();
-        Optional<String> localShares = prefers ? preference.next(localLoad(locals, rules), elapsed) : Optional.empty();
-        List<PoolMember> serving = prefers && localShares.isEmpty() && standBy(members) ? locals : members;
-
-        steer(serving, rules, elapsed, Math.max(elapsed, delay.toNanos() / 1e9));
-        Map<BackendId, WeightShare> lowered = new HashMap<>();
-        servers.forEach((id, server) -> server.lowered().ifPresent(share -> lowered.put(id, share)));
+        boolean noRoom = !lenders.isEmpty() && lenders.values().stream().allMatch(LentRoom::isUsedUp);
+        Optional<String> localShares =
+                prefers ? preference.next(localLoad(locals, rules), queue, noRoom, elapsed) : Optional.empty();
+        Map<BackendId, WeightShare> lowered;
+        if (localShares.isPresent() && queue.spread() != LocalQueue.Spread.BY_WEIGHT) {
+            lowered = lend(members, queue.spread() == LocalQueue.Spread.BY_LOAD_TOGETHER, elapsed);
+        } else {
+            lenders.clear();
+            List<PoolMember> serving = prefers && localShares.isEmpty() && standBy(members) ? locals : members;
+            steer(serving, rules, elapsed, Math.max(elapsed, delay.toNanos() / 1e9));
+            lowered = lowered();
+        }
         shares = new PoolShares(lowered, localShares, overload(members, elapsed));
         return shares;
+    }
+
+    private Map<BackendId, WeightShare> lend(List<PoolMember> members, boolean together, double elapsed) {
+        servers.values().forEach(SteeredServer::restore);
+        lenders.keySet().retainAll(servers.keySet());
+        Map<BackendId, WeightShare> lowered = new HashMap<>();
+        for (PoolMember member : members) {
+            if (!member.preferred()) {
+                LentRoom room = lenders.computeIfAbsent(member.id(), _ -> new LentRoom());
+                room.step(server(member), member.times(), together, elapsed);
+                room.lowered().filter(_ -> !together).ifPresent(share -> lowered.put(member.id(), share));
+            }
+        }
+        return lowered;
+    }
+
+    private Map<BackendId, WeightShare> lowered() {
+        Map<BackendId, WeightShare> lowered = new HashMap<>();
+        servers.forEach((id, server) -> server.lowered().ifPresent(share -> lowered.put(id, share)));
+        return lowered;
     }
 
     /** Returns the pool's responses a second. */
@@ -103,6 +135,8 @@ public final class WeightController {
             server(member).errors().add(member, elapsed);
             server(member).queue().add(member, server(member).times().mean(), elapsed);
         }
+        served.fade(elapsed / RATE_MEMORY);
+        served.add((double) members.stream().mapToLong(PoolMember::answered).sum(), elapsed);
         rate.fade(elapsed / RATE_MEMORY);
         rate.add(
                 members.stream()
@@ -167,9 +201,11 @@ public final class WeightController {
                 .allMatch(member -> member.busy() || (rules.slowFloor().isPresent() && queues(member, unloaded)));
         return new LocalPreference.Load(
                 queue ? Optional.of(evidence(locals)) : Optional.empty(),
+                locals.stream().allMatch(PoolMember::busy),
                 sum(locals).time(),
                 unloaded,
-                rate());
+                rate(),
+                served.mean());
     }
 
     /** By Little's law, rate times time is the number of open requests. A single one waits for no other. */

@@ -272,6 +272,7 @@ class HopInHaproxyTest {
                 List.of(backend(NODE, "", List.of(new HopModel.Server("owner", "127.0.0.1:" + portOfNode, "", "", 1)))),
                 List.of(backend(POOL, "", twins)),
                 List.of(backend(STICKY, "seat", List.of(server("alder", 1), server("birch", 0)))),
+                List.of(backend("outrider:hop:share", "", twins)),
                 twins,
                 turns(twins),
                 List.of());

@@ -100,6 +100,7 @@ class OutputSecretsTest {
                 List.of(),
                 List.of(),
                 List.of(),
+                List.of(),
                 TurnsModel.NONE,
                 List.of());
         node.model = new TemplateModel(

@@ -20,6 +20,8 @@ import org.bolabaden.outrider.config.registry.BackendId;
 import org.bolabaden.outrider.config.registry.Balance;
 import org.bolabaden.outrider.config.registry.CachePolicy;
 import org.bolabaden.outrider.config.registry.Check;
+import org.bolabaden.outrider.config.registry.EdgeScheme;
+import org.bolabaden.outrider.config.registry.Forwarding;
 import org.bolabaden.outrider.config.registry.HttpVersion;
 import org.bolabaden.outrider.config.registry.NodeName;
 import org.bolabaden.outrider.config.registry.NodeSettings;
@@ -30,6 +32,7 @@ import org.bolabaden.outrider.config.registry.StatusRanges;
 import org.bolabaden.outrider.config.registry.TraefikVersion;
 import org.bolabaden.outrider.config.registry.UpstreamTls;
 import org.bolabaden.outrider.config.registry.Weight;
+import org.bolabaden.outrider.fleet.routing.PlannedRouting;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.plan.ServerPlan;
 import org.bolabaden.outrider.plan.ServerPlan.Caveat;
@@ -45,6 +48,7 @@ public final class Renderings {
     private Predicate<Backend> held = backend -> false;
     private NodeSettings.Traefik traefik = NodeSettings.Traefik.DEFAULT;
     private Optional<ForeignConfiguration> around = Optional.empty();
+    private Forwarding forwarding = Forwarding.NONE;
 
     private Renderings(String node) {
         this.node = node;
@@ -80,6 +84,14 @@ public final class Renderings {
     /** Selects which of the other backends are held for flapping; none by default. */
     public Renderings held(Predicate<Backend> which) {
         held = which;
+        return this;
+    }
+
+    /** This node's copy of that site is busy, and shares its visitors. They come back at that edge. */
+    public Renderings sharing(String site, String edge) {
+        URI url = URI.create(edge);
+        Forwarding.Target own = new Forwarding.Target(new NodeName(node), EdgeScheme.HTTPS, url, Endpoint.of(url));
+        forwarding = Forwarding.NONE.withWaysBack(Map.of(new ServiceName(site), List.of(own)));
         return this;
     }
 
@@ -179,7 +191,13 @@ public final class Renderings {
             return new Renderer()
                     .render(
                             "builtin:traefik-http",
-                            TemplateModelBuilder.of("1.0", "v1", settings, new Plan(1, plans), true, routers));
+                            TemplateModelBuilder.of(
+                                    "1.0",
+                                    "v1",
+                                    settings,
+                                    new Plan(1, plans, forwarding, PlannedRouting.NONE),
+                                    true,
+                                    routers));
         } catch (TemplateException broken) {
             throw new AssertionError(broken);
         }
@@ -187,6 +205,7 @@ public final class Renderings {
 
     private ServerPlan server(Backend backend) {
         boolean ready = up.test(backend);
+        Set<Caveat> shared = forwarding.waysBack().isEmpty() ? Set.of() : Set.of(Caveat.SHARED);
         return new ServerPlan(
                 backend,
                 ready ? ServerPlan.Admin.READY : ServerPlan.Admin.MAINT,
@@ -196,7 +215,7 @@ public final class Renderings {
                 "a test says so",
                 passedOver.test(backend)
                         ? Set.of(Caveat.PASSED_OVER)
-                        : !ready && held.test(backend) ? Set.of(Caveat.HELD) : Set.of());
+                        : !ready && held.test(backend) ? Set.of(Caveat.HELD) : shared);
     }
 
     public static ServiceBuilder service(String name) {

@@ -29,6 +29,7 @@ public final class DiscoveredServices {
     private RouteVariant.HopKind hopKind = RouteVariant.HopKind.HEADERS;
     private List<String> allowed = List.of();
     private Copies copies = Copies.UNSAID;
+    private RouteGuard guard = RouteGuard.NONE;
     private Balance balance = Balance.ROUNDROBIN;
 
     private record Node(String name, boolean local, String edge) {}
@@ -87,6 +88,11 @@ public final class DiscoveredServices {
         return this;
     }
 
+    public DiscoveredServices guard(RouteGuard other) {
+        guard = other;
+        return this;
+    }
+
     public DiscoveredServices sticky() {
         sticky = true;
         return this;
@@ -137,7 +143,7 @@ public final class DiscoveredServices {
                 Optional.empty(),
                 terms,
                 Optional.of(new RouteVariant.Guard(priority + 2, terms, List.of()))
-                        .filter(guard -> here && terms.matter()),
+                        .filter(_ -> here && terms.matter()),
                 edges,
                 hopKind);
     }
@@ -173,7 +179,7 @@ public final class DiscoveredServices {
                 rule,
                 new ClaimedHost(host), host,
                 path,
-                RouteGuard.NONE,
+                guard,
                 http2,
                 sticky,
                 variants,

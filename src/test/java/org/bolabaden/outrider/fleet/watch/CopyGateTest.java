@@ -48,7 +48,7 @@ class CopyGateTest {
 
     private void follow() {
         OwnContainer own = new OwnContainer(
-                OwnContainer.Kind.SERVERS, List.copyOf(ports.keySet()), false, false, "shop@docker", false);
+                OwnContainer.Kind.SERVERS, List.copyOf(ports.keySet()), false, false, "shop@docker", false, false);
         gate.follow(
                 List.of(
                         new WatchedBackend(HERE, ROUTE, true, false, Optional.of(own)),

@@ -73,7 +73,8 @@ final class SimulatedSite {
                         Set.of(),
                         Map.of(),
                         new WeightController.Rules(Optional.empty(), true),
-                        true),
+                        true,
+                        false),
                 now);
         everEjected.addAll(report().ejected().keySet());
         if (watch.wantsFrontPages()) {

@@ -96,7 +96,7 @@ final class SimulatedBalancer {
         List<PoolMember> news = servers.stream()
                 .map(server -> server.news(firstIsLocal && server == servers.getFirst(), prompt))
                 .toList();
-        decided = controller.step(news, DEFAULTS, elapsed, Duration.ZERO);
+        decided = controller.step(news, DEFAULTS, LocalQueue.UNWATCHED, elapsed, Duration.ZERO);
         for (Server server : servers) {
             WeightShare share = (prompt ? decided : before).lowered().get(server.id);
             server.weight = share == null ? 100 : share.percent().points();

@@ -110,7 +110,8 @@ class WeightControllerTest {
 
     private static Map<BackendId, WeightShare> afterAMinute(WeightController.Rules rules, PoolMember... eachSecond) {
         WeightController controller = new WeightController();
-        return Stream.generate(() -> controller.step(List.of(eachSecond), rules, Duration.ofSeconds(1), Duration.ZERO))
+        return Stream.generate(() -> controller.step(
+                        List.of(eachSecond), rules, LocalQueue.UNWATCHED, Duration.ofSeconds(1), Duration.ZERO))
                 .limit(60)
                 .toList()
                 .getLast()

@@ -29,6 +29,7 @@ import org.bolabaden.outrider.config.registry.RouteVariant;
  * @param sticky whether Traefik keeps a visitor with one node
  * @param sessions the router that does so on the PROXY hop while this node's own container serves
  * @param webSockets the router for the WebSockets of this node's own container, while that has the turn
+ * @param share the router that spreads the visitors of this node's own container over all copies, while that is busy
  * @param dead whether all nodes that have the container are dead, so that a visitor is not kept waiting for them
  * @param places where Traefik sends the requests; empty: no other node has the container
  */
@@ -50,6 +51,7 @@ public record EdgeRouter(
         boolean sticky,
         StickyRouter sessions,
         WebSocketRouter webSockets,
+        ShareRouter share,
         boolean dead,
         List<Place> places) {
 
@@ -104,6 +106,7 @@ public record EdgeRouter(
                 sticky,
                 sessions,
                 webSockets,
+                share,
                 dead,
                 places);
     }
@@ -157,6 +160,14 @@ public record EdgeRouter(
     /** The rule of the {@link WebSocketRouter}. It is free text, so a template must quote it. */
     public String upgrading() {
         return rules.first() + " && HeaderRegexp(`Upgrade`, `(?i)^websocket$`)";
+    }
+
+    /**
+     * The rule of the {@link ShareRouter}. A WebSocket would outlast the peak, so it stays on the direct way. The rule is free text, so a
+     * template must quote it.
+     */
+    public String withoutUpgrade() {
+        return rules.first() + " && !HeaderRegexp(`Upgrade`, `(?i)^websocket$`)";
     }
 
     static String cookieOf(String router) {

@@ -94,6 +94,7 @@ final class EdgeRouters {
                 && !route.sticky()
                 && !(plan.service().hasLocal() && plan.service().copies().standsIn())
                 && !plan.countedApart()
+                && !plan.isShared()
                 && !(plan.service().hasLocal() && isPassedOver(plan))
                 && (variant.hopKind() != RouteVariant.HopKind.HEADERS || hasProvenCertificates(others(plan, variant)));
     }
@@ -183,6 +184,7 @@ final class EdgeRouters {
                         ? StickyRouter.NONE
                         : StickyRouter.of(listener.get(), plan.service(), route, variant),
                 isPassedOver(plan) ? WebSocketRouter.NONE : WebSocketRouter.of(forwarding, plan.service(), variant),
+                ShareRouter.of(forwarding, plan, route, variant),
                 dead,
                 places);
     }

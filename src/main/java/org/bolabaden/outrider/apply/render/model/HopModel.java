@@ -21,6 +21,7 @@ import org.bolabaden.outrider.support.files.FileContent;
  * @param direct the backends that lead to one node each
  * @param pools the backends that choose among the owners of one service
  * @param sticky the backends of the {@link StickyRouter}s, whose first server is this node
+ * @param shares the backends of the {@link ShareRouter}s, whose first server is this node too
  * @param watched the entry points of other nodes that HAProxy checks for the pools
  * @param turns the sections whose sessions end when a turn passes
  * @param closed the routers for routes that this node may not pass on
@@ -37,19 +38,34 @@ public record HopModel(
         List<Backend> direct,
         List<Backend> pools,
         List<Backend> sticky,
+        List<Backend> shares,
         List<Server> watched,
         TurnsModel turns,
         List<Refusal> closed) {
 
     /** The empty hop configuration, for a node without discovery. */
     public static final HopModel NONE = new HopModel(
-            "", "", "", "", "", "", List.of(), List.of(), List.of(), List.of(), List.of(), TurnsModel.NONE, List.of());
+            "",
+            "",
+            "",
+            "",
+            "",
+            "",
+            List.of(),
+            List.of(),
+            List.of(),
+            List.of(),
+            List.of(),
+            List.of(),
+            TurnsModel.NONE,
+            List.of());
 
     public HopModel {
         nodes = List.copyOf(nodes);
         direct = List.copyOf(direct);
         pools = List.copyOf(pools);
         sticky = List.copyOf(sticky);
+        shares = List.copyOf(shares);
         watched = List.copyOf(watched);
         closed = List.copyOf(closed);
     }
@@ -70,6 +86,7 @@ public record HopModel(
                 direct,
                 pools.stream().map(Backend::structure).toList(),
                 sticky,
+                shares.stream().map(Backend::structure).toList(),
                 watched,
                 turns,
                 List.of());

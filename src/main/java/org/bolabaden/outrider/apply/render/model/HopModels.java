@@ -3,6 +3,7 @@ package org.bolabaden.outrider.apply.render.model;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.Balance;
 import org.bolabaden.outrider.config.registry.DiscoveredRoute;
 import org.bolabaden.outrider.config.registry.EdgeScheme;
 import org.bolabaden.outrider.config.registry.Forwarding;
@@ -14,6 +15,7 @@ import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.plan.HopShare;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.plan.ServicePlan;
+import org.bolabaden.outrider.plan.SharePool;
 import org.bolabaden.outrider.support.files.FileContent;
 import org.bolabaden.outrider.support.files.Quoting;
 
@@ -37,6 +39,9 @@ final class HopModels {
         List<HopModel.Backend> pools = plan.services().values().stream()
                 .flatMap(service -> pools(service, targets))
                 .toList();
+        List<HopModel.Backend> shares = plan.services().values().stream()
+                .flatMap(service -> SharePool.of(service, forwarding).map(pool -> share(service, pool)))
+                .toList();
         return new HopModel(
                 listener.map(own -> own.bind().toString()).orElse(""),
                 listener.map(Forwarding.Listener::key).orElse(""),
@@ -53,7 +58,8 @@ final class HopModels {
                 listener.stream()
                         .flatMap(own -> plan.services().values().stream().flatMap(service -> sticky(service, own)))
                         .toList(),
-                pools.isEmpty()
+                shares,
+                pools.isEmpty() && shares.isEmpty()
                         ? List.of()
                         : targets.stream().map(target -> server(target, false)).toList(),
                 listener.map(own -> turns(plan, own)).orElse(TurnsModel.NONE),
@@ -136,6 +142,21 @@ final class HopModels {
                                 .weighing(HopShare.of(target.node(), plan, variant)
                                         .weight()
                                         .value()))
+                        .toList());
+    }
+
+    private static HopModel.Backend share(ServicePlan plan, SharePool share) {
+        HopModel.Backend like = pool(plan, plan.service().route().orElseThrow(), share.variant(), List.of());
+        return new HopModel.Backend(
+                share.name(),
+                like.tls(),
+                like.http2(),
+                Balance.LEASTCONN.key(),
+                "",
+                like.connectMillis(),
+                share.servers().stream()
+                        .map(one -> server(one.target(), like.http2())
+                                .weighing(one.share().weight().value()))
                         .toList());
     }
 

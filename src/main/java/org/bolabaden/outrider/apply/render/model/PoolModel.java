@@ -12,9 +12,11 @@ import java.util.stream.Stream;
  * @param servers the servers that may serve. If none may, all that have a weight in the registry, and if none has, all
  *     servers, so that the pool is never empty. Only the pool {@code primary} is empty while there is no primary
  * @param apart whether each server gets a service of its own in Traefik, so that its requests are counted separately
+ * @param byLoad whether the server with the fewest open requests gets the next one, because the local one is busy
  */
 @RegisterForReflection
-public record PoolModel(String name, boolean up, List<ServerModel> servers, boolean apart) implements ModelPart {
+public record PoolModel(String name, boolean up, List<ServerModel> servers, boolean apart, boolean byLoad)
+        implements ModelPart {
     static final String ALL = "all";
     static final String SHARED = "shared";
     // With sticky sessions, a local server's weight is multiplied by this, so that it gets nearly all new clients. The
@@ -26,11 +28,15 @@ public record PoolModel(String name, boolean up, List<ServerModel> servers, bool
     }
 
     public PoolModel(String name, boolean up, List<ServerModel> servers) {
-        this(name, up, servers, false);
+        this(name, up, servers, false, false);
     }
 
     PoolModel countedApart() {
-        return new PoolModel(name, up, servers, servers.size() > 1);
+        return new PoolModel(name, up, servers, servers.size() > 1, byLoad);
+    }
+
+    PoolModel spreadByLoad() {
+        return new PoolModel(name, up, servers, apart, name.equals(SHARED));
     }
 
     /** Divides the given servers into Traefik's load balancers. */

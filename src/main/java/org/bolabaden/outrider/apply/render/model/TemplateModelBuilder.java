@@ -23,6 +23,7 @@ import org.bolabaden.outrider.config.registry.Site;
 import org.bolabaden.outrider.config.registry.StatusRanges;
 import org.bolabaden.outrider.fleet.docker.ContainerServices;
 import org.bolabaden.outrider.plan.Plan;
+import org.bolabaden.outrider.plan.ServerPlan;
 import org.bolabaden.outrider.plan.ServerPlan.Caveat;
 import org.bolabaden.outrider.plan.ServicePlan;
 import org.bolabaden.outrider.support.names.Endpoint;
@@ -229,6 +230,7 @@ public final class TemplateModelBuilder {
                         ? ServerModels.sharedPools(service, servers)
                         : ServerModels.pools(service, servers))
                 .stream()
+                        .map(pool -> plan.has(ServerPlan.Caveat.BY_LOAD) ? pool.spreadByLoad() : pool)
                         .map(pool -> plan.countedApart() ? pool.countedApart() : pool)
                         .toList();
         return new ServiceModel(

@@ -19,10 +19,18 @@ import org.bolabaden.outrider.support.names.HostName;
  * @param mayWake whether a middleware may start the container for a request, as Sablier does
  * @param service the full name of Traefik's service with the servers; empty if that is not known
  * @param tls whether Traefik speaks TLS to the servers
+ * @param remembers whether a middleware may judge a request by earlier ones that only this Traefik has seen, as a rate limit does
  */
 public record OwnContainer(
-        Kind kind, List<Endpoint> ports, boolean login, boolean mayWake, String service, boolean tls) {
+        Kind kind,
+        List<Endpoint> ports,
+        boolean login,
+        boolean mayWake,
+        String service,
+        boolean tls,
+        boolean remembers) {
     private static final Set<String> CALL_OUT = Set.of("plugin", "forwardauth");
+    private static final Set<String> REMEMBER = Set.of("ratelimit", "inflightreq", "digestauth", "plugin");
 
     public OwnContainer {
         ports = List.copyOf(ports);
@@ -30,7 +38,7 @@ public record OwnContainer(
 
     /** Creates a container that speaks plain HTTP, behind a service whose name is not known. */
     public OwnContainer(Kind kind, List<Endpoint> ports, boolean login, boolean mayWake) {
-        this(kind, ports, login, mayWake, "", false);
+        this(kind, ports, login, mayWake, "", false, false);
     }
 
     /** What Traefik does with the route's requests. */
@@ -60,7 +68,10 @@ public record OwnContainer(
                         .flatMap(passage -> passage.middlewares().stream())
                         .anyMatch(middleware -> CALL_OUT.contains(middleware.type())),
                 ends.stream().findFirst().map(TraefikService::name).orElse(""),
-                urls.stream().anyMatch(url -> url.startsWith("https:")));
+                urls.stream().anyMatch(url -> url.startsWith("https:")),
+                passages.stream()
+                        .flatMap(passage -> passage.middlewares().stream())
+                        .anyMatch(middleware -> REMEMBER.contains(middleware.type())));
     }
 
     private static Kind kind(List<TraefikService> ends) {
@@ -88,11 +99,11 @@ public record OwnContainer(
 
     /** Returns this container as one that no check reaches, so that its ports alone tell of it. */
     public OwnContainer shielded() {
-        return new OwnContainer(kind, ports, true, mayWake, service, tls);
+        return new OwnContainer(kind, ports, true, mayWake, service, tls, remembers);
     }
 
     /** Without a request, the closed port of a container that may sleep says nothing. */
     OwnContainer neverAsked() {
-        return mayWake ? new OwnContainer(Kind.UNKNOWN, ports, login, true, service, tls) : this;
+        return mayWake ? new OwnContainer(Kind.UNKNOWN, ports, login, true, service, tls, remembers) : this;
     }
 }

@@ -106,8 +106,9 @@ public record SharedServices(
                 .filter(one -> !tcp.take(one.host(), one.scheme()))
                 .map(one -> withOwnersOptions(one, hosts, hops)));
         unserved.addAll(yielded);
-        return new SharedServices(
-                routes, unserved, all.refused(), with(files, discovered, forwarding(settings, hops, closed, known)));
+        Forwarding forwarding = forwarding(settings, hops, closed, known)
+                .withWaysBack(new WaysBack(settings, hops, known.containers()).of(routes, discovered));
+        return new SharedServices(routes, unserved, all.refused(), with(files, discovered, forwarding));
     }
 
     /** An open pattern that cannot be passed on leaves its requests to the lower routers, as it does while it is not shared. */

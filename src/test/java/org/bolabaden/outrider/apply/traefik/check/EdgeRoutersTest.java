@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.apply.render.check.Candidate;
 import org.bolabaden.outrider.apply.traefik.Renderings;
@@ -83,6 +84,24 @@ class EdgeRoutersTest {
         assertThat(priorities(backend -> false, service)).containsExactly(below, below, below);
         assertThat(priorities(Backend::local, service)).containsExactly(above, above, below);
         assertThat(priorities(backend -> true, service)).containsExactly(below, below, below);
+    }
+
+    @Test
+    void aBusyCopySharesOnlyRequestsWithoutAHopAndOnlyWhileItAndATwinServe() {
+        DiscoveredServices service =
+                DiscoveredServices.of(SHOP).here("node1", "https://10.8.0.1").at("node2", "https://10.8.0.2");
+        Supplier<Renderings> busy = () -> Renderings.on("node1").version("3.6").sharing(SHOP, "https://10.8.0.1");
+        Table http = read(busy.get(), service);
+        Table router = part(http, "routers", SHOP + ":share");
+
+        assertThat(text(router, "rule"))
+                .contains("!((Header(`X-Outrider-Hop`, `1`) || Header(`X-Outrider-Hop`, `2`))");
+        assertThat(text(router, "priority")).isEqualTo(Integer.toString("Host(`shop.example.org`)".length() + 1));
+        assertThat(busy.get().with(service.build()).text())
+                .contains("strategy: \"p2c\"", "{url: \"https://10.8.0.1\"", "{url: \"https://10.8.0.2\"");
+        assertThat(busy.get().passedOver(Backend::local).with(service.build()).text())
+                .doesNotContain(":share");
+        assertThat(busy.get().up(Backend::local).with(service.build()).text()).doesNotContain(":share");
     }
 
     /**

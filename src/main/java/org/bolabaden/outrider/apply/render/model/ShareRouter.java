@@ -1,0 +1,76 @@
+package org.bolabaden.outrider.apply.render.model;
+
+import io.quarkus.runtime.annotations.RegisterForReflection;
+import java.net.URI;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.DiscoveredRoute;
+import org.bolabaden.outrider.config.registry.Forwarding;
+import org.bolabaden.outrider.config.registry.HopNames;
+import org.bolabaden.outrider.config.registry.RouteVariant;
+import org.bolabaden.outrider.config.registry.ServiceName;
+import org.bolabaden.outrider.plan.ServerPlan;
+import org.bolabaden.outrider.plan.ServicePlan;
+
+/**
+ * The router that spreads the visitors of this node's busy copy over all copies. It takes only requests that have made no hop. So what
+ * comes back to this node, and what another node sends, goes to the label's router, and is never passed on because a copy is busy.
+ *
+ * @param priority above that of the label; 0: the route has no such router
+ * @param to the destination that Traefik names to HAProxy; empty: the hop is by headers
+ * @param urls where Traefik sends the requests: to HAProxy, or on the hop by headers to the nodes of all copies
+ */
+@RegisterForReflection
+public record ShareRouter(int priority, String to, List<String> urls) {
+    static final ShareRouter NONE = new ShareRouter(0, "", List.of());
+
+    public ShareRouter {
+        urls = List.copyOf(urls);
+    }
+
+    static ShareRouter of(Forwarding forwarding, ServicePlan plan, DiscoveredRoute route, RouteVariant variant) {
+        ServiceName service = plan.service().name();
+        Optional<Forwarding.Target> back = forwarding.wayBack(service, variant.scheme());
+        if (back.isEmpty() || !plan.isShared()) {
+            return NONE;
+        }
+        List<ServerPlan> serving = plan.servers().stream()
+                .filter(server -> server.serving() && !server.caveats().contains(ServerPlan.Caveat.AS_IF_UP))
+                .toList();
+        List<ServerPlan> twins = serving.stream()
+                .filter(server -> variant.edges().containsKey(server.backend().node()))
+                .toList();
+        if (twins.isEmpty() || serving.stream().noneMatch(server -> server.backend().local())) {
+            return NONE;
+        }
+        int priority = variant.above().orElseThrow();
+        if (variant.hopKind() == RouteVariant.HopKind.HEADERS) {
+            Stream<URI> there = twins.stream()
+                    .map(twin -> Objects.requireNonNull(
+                            variant.edges().get(twin.backend().node())));
+            return new ShareRouter(
+                    priority,
+                    "",
+                    Stream.concat(Stream.of(back.get().edge()), there)
+                            .map(edge -> EdgeRouters.written(edge, route.http2()))
+                            .toList());
+        }
+        // Until HAProxy has loaded the route's backend, a twin's node serves.
+        String meanwhile = HopNames.ofNode(twins.getFirst().backend().node(), variant.scheme(), route.http2());
+        return forwarding
+                .listener()
+                .map(listener -> new ShareRouter(
+                        priority,
+                        HopNames.request(listener.key(), meanwhile, HopNames.ofShare(service, variant.scheme())),
+                        List.of(EdgeRouters.written(listener.url(), route.http2()))))
+                .orElse(NONE);
+    }
+
+    /** Describes the router without {@link #to}, which contains the secret key of the PROXY hop. */
+    @Override
+    public String toString() {
+        return "a busy copy's visitors to " + urls;
+    }
+}

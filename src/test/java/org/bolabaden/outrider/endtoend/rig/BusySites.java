@@ -1,0 +1,61 @@
+package org.bolabaden.outrider.endtoend.rig;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/** Copies with a queue on installed nodes. An answer has the lines {@code node}, {@code x-real-ip} and {@code x-outrider-hop}. */
+public final class BusySites {
+    private final Map<String, Integer> ports = new HashMap<>();
+
+    /** Starts copies with Traefik's labels. Further labels have {@code @} for {@code traefik.http.}. */
+    public void run(String site, List<FleetNode> nodes, int workers, Duration page, String... labels) {
+        for (FleetNode node : nodes) {
+            Stream<String> usual = Stream.of(
+                    "@routers.%1$s.rule=Host(`%1$s.example.org`)".formatted(site),
+                    "@services.%s.loadbalancer.server.port=%d".formatted(site, serve(site, node, workers, page)));
+            node.docker()
+                    .run(
+                            site,
+                            Stream.concat(usual, Stream.of(labels))
+                                    .map(label -> label.replaceFirst("^@", "traefik.http."))
+                                    .toArray(String[]::new));
+        }
+    }
+
+    /** Starts copies with the label {@code outrider.http}. */
+    public void runAtAPort(String site, List<FleetNode> nodes, int workers, Duration page) {
+        for (FleetNode node : nodes) {
+            String label = site + ".example.org:" + serve(site, node, workers, page);
+            node.docker().run(Container.inHostNetwork(site, Map.of("outrider.http", label)));
+        }
+    }
+
+    /** As in {@link QueuedApplication}, {@code /poll} waits without a worker. */
+    private int serve(String site, FleetNode node, int workers, Duration page) {
+        int port = ports.computeIfAbsent(site, _ -> 9401 + ports.size());
+        QueuedApplication queue = new QueuedApplication(site, workers, page);
+        node.serve(port, (request, connection) -> {
+            queue.answer(request, connection);
+            return HttpMessage.answer(
+                    200,
+                    Map.of(),
+                    "container=%s\nnode=%s\nx-real-ip=%s\nx-outrider-hop=%s\n"
+                            .formatted(site, node.name(), request.header("x-real-ip"), request.header("x-outrider-hop")));
+        });
+        return port;
+    }
+
+    /** Waits until the node's checks of so many copies have passed. */
+    public static void awaitCopies(FleetNode node, String site, int copies) {
+        Reports.eventually(() -> assertThat(node.outrider()
+                        .json("/api/v1/services/" + site + ".example.org")
+                        .findValuesAsText("passed"))
+                .hasSize(copies)
+                .containsOnly("true"));
+    }
+}

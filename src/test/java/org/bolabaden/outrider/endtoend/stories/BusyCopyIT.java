@@ -1,0 +1,84 @@
+package org.bolabaden.outrider.endtoend.stories;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static org.bolabaden.outrider.endtoend.rig.Reports.eventually;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.endtoend.rig.Answer;
+import org.bolabaden.outrider.endtoend.rig.BusySites;
+import org.bolabaden.outrider.endtoend.rig.Daemon;
+import org.bolabaden.outrider.endtoend.rig.Fleet;
+import org.bolabaden.outrider.endtoend.rig.FleetNode;
+import org.bolabaden.outrider.endtoend.rig.Regulars;
+import org.bolabaden.outrider.endtoend.rig.Reports;
+import org.bolabaden.outrider.endtoend.rig.Sites;
+import org.bolabaden.outrider.endtoend.rig.Source;
+import org.bolabaden.outrider.endtoend.rig.Visit;
+import org.bolabaden.outrider.endtoend.rig.Visitor;
+import org.bolabaden.outrider.support.observe.GuardsOrWrites;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** All visitors ask the first of two installed nodes. {@link LongBusyCopies} measures what they gain. */
+@GuardsOrWrites
+class BusyCopyIT {
+    private static final String SHOP = Sites.url("shop");
+
+    @TempDir
+    Path directory;
+
+    @Test
+    void aBusyCopySharesItsVisitorsBehindItsAllowlistUntilThePeakIsOver() throws IOException {
+        try (Fleet fleet = Fleet.installed(directory, 2)) {
+            FleetNode alder = fleet.node(1);
+            new BusySites()
+                    .run(
+                            "shop",
+                            fleet.nodes(),
+                            1,
+                            Duration.ofMillis(300),
+                            "@routers.shop.middlewares=known",
+                            "@middlewares.known.ipallowlist.sourcerange=" + Source.STRANGER.address() + ","
+                                    + Fleet.NODE_ADDRESSES);
+            fleet.start();
+            Reports.awaitHop(alder, fleet.node(2), "proxy");
+            BusySites.awaitCopies(alder, "shop", 2);
+            Visitor visitor = fleet.visitor(Source.STRANGER);
+            assertThat(visitor.awaitStatus(200, alder, SHOP).seen("node")).isEqualTo("alder");
+
+            Regulars peak = new Regulars(8, () -> visit(fleet));
+            try {
+                eventually(() -> assertThat(peak.latest(20))
+                        .containsOnly(served("alder", "1"), served("birch", "1")));
+                assertThat(Stream.generate(() -> fleet.visitor(Source.CDN).ask(alder, SHOP))
+                                .limit(6))
+                        .allMatch(answer -> answer.status() == 403);
+                assertThat(alder.outrider().json("/api/v1/services/shop.example.org").toString())
+                        .contains("the local backend could not keep up");
+            } finally {
+                peak.finish();
+            }
+
+            await().atMost(Daemon.PATIENCE)
+                    .pollInterval(Duration.ofSeconds(2))
+                    .untilAsserted(() -> assertThat(visit(fleet)).isEqualTo(served("alder", "")));
+            assertThat(peak.all()).isSubsetOf(served("alder", ""), served("alder", "1"), served("birch", "1"));
+        }
+    }
+
+    private static String served(String node, String hops) {
+        return node + " " + Source.STRANGER.address() + " " + hops;
+    }
+
+    private static String visit(Fleet fleet) {
+        Answer answer = fleet.visitor(Source.STRANGER)
+                .askOnce(fleet.node(1).publicAddress(), Visit.of(SHOP), Daemon.PATIENCE, fleet.trust());
+        return answer.status() == 200
+                ? answer.seen("node") + " " + answer.seen("x-real-ip") + " " + answer.seen("x-outrider-hop")
+                : answer.toString();
+    }
+}

@@ -1,0 +1,248 @@
+package org.bolabaden.outrider.endtoend.stories;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import javax.net.ssl.X509TrustManager;
+import org.bolabaden.outrider.endtoend.rig.Answer;
+import org.bolabaden.outrider.endtoend.rig.BusySites;
+import org.bolabaden.outrider.endtoend.rig.Fleet;
+import org.bolabaden.outrider.endtoend.rig.FleetNode;
+import org.bolabaden.outrider.endtoend.rig.Reports;
+import org.bolabaden.outrider.endtoend.rig.Sites;
+import org.bolabaden.outrider.endtoend.rig.Source;
+import org.bolabaden.outrider.endtoend.rig.Visit;
+import org.bolabaden.outrider.endtoend.rig.Visitor;
+import org.bolabaden.outrider.released.ReleasedProgram;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Measures what visitors get from busy copies on three installed nodes. They come at a steady pace, and leave after five seconds. */
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+class LongBusyCopies {
+    private static final Duration PAGE = Duration.ofMillis(260);
+    private static final int WORKERS = 2;
+    private static final Duration PEAK = Duration.ofSeconds(35);
+    private static final Duration PATIENCE = Duration.ofSeconds(5);
+    private static final BusySites SITES = new BusySites();
+
+    @TempDir
+    static Path directory;
+
+    private static Fleet fleet;
+    private static FleetNode alder;
+    private static FleetNode birch;
+    private static FleetNode cedar;
+
+    /** Visitors of a site at a node, as a multiple of what one copy can do. */
+    private record Load(String site, FleetNode node, double times, String path) {
+        Load(String site, FleetNode node, double times) {
+            this(site, node, times, "page");
+        }
+    }
+
+    private record Got(List<Answer> answers) {
+        long failed() {
+            return answers.stream().filter(answer -> answer.status() != 200).count();
+        }
+
+        Map<String, Long> by(String line) {
+            return answers.stream()
+                    .filter(answer -> answer.status() == 200)
+                    .collect(Collectors.groupingBy(answer -> answer.seen(line), TreeMap::new, Collectors.counting()));
+        }
+
+        void isServedBy(String... nodes) {
+            assertThat(failed()).isLessThanOrEqualTo(answers.size() / 50);
+            assertThat(by("node")).containsOnlyKeys(nodes);
+            assertThat(by("x-real-ip")).containsOnlyKeys(Source.STRANGER.address());
+        }
+
+        void tookNoHop() {
+            assertThat(by("x-outrider-hop")).containsOnlyKeys("");
+        }
+    }
+
+    @BeforeAll
+    static void start() throws IOException {
+        fleet = Fleet.installed(directory, 3);
+        alder = fleet.node(1);
+        birch = fleet.node(2);
+        cedar = fleet.node(3);
+        fleet.start();
+        Reports.awaitHop(alder, birch, "proxy");
+        Reports.awaitHop(alder, cedar, "proxy");
+        Reports.awaitHop(birch, alder, "proxy");
+    }
+
+    @AfterAll
+    static void stop() {
+        if (fleet != null) {
+            fleet.close();
+        }
+    }
+
+    private static void twins(String site, String... labels) {
+        SITES.run(site, List.of(alder, birch), WORKERS, PAGE, labels);
+    }
+
+    private static void awaitTwins(String... sites) {
+        for (String site : sites) {
+            BusySites.awaitCopies(alder, site, 2);
+        }
+    }
+
+    private static List<Got> peak(Load... loads) {
+        return visit(PEAK, loads);
+    }
+
+    /** Runs the loads side by side, prints what each got, and returns that in their order. */
+    private static List<Got> visit(Duration time, Load... loads) {
+        List<List<CompletableFuture<Answer>>> asked =
+                Stream.of(loads).map(load -> send(load, time)).toList();
+        List<Got> all = asked.stream()
+                .map(some -> new Got(some.stream().map(CompletableFuture::join).toList()))
+                .toList();
+        for (int at = 0; at < loads.length; at++) {
+            Got got = all.get(at);
+            System.out.printf(
+                    "%s: %d of %d failed, served by %s%n",
+                    loads[at], got.failed(), got.answers().size(), got.by("node"));
+        }
+        return all;
+    }
+
+    private static List<CompletableFuture<Answer>> send(Load load, Duration time) {
+        long pace = Math.round((double) PAGE.toMillis() / WORKERS / load.times());
+        Visit visit = Visit.of(Sites.url(load.site()) + load.path()).loggedIn();
+        Visitor visitor = fleet.visitor(Source.STRANGER);
+        X509TrustManager trust = fleet.trust();
+        Duration patience = load.path().equals("poll") ? PEAK : PATIENCE;
+        return LongStream.range(0, time.toMillis() / pace)
+                .mapToObj(number -> CompletableFuture.supplyAsync(
+                        () -> visitor.askOnce(load.node().publicAddress(), visit, patience, trust),
+                        CompletableFuture.delayedExecutor(
+                                number * pace, TimeUnit.MILLISECONDS, Thread::startVirtualThread)))
+                .toList();
+    }
+
+    @Test
+    @Order(1)
+    void aPeakAtOneNodeIsShared() {
+        twins("shop");
+        twins(
+                "staff",
+                "@routers.staff.middlewares=login",
+                "@middlewares.login.basicauth.users=ann:{SHA}W6ph5Mm5Pz8GgiULbPgzG37mj9g=");
+        SITES.runAtAPort("pad", List.of(alder, birch), WORKERS, PAGE);
+        SITES.run("three", fleet.nodes(), WORKERS, PAGE);
+        awaitTwins("shop", "staff", "pad");
+        BusySites.awaitCopies(alder, "three", 3);
+
+        List<Got> got = peak(
+                new Load("shop", alder, 1.3),
+                new Load("staff", alder, 1.3),
+                new Load("pad", alder, 1.3),
+                new Load("three", alder, 1.3));
+
+        assertThat(fleet.visitor(Source.STRANGER).ask(alder, Sites.url("staff")).status())
+                .isEqualTo(401);
+        got.subList(0, 3).forEach(one -> one.isServedBy("alder", "birch"));
+        got.get(3).isServedBy("alder", "birch", "cedar");
+    }
+
+    /** The requests for the front page, by which a node learns that the other is busy too, have their place in the queues. */
+    @Test
+    @Order(2)
+    void twoBusyCopiesKeepTheirVisitorsAndFareAsWithoutSharing() {
+        twins("both");
+        twins("apart", "outrider.copies=this-node-only");
+        awaitTwins("both");
+
+        List<Got> got = peak(
+                new Load("both", alder, 1.3),
+                new Load("both", birch, 1.3),
+                new Load("apart", alder, 1.3),
+                new Load("apart", birch, 1.3));
+
+        got.forEach(Got::tookNoHop);
+        assertThat(got.get(0).failed() + got.get(1).failed())
+                .isLessThanOrEqualTo(Math.round(1.1 * (double) (got.get(2).failed() + got.get(3).failed())));
+    }
+
+    @Test
+    @Order(3)
+    void lightLoadsSlowPagesAndCopiesThatMustNotShareKeepTheirVisitors() {
+        twins("light");
+        twins("limited", "@routers.limited.middlewares=limit", "@middlewares.limit.ratelimit.average=100");
+        twins("turns", "outrider.copies=one-at-a-time");
+        SITES.run("slow", List.of(alder, birch), 100, Duration.ofSeconds(2));
+        awaitTwins("light", "limited", "turns", "slow");
+
+        List<Got> got = visit(
+                Duration.ofSeconds(14),
+                new Load("light", alder, 0.4),
+                new Load("light", alder, 0.2, "poll"),
+                new Load("slow", alder, 0.6),
+                new Load("limited", alder, 1.3),
+                new Load("turns", alder, 1.3));
+
+        got.subList(0, 4).forEach(Got::tookNoHop);
+        assertThat(got.get(4).by("node")).hasSize(1);
+    }
+
+    @Test
+    @Order(4)
+    void sharingOutlastsOutriderAndThenTheTwin() {
+        twins("static");
+        awaitTwins("static");
+        visit(Duration.ofSeconds(14), new Load("static", alder, 1.3));
+
+        alder.outrider().stop();
+        try {
+            visit(Duration.ofSeconds(8), new Load("static", alder, 1.3))
+                    .getFirst()
+                    .isServedBy("alder", "birch");
+            birch.traefik().kill();
+            visit(Duration.ofSeconds(4), new Load("static", alder, 0.5))
+                    .getFirst()
+                    .isServedBy("alder");
+        } finally {
+            if (!birch.traefik().isRunning()) {
+                birch.traefik().start();
+            }
+            alder.outrider().start();
+        }
+    }
+
+    @Test
+    @Order(5)
+    void aPeakIsSharedByHeadersAndWithAnEarlierRelease() {
+        birch.outrider().stop();
+        birch.outrider().program(ReleasedProgram.command("633e50a")).start();
+        alder.haproxy().stop();
+        twins("plain");
+        twins("far");
+        Reports.awaitHop(alder, birch, "headers");
+        awaitTwins("plain", "far");
+        BusySites.awaitCopies(cedar, "far", 2);
+
+        peak(new Load("plain", alder, 1.3), new Load("far", cedar, 1.3))
+                .forEach(got -> got.isServedBy("alder", "birch"));
+    }
+}

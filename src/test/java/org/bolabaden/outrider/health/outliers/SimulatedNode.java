@@ -1,0 +1,148 @@
+package org.bolabaden.outrider.health.outliers;
+
+import java.time.Instant;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.PriorityQueue;
+import java.util.Set;
+import java.util.function.ToDoubleFunction;
+import java.util.stream.IntStream;
+import org.bolabaden.outrider.config.registry.BackendId;
+import org.bolabaden.outrider.config.registry.DiscoveredServices;
+import org.bolabaden.outrider.config.registry.PoolRules;
+import org.bolabaden.outrider.config.registry.RouteGuard;
+import org.bolabaden.outrider.config.registry.RouteVariant;
+import org.bolabaden.outrider.config.registry.Service;
+import org.bolabaden.outrider.health.weights.PoolShares;
+import org.bolabaden.outrider.health.weights.WeightController;
+import org.bolabaden.outrider.health.weights.WeightShare;
+import org.bolabaden.outrider.support.observe.ResponseCounts;
+
+/** One node of {@link SimulatedCopies}: its copy with a queue, its proxies' counters, and the pool that reads them. All times are seconds. */
+final class SimulatedNode {
+    private static final String SHOP = "shop.example.org";
+    private static final WeightController.Rules RULES =
+            new WeightController.Rules(Optional.of(PoolRules.LatencyWeights.DEFAULT.floor()), true);
+    // In ticks: how long Traefik takes to get a new file, and how often its counters are read.
+    private static final int TRAEFIKS_PACE = 20;
+
+    private final SteeredPool pool = new SteeredPool(Instant.EPOCH);
+    private final int number;
+    private final boolean byProxy;
+    private final Twins twins;
+    private final PriorityQueue<Double> freeAt;
+    private final Map<Set<BackendId>, Outcomes> inTraefik = new HashMap<>();
+    private final int[] open;
+    private PoolShares inFile = PoolShares.NONE;
+    private Optional<PageRace> race = Optional.empty();
+    private double raceEnds;
+    private int turn;
+    int rewrites;
+    int races;
+
+    SimulatedNode(int number, int nodes, int workers, boolean byProxy, boolean asked) {
+        this.number = number;
+        this.byProxy = byProxy;
+        DiscoveredServices shop = DiscoveredServices.of(SHOP)
+                .by(byProxy ? RouteVariant.HopKind.PROXY : RouteVariant.HopKind.HEADERS)
+                .guard(asked ? RouteGuard.NONE : RouteGuard.LOGIN);
+        for (int node = 0; node < nodes; node++) {
+            String edge = "https://10.8.0." + (node + 1);
+            shop = node == number ? shop.here("node" + node, edge) : shop.at("node" + node, edge);
+        }
+        Service service = shop.build();
+        twins = new Twins(service, service.backends(), Set.of());
+        freeAt = new PriorityQueue<>(Collections.nCopies(workers, 0.0));
+        open = new int[nodes];
+    }
+
+    /** Gives the copy a request, and returns when it is answered. */
+    double serve(double at, double cost) {
+        double end = Math.max(at, freeAt.remove()) + cost;
+        freeAt.add(end);
+        return end;
+    }
+
+    boolean shares() {
+        return inFile.localShares().isPresent();
+    }
+
+    /** Returns the node that gets the next visitor. */
+    int choose() {
+        if (!shares()) {
+            return number;
+        }
+        int best = number;
+        for (int step = 0; step < open.length; step++) {
+            int node = (turn + step) % open.length;
+            best = load(node) < load(best) || (step == 0 && load(node) == load(best)) ? node : best;
+        }
+        turn++;
+        open[best]++;
+        return best;
+    }
+
+    private double load(int node) {
+        WeightShare share = byProxy ? pool.shares().lowered().get(id(node)) : null;
+        int weight = share == null ? 100 : share.percent().points();
+        return weight <= 5 ? Double.MAX_VALUE : open[node] == 0 ? 0 : (open[node] + 1.0) / weight;
+    }
+
+    private BackendId id(int node) {
+        return twins.up().get(node).id();
+    }
+
+    void countAtTheLabel(Outcomes outcomes) {
+        inTraefik.merge(Set.of(id(number)), outcomes, Outcomes::plus);
+    }
+
+    void countAtTheHop(int node, Outcomes outcomes) {
+        open[node]--;
+        if (byProxy) {
+            pool.countInHaproxy(id(node), outcomes);
+        } else {
+            inTraefik.merge(twins.ids(), outcomes, Outcomes::plus);
+        }
+    }
+
+    /** Lets a tenth of a second pass. {@code frontPage} asks a node's copy, and returns the time that it takes. */
+    void tick(int tick, ToDoubleFunction<Integer> frontPage) {
+        Instant now = Instant.EPOCH.plusMillis(100L * tick);
+        if (tick % TRAEFIKS_PACE == 0) {
+            inTraefik.forEach((copies, outcomes) -> pool.countInTraefik(copies, outcomes, now));
+            inTraefik.clear();
+        }
+        if (tick % TRAEFIKS_PACE == TRAEFIKS_PACE - 1) {
+            rewrites += shares() == pool.shares().localShares().isPresent() ? 0 : 1;
+            inFile = pool.shares();
+        }
+        if (tick % 10 == 0 || (tick % 5 == 0 && pool.isLively(now))) {
+            step(tick / 10.0, now, frontPage);
+        }
+    }
+
+    private void step(double time, Instant now, ToDoubleFunction<Integer> frontPage) {
+        if (race.isPresent() && time >= raceEnds) {
+            pool.take(race.get(), now);
+            race = Optional.empty();
+        }
+        Map<BackendId, ResponseCounts> waiting = new HashMap<>();
+        for (int node = 0; byProxy && node < open.length; node++) {
+            waiting.put(id(node), new ResponseCounts(0, 0, 0, open[node]));
+        }
+        pool.step(new SteeredPool.Facts(twins, Map.of(), Set.of(), waiting, RULES, true, true), now);
+        if (pool.wantsRace() && race.isEmpty()) {
+            double twin = IntStream.range(0, open.length)
+                    .filter(node -> node != number)
+                    .mapToDouble(frontPage::applyAsDouble)
+                    .min()
+                    .orElseThrow();
+            double own = Math.min(frontPage.applyAsDouble(number), Math.min(8, PageRace.limit(twin)));
+            race = Optional.of(new PageRace(own, twin > 8 ? Double.POSITIVE_INFINITY : twin));
+            raceEnds = time + Math.min(8, Math.max(own, twin));
+            races++;
+        }
+    }
+}
