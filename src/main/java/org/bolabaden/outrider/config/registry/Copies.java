@@ -12,7 +12,7 @@ public enum Copies {
     /** The labels do not say how to use the copies. They form a pool, and the operator is told so. */
     UNSAID,
     /**
-     * Each node with a copy serves its clients from that copy. Nodes without one spread their clients over all copies.
+     * Each node with a copy serves its clients from that copy while it keeps up. Otherwise all copies share them.
      */
     POOL,
     /** All nodes send their clients to the same copy, and to the next one while that is down. */

@@ -26,8 +26,10 @@ final class QueueWatch {
     // Some front pages take their time by chance. Each series of lost races that breaks off makes the next one longer.
     private static final int FEWEST_LOSSES = 2;
     private static final int MOST_LOSSES = 6;
+    private static final Duration BROKEN_SERIES_MEMORY = Duration.ofMinutes(30);
     // Each race lengthens the queues of copies that are all busy.
     private static final Duration AMONG_BUSY_COPIES = Duration.ofSeconds(12);
+    // A front page that takes longer than these seconds may have met a queue.
     private static final double TWINS_WAIT = 0.75;
 
     private final RisingTimes times;
@@ -39,6 +41,7 @@ final class QueueWatch {
     private boolean allBusy;
     private int losses;
     private int brokenSeries;
+    private Instant brokenUntil = Instant.MIN;
 
     QueueWatch(Instant since) {
         times = new RisingTimes(since);
@@ -95,18 +98,27 @@ final class QueueWatch {
         noRoom = allBusy || (slow && !hasRoom(race));
         if (race.isLost() && !noRoom) {
             boolean refuses = race.isRefused() && times.latest().filter(QueueWatch::fails).isPresent();
+            pause = losses == 0 ? FIRST_PAUSE : longerPause();
             losses = refuses ? MOST_LOSSES : losses + 1;
-            pause = FIRST_PAUSE;
         } else {
-            brokenSeries += isUndecided() ? 1 : 0;
+            if (isUndecided()) {
+                brokenSeries++;
+                brokenUntil = now.plus(BROKEN_SERIES_MEMORY);
+            } else if (now.isAfter(brokenUntil)) {
+                brokenSeries = 0;
+            }
             losses = 0;
-            Duration least = allBusy ? AMONG_BUSY_COPIES : FIRST_PAUSE;
-            Duration doubled = last.isEmpty() ? FIRST_PAUSE : pause.multipliedBy(2);
-            pause = Duration.ofSeconds(Math.clamp(doubled.toSeconds(), least.toSeconds(), LONGEST_PAUSE.toSeconds()));
+            pause = longerPause();
         }
         last = Optional.of(race);
         racedAt = now;
         timeAtRace = Math.max(0.9 * timeAtRace, times.latest().map(RisingTimes.Reading::time).orElse(0.0));
+    }
+
+    private Duration longerPause() {
+        Duration least = allBusy ? AMONG_BUSY_COPIES : FIRST_PAUSE;
+        Duration doubled = last.isEmpty() ? FIRST_PAUSE : pause.multipliedBy(2);
+        return Duration.ofSeconds(Math.clamp(doubled.toSeconds(), least.toSeconds(), LONGEST_PAUSE.toSeconds()));
     }
 
     private int neededLosses() {

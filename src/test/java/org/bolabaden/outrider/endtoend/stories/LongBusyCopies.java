@@ -35,7 +35,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** Measures what visitors get from busy copies on three installed nodes. They come at a steady pace, and leave after five seconds. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class LongBusyCopies {
-    private static final Duration PAGE = Duration.ofMillis(260);
+    // The visitors' handshakes take most of the processor time, so the pages are slow and few.
+    private static final Duration PAGE = Duration.ofMillis(520);
     private static final int WORKERS = 2;
     private static final Duration PEAK = Duration.ofSeconds(35);
     private static final Duration PATIENCE = Duration.ofSeconds(5);
@@ -145,25 +146,30 @@ class LongBusyCopies {
     @Order(1)
     void aPeakAtOneNodeIsShared() {
         twins("shop");
+        SITES.runAtAPort("pad", List.of(alder, birch), WORKERS, PAGE);
+        awaitTwins("shop", "pad");
+
+        peak(new Load("shop", alder, 1.3), new Load("pad", alder, 1.3))
+                .forEach(got -> got.isServedBy("alder", "birch"));
+    }
+
+    @Test
+    @Order(1)
+    void aPeakIsSharedBehindALoginAndAmongThreeCopies() {
         twins(
                 "staff",
                 "@routers.staff.middlewares=login",
                 "@middlewares.login.basicauth.users=ann:{SHA}W6ph5Mm5Pz8GgiULbPgzG37mj9g=");
-        SITES.runAtAPort("pad", List.of(alder, birch), WORKERS, PAGE);
         SITES.run("three", fleet.nodes(), WORKERS, PAGE);
-        awaitTwins("shop", "staff", "pad");
+        awaitTwins("staff");
         BusySites.awaitCopies(alder, "three", 3);
 
-        List<Got> got = peak(
-                new Load("shop", alder, 1.3),
-                new Load("staff", alder, 1.3),
-                new Load("pad", alder, 1.3),
-                new Load("three", alder, 1.3));
+        List<Got> got = peak(new Load("staff", alder, 1.3), new Load("three", alder, 1.3));
 
         assertThat(fleet.visitor(Source.STRANGER).ask(alder, Sites.url("staff")).status())
                 .isEqualTo(401);
-        got.subList(0, 3).forEach(one -> one.isServedBy("alder", "birch"));
-        got.get(3).isServedBy("alder", "birch", "cedar");
+        got.getFirst().isServedBy("alder", "birch");
+        got.getLast().isServedBy("alder", "birch", "cedar");
     }
 
     /** The requests for the front page, by which a node learns that the other is busy too, have their place in the queues. */

@@ -35,7 +35,7 @@ final class PoolRulesSchema {
     private static final Key<Boolean> LOCAL_FIRST = Key.optional(
                     "local_first",
                     Scalars.onOrOff(true, false),
-                    "Prefer a backend on this node while it keeps up. Containers with Traefik's labels are always preferred.")
+                    "Prefer a backend on this node while it keeps up. Containers with Traefik's labels do that even with off.")
             .byDefault(true, "on");
     private static final Key<Percent> PANIC = Key.optional(
             "panic",
