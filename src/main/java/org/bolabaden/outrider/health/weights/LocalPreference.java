@@ -13,6 +13,8 @@ final class LocalPreference {
     private static final double LASTING = 1;
     // Traefik's counts come in lumps, so its rate has to stay low for this long.
     private static final double LASTING_EASE = 4;
+    // Its few readings also overstate the time without a queue, and with that the workers.
+    private static final double MARGIN = 0.8;
     private static final double FIRST_WAIT = 20;
     private static final double FIRST_RETRY = 10;
     private static final double LONGEST_WAIT = 640;
@@ -58,7 +60,8 @@ final class LocalPreference {
             // A copy that was busy from its first visitor on has never shown its time without a queue. The others show it now.
             workers = Math.clamp(fullRate * load.unloaded(), 1, workers);
         }
-        boolean fits = load.rate() * load.time() <= workers || (watched && load.rate() <= PAST_THE_PEAK * fullRate);
+        double open = load.rate() * load.time();
+        boolean fits = watched ? open <= MARGIN * workers || load.rate() <= PAST_THE_PEAK * fullRate : open <= workers;
         easedFor = fits ? easedFor + elapsed : 0;
         boolean eased = fits && (!watched || easedFor >= LASTING_EASE);
         if (noRoom || (queuedFor == 0 && sinceChange >= (eased ? wait : LONGEST_WAIT))) {

@@ -89,6 +89,10 @@ class LongBusyCopies {
         Reports.awaitHop(alder, birch, "proxy");
         Reports.awaitHop(alder, cedar, "proxy");
         Reports.awaitHop(birch, alder, "proxy");
+        // The first handshakes of this JVM take seconds, and would turn the steady pace into a burst.
+        SITES.run("warm", List.of(alder), 100, Duration.ZERO);
+        fleet.visitor(Source.STRANGER).awaitStatus(200, alder, Sites.url("warm"));
+        visit(Duration.ofSeconds(4), new Load("warm", alder, 3));
     }
 
     @AfterAll
