@@ -17,7 +17,7 @@ public final class BusySites {
         for (FleetNode node : nodes) {
             Stream<String> usual = Stream.of(
                     "@routers.%1$s.rule=Host(`%1$s.example.org`)".formatted(site),
-                    "@services.%s.loadbalancer.server.port=%d".formatted(site, serve(site, node, workers, page)));
+                    "@services.%s.loadbalancer.server.port=%d".formatted(site, serve(site, node, workers, page, page)));
             node.docker()
                     .run(
                             site,
@@ -27,20 +27,27 @@ public final class BusySites {
         }
     }
 
-    /** Starts copies with the label {@code outrider.http}. */
+    /**
+     * Starts copies with the label {@code outrider.http}. Their front page waits in the queue and costs nothing, since each node's
+     * Outrider and Traefik check it every two seconds.
+     */
     public void runAtAPort(String site, List<FleetNode> nodes, int workers, Duration page) {
         for (FleetNode node : nodes) {
-            String label = site + ".example.org:" + serve(site, node, workers, page);
+            String label = site + ".example.org:" + serve(site, node, workers, page, Duration.ZERO);
             node.docker().run(Container.inHostNetwork(site, Map.of("outrider.http", label)));
         }
     }
 
     /** As in {@link QueuedApplication}, {@code /poll} waits without a worker. */
-    private int serve(String site, FleetNode node, int workers, Duration page) {
+    private int serve(String site, FleetNode node, int workers, Duration page, Duration frontPage) {
         int port = ports.computeIfAbsent(site, _ -> 9401 + ports.size());
         QueuedApplication queue = new QueuedApplication(site, workers, page);
         node.serve(port, (request, connection) -> {
-            queue.answer(request, connection);
+            if (request.path().equals("/")) {
+                queue.work(() -> frontPage);
+            } else {
+                queue.answer(request, connection);
+            }
             return HttpMessage.answer(
                     200,
                     Map.of(),

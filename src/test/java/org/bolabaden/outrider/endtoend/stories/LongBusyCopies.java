@@ -150,8 +150,7 @@ class LongBusyCopies {
     @Order(1)
     void aPeakAtOneNodeIsShared() {
         twins("shop");
-        // Its check asks for the front page, and waits half a second.
-        SITES.runAtAPort("pad", List.of(alder, birch), WORKERS / 2, PAGE.dividedBy(2));
+        SITES.runAtAPort("pad", List.of(alder, birch), WORKERS, PAGE);
         awaitTwins("shop", "pad");
 
         peak(new Load("shop", alder, 1.3), new Load("pad", alder, 1.3))
