@@ -64,7 +64,7 @@ public record ShareRouter(int priority, String to, List<String> urls) {
                 .map(listener -> new ShareRouter(
                         priority,
                         HopNames.request(listener.key(), meanwhile, HopNames.ofShare(service, variant.scheme())),
-                        List.of(EdgeRouters.written(listener.url(), route.http2()))))
+                        List.of(listener.url().toString())))
                 .orElse(NONE);
     }
 
