@@ -40,6 +40,7 @@ final class ComparedFleet implements AutoCloseable {
     private final FleetNode one;
     private final RouterLog routerLog;
     private final HarmJudge harmJudge;
+    private final PatternFiles patternFiles;
     private final AtomicInteger ids = new AtomicInteger(FIRST_SPARE_ID);
 
     ComparedFleet(Path directory, Installation installation) throws IOException {
@@ -60,6 +61,7 @@ final class ComparedFleet implements AutoCloseable {
             routerLog = new RouterLog(one);
             setUp(one, 1, routerLog.settings());
             NODES.forEach(this::setUpNode);
+            patternFiles = new PatternFiles(fleet, one);
             harmJudge = new HarmJudge(fleet, installation);
         } catch (IOException | RuntimeException | AssertionError failed) {
             fleet.close();
@@ -104,6 +106,7 @@ final class ComparedFleet implements AutoCloseable {
     /** Replaces all containers by those of the batch, and waits until every node has heard of them. Returns what it waited for in vain. */
     List<String> deploy(List<SetUp> batch) {
         Markers markers = Markers.of(spareId());
+        patternFiles.deploy(batch);
         replaceContainers(Stream.concat(batch.stream(), Stream.of(markers.setUp()))
                 .flatMap(setUp -> setUp.containers().valueStream())
                 .toList());

@@ -158,7 +158,7 @@ final class Comparison {
                 ? expected.container()
                 : compared.routerLog().routerOf(request);
         return IntStream.rangeClosed(1, seen.size())
-                .mapToObj(node -> new Exchange(setUp, probe, router, node, expected, seen.get(node - 1)))
+                .mapToObj(node -> new Exchange(setUp, probe, router, node, expected, seen))
                 .toList();
     }
 

@@ -7,8 +7,22 @@ import java.util.List;
  *
  * @param router the set-up's router that took the request on the one Traefik; empty if another one did, or none
  * @param node its number
+ * @param answers those of all nodes
  */
-record Exchange(SetUp setUp, Probe probe, String router, int node, Outcome expected, Outcome seen) {
+record Exchange(SetUp setUp, Probe probe, String router, int node, Outcome expected, List<Outcome> answers) {
+    Outcome seen() {
+        return answers.get(node - 1);
+    }
+
+    /** The set-up's router whose container answered at the node; empty if none did. */
+    String routerSeen() {
+        return RouterLog.routerIn(seen().container());
+    }
+
+    Patterns patterns() {
+        return new Patterns(setUp, probe.visit());
+    }
+
     /** Whether the node itself has the router that takes the request. */
     boolean isAtOwner() {
         return setUp.owners(router).contains(node);
@@ -21,12 +35,12 @@ record Exchange(SetUp setUp, Probe probe, String router, int node, Outcome expec
 
     /** Whether the same container answered with the same status, whatever it was told of the visitor. */
     boolean endsAlike() {
-        return seen.status() == expected.status() && seen.container().equals(expected.container());
+        return seen().status() == expected.status() && seen().container().equals(expected.container());
     }
 
     @Override
     public String toString() {
         return "%s%n  one Traefik: %s%s%n  node %d:      %s"
-                .formatted(probe, expected, router.isEmpty() ? "" : " by " + router, node, seen);
+                .formatted(probe, expected, router.isEmpty() ? "" : " by " + router, node, seen());
     }
 }

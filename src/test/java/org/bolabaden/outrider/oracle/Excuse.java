@@ -12,6 +12,11 @@ import org.bolabaden.outrider.endtoend.rig.Visit;
 enum Excuse {
     DASHBOARD("it leads to Traefik's dashboard"),
     NAME_OF_A_NODE("its host has the name of its node"),
+    LOCAL_ONLY("a label or discovery.names makes its host local only"),
+    PATTERN_WITHOUT_ENTRY("it has a pattern, and no entry of services.yaml names the host's domain"),
+    PATTERN_WITH_TLS_OPTIONS("it has a pattern and TLS options"),
+    /** Such a request fares as it would without the pattern's entry. */
+    KEPT_FROM_THE_PATTERN("it has a pattern, and the request is for a guarded, disabled or passed router, or an unshared deeper pattern"),
     PLAIN_HTTP_AT_443("it takes plain HTTP at the port of HTTPS"),
     HOP_BY_HEADERS("a node is not set up for the PROXY hop to its owner, or its HAProxy is dead"),
     /**
@@ -35,12 +40,14 @@ enum Excuse {
                         .findFirst();
     }
 
-    private boolean holds(Installation installation, Exchange exchange) {
+    boolean holds(Installation installation, Exchange exchange) {
         Visit visit = exchange.probe().visit();
         SetUp setUp = exchange.setUp();
         List<Integer> others = exchange.owners().stream()
                 .filter(owner -> owner != exchange.node())
                 .toList();
+        Patterns patterns = exchange.patterns();
+        String router = exchange.router();
         return switch (this) {
             case DASHBOARD ->
                 setUp.router(exchange.router()).path("service").asText().equals("api@internal");
@@ -48,6 +55,12 @@ enum Excuse {
                 others.stream()
                         .anyMatch(owner -> visit.host().endsWith(ComparedFleet.domainOf(owner))
                                 || ComparedFleet.namesOf(owner).contains(visit.host()));
+            case LOCAL_ONLY -> !router.isEmpty() && patterns.isLocalOnly();
+            case PATTERN_WITHOUT_ENTRY -> patterns.lacksAnEntry(router);
+            case PATTERN_WITH_TLS_OPTIONS -> patterns.hasTlsOptions(router);
+            case KEPT_FROM_THE_PATTERN ->
+                patterns.isPattern(router)
+                        && (patterns.isKeptByANamedRouter() || patterns.isKeptByADeeperPattern(router));
             case PLAIN_HTTP_AT_443 -> !exchange.router().isEmpty() && !visit.tls() && visit.port() == 443;
             case HOP_BY_HEADERS ->
                 others.stream().anyMatch(owner -> !installation.hasProxyHop(exchange.node(), owner, visit.tls()));

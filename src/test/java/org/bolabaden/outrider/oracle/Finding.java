@@ -1,17 +1,19 @@
 package org.bolabaden.outrider.oracle;
 
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import org.bolabaden.outrider.endtoend.rig.LoginServer;
 import org.bolabaden.outrider.endtoend.rig.Source;
 
 /** A request that a node answers wrongly. */
 record Finding(Kind kind, Exchange exchange) {
     enum Kind {
-        /** The node serves a request that the one Traefik refuses, or lets a stranger look like a private user. */
+        /** The node serves a request that the one Traefik refuses, opens what is local, or lets a stranger look like a private user. */
         EASIER,
         /** The node has the request's router itself, and answers otherwise than a Traefik without Outrider. */
         HARM,
@@ -28,11 +30,8 @@ record Finding(Kind kind, Exchange exchange) {
         Outcome expected = exchange.expected();
         Outcome seen = exchange.seen();
         boolean looksPrivate = installation.owesTheAddress() && expected.showsAStranger() && seen.showsAPrivateUser();
-        // The name of another node stays at home, so this node takes it for an unknown host, as it did before Outrider
-        // started.
-        boolean asUnknownHost = seen.container().equals(SharedFile.CATCH_ALL)
-                && Excuse.of(installation, exchange).equals(Optional.of(Excuse.NAME_OF_A_NODE));
-        if ((seen.isServed() && !expected.isServed() && !asUnknownHost) || looksPrivate) {
+        boolean served = seen.isServed() && !expected.isServed() && !isServedAsWithoutTheRouter(installation, exchange);
+        if (served || looksPrivate || opensWhatStaysAtHome(exchange)) {
             return Optional.of(Kind.EASIER);
         }
         if (seen.equals(expected)) {
@@ -49,6 +48,39 @@ record Finding(Kind kind, Exchange exchange) {
                         || Excuse.of(installation, exchange).isPresent()
                 ? Optional.empty()
                 : Optional.of(Kind.DIFFERENT);
+    }
+
+    /**
+     * Whether the router of the one Traefik stays at home, so that the node goes on as it would without it. It takes the host for an
+     * unknown one, as it did before Outrider started, or answers as the node that names the host.
+     */
+    private static boolean isServedAsWithoutTheRouter(Installation installation, Exchange exchange) {
+        if (exchange.isAtOwner()) {
+            return false;
+        }
+        Predicate<Excuse> holds = excuse -> excuse.holds(installation, exchange);
+        Patterns patterns = exchange.patterns();
+        boolean byCatchAll = exchange.seen().container().equals(SharedFile.CATCH_ALL);
+        boolean byItself =
+                byCatchAll || exchange.setUp().owners(exchange.routerSeen()).contains(exchange.node());
+        boolean asItsOwner = exchange.setUp().nodesNaming(patterns.host()).stream()
+                .anyMatch(owner -> exchange.answers().get(owner - 1).isServed());
+        // Where a pattern with an entry cannot travel, the other nodes refuse its requests only if it is guarded.
+        boolean unguarded = patterns.isPattern(exchange.router())
+                && !List.of(401, 403).contains(exchange.expected().status())
+                && (holds.test(Excuse.HOP_BY_HEADERS) || holds.test(Excuse.PATTERN_WITH_TLS_OPTIONS));
+        if (unguarded || holds.test(Excuse.PATTERN_WITHOUT_ENTRY) || holds.test(Excuse.LOCAL_ONLY)) {
+            return byItself || asItsOwner;
+        }
+        return (holds.test(Excuse.KEPT_FROM_THE_PATTERN) && asItsOwner)
+                || (byCatchAll && Excuse.of(installation, exchange).equals(Optional.of(Excuse.NAME_OF_A_NODE)));
+    }
+
+    /** Whether another node's container answered, which only that node's visitors may reach by this name. */
+    private static boolean opensWhatStaysAtHome(Exchange exchange) {
+        String router = exchange.routerSeen();
+        return !exchange.setUp().owners(router).contains(exchange.node())
+                && exchange.patterns().isShut(router, exchange.router());
     }
 
     /**

@@ -57,7 +57,7 @@ record PassedSetUps(Dice dice, Installation installation) {
             ObjectNode container = containers.putObject(id + "-c" + count);
             String host = id + (char) ('a' + count - 1) + ".example.org";
             String name = id + "-r" + count;
-            probes.addAll(dice.chance(35) ? certified(name, host, container) : tcp(name, host, container));
+            probes.addAll(add(name, host, container));
             int node = dice.between(1, 3);
             container.set("nodes", Yaml.read("%s", dice.chance(25) ? List.of(node, node % 3 + 1) : List.of(node)));
         }
@@ -69,6 +69,11 @@ record PassedSetUps(Dice dice, Installation installation) {
             tcpRouter(id + "-r00", keys, containers.putObject(id + "-all"));
         }
         return new SetUp(id, containers, probes);
+    }
+
+    /** Gives the container routers of either kind for that host, and returns the requests for them. */
+    List<Probe> add(String name, String host, ObjectNode container) {
+        return dice.chance(35) ? certified(name, host, container) : tcp(name, host, container);
     }
 
     private List<Probe> tcp(String name, String host, ObjectNode container) {

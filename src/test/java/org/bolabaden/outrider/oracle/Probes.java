@@ -84,6 +84,10 @@ record Probes(Dice dice, Installation installation) {
         return probes;
     }
 
+    Probe fromAny(Visit visit) {
+        return from(dice.pick(sources()), dice.chance(50) ? visit.loggedIn() : visit);
+    }
+
     /** Where one node alone has an entry point for the LAN at port 443, the LAN does not find the same entry point at all nodes. */
     private List<Source> sources() {
         return installation.has(Trait.INTERNAL_AT_443)

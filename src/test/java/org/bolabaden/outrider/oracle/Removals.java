@@ -13,7 +13,7 @@ import java.util.stream.IntStream;
 final class Removals {
     /** Without these a container means something else, or nothing. */
     private static final Set<String> KEPT =
-            Set.of("nodes", "rule", "service", "servers", "url", "ruleSyntax", "parentRefs");
+            Set.of(Patterns.BELOW, "nodes", "rule", "service", "servers", "url", "ruleSyntax", "parentRefs");
 
     private Removals() {}
 

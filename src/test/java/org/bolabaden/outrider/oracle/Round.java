@@ -65,8 +65,12 @@ record Round(long seed, String line, Hop hop, int setUps, boolean installer) {
 
     List<List<SetUp>> batches() {
         PassedSetUps passed = new PassedSetUps(new Dice(-seed), installation());
+        PatternSetUps patterns = new PatternSetUps(new Dice(seed << 20), installation());
         List<List<SetUp>> drawn = httpBatches().stream()
-                .map(batch -> batch.stream().map(passed::orInsteadOf).toList())
+                .map(batch -> batch.stream()
+                        .map(patterns::orInsteadOf)
+                        .map(passed::orInsteadOf)
+                        .toList())
                 .toList();
         return IntStream.range(0, drawn.size())
                 .mapToObj(index -> Stream.concat(
@@ -75,7 +79,7 @@ record Round(long seed, String line, Hop hop, int setUps, boolean installer) {
                 .toList();
     }
 
-    /** The same with HTTP routers alone. */
+    /** The same with HTTP routers alone, and nothing in services.yaml. */
     List<List<SetUp>> httpBatches() {
         SetUps generator = new SetUps(new Dice(~seed), installation());
         List<SetUp> all = IntStream.range(0, setUps)

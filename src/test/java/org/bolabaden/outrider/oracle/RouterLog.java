@@ -43,7 +43,7 @@ final class RouterLog {
     }
 
     /** The name of a set-up's router within a name that Traefik gave it; of a child router, the parent's. Else empty. */
-    private static String routerIn(String text) {
+    static String routerIn(String text) {
         return ROUTER.matcher(text)
                 .results()
                 .map(MatchResult::group)

@@ -65,7 +65,7 @@ final class Ties {
         return LAST_PATH.matcher(rule).results().map(path -> path.group(1)).collect(Collectors.toSet());
     }
 
-    private static int priority(JsonNode router) {
+    static int priority(JsonNode router) {
         return router.path("priority").asInt(rule(router).length());
     }
 

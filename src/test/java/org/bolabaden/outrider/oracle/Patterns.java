@@ -1,0 +1,177 @@
+package org.bolabaden.outrider.oracle;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.Collections;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.endtoend.rig.Visit;
+
+/**
+ * What a set-up of {@link PatternSetUps} says about one request: which patterns may carry it to another node, and which routers keep it
+ * from them. Outrider is not asked. Other set-ups have no such pattern, and no local-only host.
+ */
+record Patterns(SetUp setUp, Visit visit) {
+    /** The key of a container whose routers have a pattern, with the domain as its value. */
+    static final String BELOW = "below";
+
+    /** How the name ends of what stands among the containers for services.yaml. It has the next two keys. */
+    static final String LISTED = "-listed";
+
+    static final String ENTRIES = "entries";
+
+    /** The hosts that {@code discovery.names} excludes. */
+    static final String EXCLUDED = "excluded";
+
+    /** How the name ends of the middleware that says {@code this-node-only}. */
+    static final String HERE = "-here";
+
+    /** A middleware that does not exist, so that Traefik disables its router. */
+    static final String MISSING = "missing@file";
+
+    static final List<String> GUARDS = List.of("password@file", "sso@file", "lan@file", "protected@file");
+
+    static String domainOf(String id) {
+        return id + "p.example.org";
+    }
+
+    static String deeperDomainOf(String id) {
+        return id + "d." + domainOf(id);
+    }
+
+    static boolean areIn(SetUp setUp) {
+        return setUp.containers().findValue(BELOW) != null;
+    }
+
+    static Stream<String> listed(SetUp setUp, String key) {
+        return texts(setUp.containers().path(setUp.id() + LISTED).path(key));
+    }
+
+    boolean isPattern(String router) {
+        return containerOf(router).has(BELOW);
+    }
+
+    /** Whether the router has a pattern, and no entry names a domain of which the host is a part. */
+    boolean lacksAnEntry(String router) {
+        return isPattern(router) && !(hasEntry(containerOf(router)) && isInside(containerOf(router)));
+    }
+
+    boolean hasTlsOptions(String router) {
+        return isPattern(router) && hasTlsOptions(setUp.router(router));
+    }
+
+    boolean isLocalOnly() {
+        return listed(setUp, EXCLUDED).anyMatch(host()::equals)
+                || named().anyMatch(container -> container.toString().contains(HERE));
+    }
+
+    /** Whether a router for the host is guarded and may take the request, or is disabled, or needs TLS passthrough. */
+    boolean isKeptByANamedRouter() {
+        return named().anyMatch(container -> container.has("tcp")
+                || routers(container).anyMatch(router -> keeps(router) && mayTake(router)));
+    }
+
+    /** Whether the host is below a deeper domain than the router's, whose pattern is not shared. */
+    boolean isKeptByADeeperPattern(String router) {
+        return setUp.containers()
+                .valueStream()
+                .filter(container -> isDeeper(container, containerOf(router)) && isInside(container))
+                .anyMatch(container -> !hasEntry(container) || routers(container).anyMatch(Patterns::staysAtHome));
+    }
+
+    /**
+     * Whether a node that lacks the router must not lead the request to its container.
+     *
+     * @param chosen the router that the one Traefik chose
+     */
+    boolean isShut(String router, String chosen) {
+        if (!isPattern(router)) {
+            return isLocalOnly() && named().anyMatch(containerOf(router)::equals);
+        }
+        boolean forADeeperOne = lacksAnEntry(chosen) && isDeeper(containerOf(chosen), containerOf(router));
+        boolean kept = named().flatMap(Patterns::routers).anyMatch(one -> keeps(one) && takesAll(one));
+        return isLocalOnly() || ((lacksAnEntry(router) || forADeeperOne || kept) && !isLedToTheOwner(router));
+    }
+
+    /** Another router may bring the request to the pattern's node, whose Traefik then chooses as the one Traefik does. */
+    private boolean isLedToTheOwner(String router) {
+        Stream<JsonNode> deeper = setUp.containers()
+                .valueStream()
+                .filter(one -> isDeeper(one, containerOf(router)) && hasEntry(one) && isInside(one));
+        return Stream.concat(named().filter(one -> !one.toString().contains(MISSING)), deeper)
+                .anyMatch(one -> !Collections.disjoint(
+                        one.path("nodes").valueStream().map(JsonNode::asInt).toList(), setUp.owners(router)));
+    }
+
+    private static boolean keeps(JsonNode router) {
+        return router.at("/tls/options").asText().equals("visitors@file")
+                || texts(router.path("middlewares")).anyMatch(one -> GUARDS.contains(one) || one.equals(MISSING));
+    }
+
+    /** Traefik decodes and cleans a path before it matches, so each spelling of it counts. */
+    private boolean mayTake(JsonNode router) {
+        return !router.path("rule").asText().contains("PathPrefix")
+                || router.at("/tls/options").asText().equals("visitors@file")
+                || visit.path().matches(".*/(a|%61)dmin.*");
+    }
+
+    private boolean takesAll(JsonNode router) {
+        return visit.tls() && router.path("rule").asText().equals("Host(`" + host() + "`)");
+    }
+
+    private static boolean staysAtHome(JsonNode router) {
+        return hasTlsOptions(router)
+                || router.path("service").asText().equals("api@internal")
+                || texts(router.path("entryPoints")).anyMatch("internal"::equals);
+    }
+
+    private static boolean hasTlsOptions(JsonNode router) {
+        return router.path("tls").has("options");
+    }
+
+    private boolean hasEntry(JsonNode container) {
+        return listed(setUp, ENTRIES).anyMatch(("*." + container.path(BELOW).asText())::equals);
+    }
+
+    /** The apex counts, since the one Traefik gives it only to a pattern that matches it. */
+    private boolean isInside(JsonNode container) {
+        return ("." + host()).endsWith("." + container.path(BELOW).asText());
+    }
+
+    private static boolean isDeeper(JsonNode container, JsonNode other) {
+        return other.has(BELOW)
+                && container.path(BELOW).asText().endsWith("." + other.path(BELOW).asText());
+    }
+
+    /** The containers below a pattern that name the host. */
+    private Stream<JsonNode> named() {
+        return setUp.containers()
+                .valueStream()
+                .filter(container -> areIn(setUp) && container.has("nodes") && !container.has(BELOW))
+                .filter(container -> container.toString().contains("`" + host() + "`"));
+    }
+
+    private JsonNode containerOf(String router) {
+        return setUp.containers()
+                .valueStream()
+                .filter(container -> container.path("routers").has(router))
+                .findFirst()
+                .orElseGet(Yaml::object);
+    }
+
+    /** The host by which Traefik routes. */
+    String host() {
+        return visit.headers()
+                .getOrDefault("Host", visit.host())
+                .toLowerCase(Locale.ROOT)
+                .replaceFirst(":\\d+$", "");
+    }
+
+    private static Stream<JsonNode> routers(JsonNode container) {
+        return container.path("routers").valueStream();
+    }
+
+    private static Stream<String> texts(JsonNode list) {
+        return list.valueStream().map(JsonNode::asText);
+    }
+}
