@@ -46,8 +46,11 @@ import org.junit.jupiter.api.io.TempDir;
 @GuardsOrWrites
 class WildcardHostsIT {
     private static final String INTERNET = "internet";
-    private static final String ENTRIES = "'*.apps.example.org': {}, '*.of404.example.org': {}, '*.of502.example.org': {}";
+    private static final String FIRST = "ROUTER.priority=1000";
+    private static final String LOGIN = "traefik.http.middlewares.login.basicauth.users=" + LoginServer.BASIC_USER;
     private static final String PREVIEW = url("pr-7");
+    private static final List<String> KNOWN =
+            List.of(PREVIEW, "https://ann.of404.example.org/", "https://ann.of502.example.org/");
 
     /** How often an application has refused a name, by the status that it answers for unknown ones. */
     private static final Map<Integer, AtomicInteger> REFUSALS = Map.of(404, new AtomicInteger(), 502, new AtomicInteger());
@@ -68,7 +71,7 @@ class WildcardHostsIT {
         installWithDns();
         runApps(alder);
         REFUSALS.keySet().forEach(WildcardHostsIT::runWithOneTenant);
-        run(alder, "shop", "priority=1000");
+        run(alder, "shop", FIRST);
         fleet.start();
     }
 
@@ -120,12 +123,14 @@ class WildcardHostsIT {
                         "traefik.http.services.%s.loadbalancer.server.port=%d".formatted(name, 9000 + status));
     }
 
-    /** Starts a site below the pattern, with those keys of its router or labels of Outrider. The pattern's rule is the longer one. */
-    private static void run(FleetNode node, String site, String... keys) {
-        Stream<String> labels = Stream.concat(Stream.of("rule=Host(`" + site + ".apps.example.org`)"), Stream.of(keys))
-                .map(key -> key.startsWith("outrider.") ? key : "traefik.http.routers." + site + "." + key);
-        String login = "traefik.http.middlewares.%s-login.basicauth.users=%s".formatted(site, LoginServer.BASIC_USER);
-        node.docker().run(site, Stream.concat(labels, Stream.of(login)).toArray(String[]::new));
+    /** Starts a site below the pattern, with those further labels. The pattern's rule is the longer one. */
+    private static void run(FleetNode node, String site, String... labels) {
+        node.docker()
+                .run(
+                        site,
+                        Stream.concat(Stream.of("ROUTER.rule=Host(`" + site + ".apps.example.org`)"), Stream.of(labels))
+                                .map(label -> label.replace("ROUTER", "traefik.http.routers." + site))
+                                .toArray(String[]::new));
     }
 
     private static String url(String name) {
@@ -136,10 +141,14 @@ class WildcardHostsIT {
         return fleet.visitor(Source.STRANGER).ask(node, url);
     }
 
-    private static void awaitWell() {
-        fleet.nodes().forEach(node -> eventually(() -> assertThat(Reports.headline(node))
-                .as(() -> node + ": " + Reports.overview(node))
-                .startsWith("All is well")));
+    /** Where the application refuses Outrider's made-up name, only its visitors can verify the site. */
+    private static void visitUntilAllIsWell() {
+        eventually(() -> {
+            fleet.nodes().forEach(node -> KNOWN.forEach(url -> ask(node, url)));
+            fleet.nodes().forEach(node -> assertThat(Reports.headline(node))
+                    .as(() -> node + ": " + Reports.overview(node))
+                    .isEqualTo("All is well"));
+        });
     }
 
     @Test
@@ -155,15 +164,16 @@ class WildcardHostsIT {
     @Test
     @Order(2)
     void withTheEntryEveryNodeServesItWithAWildcardCertificate() {
-        fleet.services("http: {" + ENTRIES + "}");
+        fleet.services("http: {'*.apps.example.org': {}, '*.of404.example.org': {}, '*.of502.example.org': {}}");
 
         for (FleetNode node : fleet.nodes()) {
             Reports.awaitVisitorsAddress(fleet, node, PREVIEW);
-            for (String url : List.of(PREVIEW, "https://ann.of404.example.org/", "https://ann.of502.example.org/")) {
+            for (String url : KNOWN) {
                 eventually(() -> assertThat(statusForABrowser(node, url)).isEqualTo("200"));
             }
         }
-        awaitWell();
+        eventually(() -> assertThat(REFUSALS.values()).allMatch(ownRequests -> ownRequests.get() > 0));
+        visitUntilAllIsWell();
         assertThat(ask(birch, PREVIEW).seen("host")).isEqualTo("pr-7.apps.example.org");
         assertThat(ask(birch, url("shop")).container()).isEqualTo("shop");
         assertThat(ask(birch, "https://apps.example.org/").status()).isEqualTo(418);
@@ -185,7 +195,6 @@ class WildcardHostsIT {
         try (VerdictLog atAlder = new VerdictLog(alder);
                 VerdictLog atBirch = new VerdictLog(birch)) {
             for (int status : REFUSALS.keySet()) {
-                eventually(() -> assertThat(REFUSALS.get(status)).as("Outrider's own requests").hasPositiveValue());
                 fleet.nodes().forEach(node -> assertThat(ask(node, "https://bob.of%d.example.org/".formatted(status)))
                         .returns(status, Answer::status)
                         .returns("no such tenant", Answer::body));
@@ -196,8 +205,10 @@ class WildcardHostsIT {
             awaitCounted(visit("late", Integer.getInteger("outrider.wildcard.names", 200)));
 
             assertThat(footprint()).containsExactlyInAnyOrderEntriesOf(before);
-            assertThat(atAlder.alarms().values()).isEmpty();
-            assertThat(atBirch.alarms().values()).isEmpty();
+            assertThat(Stream.of(atAlder, atBirch)
+                            .flatMap(log -> log.alarms().values().stream())
+                            .distinct())
+                    .isEmpty();
         }
     }
 
@@ -277,11 +288,11 @@ class WildcardHostsIT {
     @Test
     @Order(5)
     void guardedLocalDisabledAndStoppedNamesStayShut() {
-        run(alder, "vault", "priority=1000", "middlewares=vault-login");
-        run(birch, "notes", "middlewares=notes-login");
-        run(alder, "printer", "priority=1000", "outrider.copies=this-node-only");
-        run(alder, "typo", "middlewares=missing");
-        run(birch, "slip", "middlewares=missing");
+        run(alder, "vault", FIRST, "ROUTER.middlewares=login", LOGIN);
+        run(birch, "notes", "ROUTER.middlewares=login", LOGIN);
+        run(alder, "printer", FIRST, "outrider.copies=this-node-only");
+        run(alder, "typo", "ROUTER.middlewares=missing");
+        run(birch, "slip", "ROUTER.middlewares=missing");
 
         Map.of("vault", 401, "notes", 401, "printer", 418, "typo", 418, "slip", 418)
                 .forEach((site, status) -> fleet.visitor(Source.STRANGER).awaitStatus(status, birch, url(site)));
@@ -314,14 +325,5 @@ class WildcardHostsIT {
                 .returns(birch.name(), answer -> answer.seen("node"))
                 .returns(Source.STRANGER.address(), answer -> answer.seen("x-forwarded-for")));
         assertThat(ask(alder, url("slip")).reachedContainer()).isFalse();
-    }
-
-    @Test
-    @Order(7)
-    void statusSaysWhatAPatternOutsideTheZoneLacks() {
-        alder.docker().run("other", "traefik.http.routers.other.rule=Host(`*.example.net`)");
-        fleet.services("http: {" + ENTRIES + ", '*.example.net': {}}");
-
-        Reports.awaitOutput(birch, "status", "*.example.net", "a wildcard needs DNS-01");
     }
 }

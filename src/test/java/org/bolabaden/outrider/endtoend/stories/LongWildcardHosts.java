@@ -7,10 +7,12 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.bolabaden.outrider.acceptance.PublicDns;
 import org.bolabaden.outrider.blackbox.Artefact;
 import org.bolabaden.outrider.endtoend.rig.Answer;
 import org.bolabaden.outrider.endtoend.rig.Fleet;
 import org.bolabaden.outrider.endtoend.rig.FleetNode;
+import org.bolabaden.outrider.endtoend.rig.FleetWithAuthority;
 import org.bolabaden.outrider.endtoend.rig.LoginServer;
 import org.bolabaden.outrider.endtoend.rig.Reports;
 import org.bolabaden.outrider.endtoend.rig.Sites;
@@ -21,8 +23,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Alder's pattern gets its entry while cedar runs a release that shares no pattern, and refuses such an entry. */
-class LongMixedPatterns {
+/** What {@link WildcardHostsIT} leaves out, since each needs a fleet of its own. */
+class LongWildcardHosts {
     private static final String RELEASE = "633e50a";
     private static final String ENTRY = "http: {'*.apps.example.org': {}}\n";
     private static final String PREVIEW = Sites.url("pr-7.apps");
@@ -36,7 +38,35 @@ class LongMixedPatterns {
     private Fleet fleet;
 
     @Test
-    void everyNodeServesAllThatItServedAndOpensNothing() throws IOException {
+    void statusAsksForDnsAndWithItThePatternGetsOneCertificate() throws IOException {
+        try (FleetWithAuthority site = new FleetWithAuthority(directory, 1)) {
+            FleetNode node = site.fleet.node(1);
+            site.letOrder(node);
+            node.outrider().set("discovery", "{ca_file: %s}".formatted(site.authority.root()));
+            site.fleet.services(ENTRY);
+            publish(node, "apps", "HostRegexp(`^.+[.]apps[.]example[.]org$`)", "entryPoints: [websecure]");
+            site.fleet.start();
+
+            Reports.awaitOutput(node, "status", "*.apps.example.org", "a wildcard needs DNS-01");
+            assertThat(site.authority.issued()).isZero();
+
+            node.outrider()
+                    .set(
+                            "dns",
+                            "{provider: rfc2136, server: '%s:53', zone: example.org, key_file: %s, names: [edge.example.org], address: %s}"
+                                    .formatted(PublicDns.ADDRESS, site.dns.key(), node.publicAddress()))
+                    .restart();
+
+            eventually(() -> assertThat(site.logs()).contains("*.apps.example.org: proven by dns-01"));
+            eventually(() -> assertThat(node.outrider().run("status").text())
+                    .contains("All is well")
+                    .doesNotContain("DNS-01"));
+        }
+    }
+
+    /** Alder's pattern gets its entry while cedar runs a release that shares no pattern, and refuses such an entry. */
+    @Test
+    void aMixedFleetServesAllThatItServedAndOpensNothing() throws IOException {
         List<String> released = ReleasedProgram.command(RELEASE);
         try (Fleet three = new Fleet(directory, 3).withProxyHop()) {
             fleet = three;
