@@ -19,6 +19,7 @@ import org.bolabaden.outrider.config.registry.EdgeScheme;
 import org.bolabaden.outrider.config.registry.Forwarding;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
 import org.bolabaden.outrider.fleet.discovery.DiscoveredState;
+import org.bolabaden.outrider.fleet.discovery.offers.WideRouter;
 import org.bolabaden.outrider.fleet.discovery.services.SharedServicesFixture.Report;
 import org.bolabaden.outrider.fleet.traefik.model.HostPatterns;
 import org.bolabaden.outrider.fleet.traefik.model.Rule;
@@ -129,6 +130,18 @@ class PatternExceptionsTest {
 
         assertThat(takes("traefik.example.org", "/", node3().catching(catchAll(rule, 60)))).isFalse();
         assertThat(takes("traefik.example.org", "/", node3().catching(catchAll(rule, 40)))).isTrue();
+    }
+
+    @Test
+    void aHostThatACatchAllNamesRanksByItsPriority() throws ConfigurationException {
+        assertThat(takes(SHOP, "/", namingTheShopBeside("HostRegexp(`.+`)", 1))).isTrue();
+        assertThat(takes(SHOP, "/", namingTheShopBeside("HostRegexp(`.+`)", 60))).isFalse();
+        assertThat(takes(SHOP, "/", namingTheShopBeside("HostRegexp(`^shop-`)", 1))).isFalse();
+    }
+
+    private static Report namingTheShopBeside(String matcher, int priority) {
+        WideRouter wide = catchAll(WHOLE + " || " + matcher, priority);
+        return node3().catching(wide).keeping(wide.at(new ClaimedHost(SHOP)).orElseThrow());
     }
 
     @Test
