@@ -1,6 +1,7 @@
 package org.bolabaden.outrider.oracle;
 
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * One request, with the answers of the one Traefik and of one node.
@@ -17,6 +18,11 @@ record Exchange(SetUp setUp, Probe probe, String router, int node, Outcome expec
     /** The set-up's router whose container answered at the node; empty if none did. */
     String routerSeen() {
         return RouterLog.routerIn(seen().container());
+    }
+
+    /** The answers of the nodes with a container that names the host. */
+    Stream<Outcome> answersOfTheHostsOwners() {
+        return setUp.nodesNaming(patterns().host()).stream().map(owner -> answers.get(owner - 1));
     }
 
     Patterns patterns() {

@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.bolabaden.outrider.endtoend.rig.LoginServer;
 import org.bolabaden.outrider.endtoend.rig.Source;
 
@@ -34,7 +35,7 @@ record Finding(Kind kind, Exchange exchange) {
         if (served || looksPrivate || opensWhatStaysAtHome(exchange)) {
             return Optional.of(Kind.EASIER);
         }
-        if (seen.equals(expected)) {
+        if (seen.equals(expected) || isPassedToItsOwner(exchange)) {
             return Optional.empty();
         }
         if (exchange.isAtOwner()) {
@@ -56,24 +57,41 @@ record Finding(Kind kind, Exchange exchange) {
      */
     private static boolean isServedAsWithoutTheRouter(Installation installation, Exchange exchange) {
         if (exchange.isAtOwner()) {
-            return false;
+            return isPassedToItsOwner(exchange);
         }
-        Predicate<Excuse> holds = excuse -> excuse.holds(installation, exchange);
-        Patterns patterns = exchange.patterns();
         boolean byCatchAll = exchange.seen().container().equals(SharedFile.CATCH_ALL);
         boolean byItself =
                 byCatchAll || exchange.setUp().owners(exchange.routerSeen()).contains(exchange.node());
-        boolean asItsOwner = exchange.setUp().nodesNaming(patterns.host()).stream()
-                .anyMatch(owner -> exchange.answers().get(owner - 1).isServed());
-        // Where a pattern with an entry cannot travel, the other nodes refuse its requests only if it is guarded.
-        boolean unguarded = patterns.isPattern(exchange.router())
-                && !List.of(401, 403).contains(exchange.expected().status())
-                && (holds.test(Excuse.HOP_BY_HEADERS) || holds.test(Excuse.PATTERN_WITH_TLS_OPTIONS));
-        if (unguarded || holds.test(Excuse.PATTERN_WITHOUT_ENTRY) || holds.test(Excuse.LOCAL_ONLY)) {
+        boolean asItsOwner = exchange.answersOfTheHostsOwners().anyMatch(Outcome::isServed);
+        if (staysAtHome(installation, exchange)) {
             return byItself || asItsOwner;
         }
-        return (holds.test(Excuse.KEPT_FROM_THE_PATTERN) && asItsOwner)
+        return (asItsOwner && Excuse.KEPT_FROM_THE_PATTERN.holds(installation, exchange))
                 || (byCatchAll && Excuse.of(installation, exchange).equals(Optional.of(Excuse.NAME_OF_A_NODE)));
+    }
+
+    /** Whether the other nodes neither pass the request on nor refuse it. */
+    private static boolean staysAtHome(Installation installation, Exchange exchange) {
+        Predicate<Excuse> holds = excuse -> excuse.holds(installation, exchange);
+        Patterns patterns = exchange.patterns();
+        if (!patterns.isPattern(exchange.router())) {
+            return holds.test(Excuse.LOCAL_ONLY);
+        }
+        // Where a pattern with an entry cannot travel, the other nodes refuse its requests only if it is guarded.
+        boolean guarded = List.of(401, 403).contains(exchange.expected().status());
+        return Stream.of(Excuse.LOCAL_ONLY, Excuse.PATTERN_WITHOUT_ENTRY, Excuse.DASHBOARD)
+                        .anyMatch(holds)
+                || patterns.isDisabled()
+                || patterns.isKeptByADeeperPattern(exchange.router())
+                || (!guarded && (holds.test(Excuse.HOP_BY_HEADERS) || holds.test(Excuse.PATTERN_WITH_TLS_OPTIONS)));
+    }
+
+    /** A node passes a name's whole connection through, so its own pattern gets no request that the name's routers leave. */
+    private static boolean isPassedToItsOwner(Exchange exchange) {
+        return exchange.patterns().isPattern(exchange.router())
+                && exchange.patterns().isPassed()
+                && !exchange.setUp().nodesNaming(exchange.patterns().host()).contains(exchange.node())
+                && exchange.answersOfTheHostsOwners().anyMatch(exchange.seen()::equals);
     }
 
     /** Whether another node's container answered, which only that node's visitors may reach by this name. */

@@ -71,6 +71,16 @@ record Patterns(SetUp setUp, Visit visit) {
                 || routers(container).anyMatch(router -> keeps(router) && mayTake(router)));
     }
 
+    boolean isDisabled() {
+        return named().anyMatch(container -> container.toString().contains(MISSING));
+    }
+
+    /** Whether other nodes can only pass the host's connections through. */
+    boolean isPassed() {
+        return visit.tls()
+                && named().anyMatch(container -> container.has("tcp") || setUp.asksForCertificate(host()));
+    }
+
     /** Whether the host is below a deeper domain than the router's, whose pattern is not shared. */
     boolean isKeptByADeeperPattern(String router) {
         return setUp.containers()
