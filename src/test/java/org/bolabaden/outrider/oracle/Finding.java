@@ -81,7 +81,7 @@ record Finding(Kind kind, Exchange exchange) {
         boolean guarded = List.of(401, 403).contains(exchange.expected().status());
         return Stream.of(Excuse.LOCAL_ONLY, Excuse.PATTERN_WITHOUT_ENTRY, Excuse.DASHBOARD)
                         .anyMatch(holds)
-                || patterns.isDisabled()
+                || patterns.isLeftByItsRouters()
                 || patterns.isKeptByADeeperPattern(exchange.router())
                 || (!guarded && (holds.test(Excuse.HOP_BY_HEADERS) || holds.test(Excuse.PATTERN_WITH_TLS_OPTIONS)));
     }

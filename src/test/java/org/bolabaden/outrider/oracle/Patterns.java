@@ -71,8 +71,12 @@ record Patterns(SetUp setUp, Visit visit) {
                 || routers(container).anyMatch(router -> keeps(router) && mayTake(router)));
     }
 
-    boolean isDisabled() {
-        return named().anyMatch(container -> container.toString().contains(MISSING));
+    /** Whether the host's own routers may leave the request to no container: they are disabled, or take only some connections. */
+    boolean isLeftByItsRouters() {
+        return named().anyMatch(container -> container.toString().contains(MISSING)
+                || (container.has("tcp")
+                        && routers(container.get("tcp"))
+                                .allMatch(router -> router.path("rule").asText().contains("&&"))));
     }
 
     /** Whether other nodes can only pass the host's connections through. */
