@@ -51,9 +51,12 @@ record Patterns(SetUp setUp, Visit visit) {
         return containerOf(router).has(BELOW);
     }
 
-    /** Whether the router has a pattern, and no entry names a domain of which the host is a part. */
+    /** Whether the router takes the host by a pattern alone, and no entry names a domain of which the host is a part. */
     boolean lacksAnEntry(String router) {
-        return isPattern(router) && !(hasEntry(containerOf(router)) && isInside(containerOf(router)));
+        JsonNode container = containerOf(router);
+        return isPattern(router)
+                && !container.toString().contains("Host(`" + host() + "`)")
+                && !(hasEntry(container) && isInside(container));
     }
 
     boolean hasTlsOptions(String router) {
@@ -107,12 +110,15 @@ record Patterns(SetUp setUp, Visit visit) {
         return isLocalOnly() || ((lacksAnEntry(router) || forADeeperOne || kept) && !isLedToTheOwner(router));
     }
 
-    /** Another router may bring the request to the pattern's node, whose Traefik then chooses as the one Traefik does. */
+    /** A name in any rule, or a deeper pattern, may bring the request to the pattern's node, whose Traefik then chooses as the one Traefik does. */
     private boolean isLedToTheOwner(String router) {
         Stream<JsonNode> deeper = setUp.containers()
                 .valueStream()
                 .filter(one -> isDeeper(one, containerOf(router)) && hasEntry(one) && isInside(one));
-        return Stream.concat(named().filter(one -> !one.toString().contains(MISSING)), deeper)
+        Stream<JsonNode> naming = setUp.containers()
+                .valueStream()
+                .filter(one -> names(one) && !one.toString().contains(MISSING));
+        return Stream.concat(naming, deeper)
                 .anyMatch(one -> !Collections.disjoint(
                         one.path("nodes").valueStream().map(JsonNode::asInt).toList(), setUp.owners(router)));
     }
@@ -162,7 +168,11 @@ record Patterns(SetUp setUp, Visit visit) {
         return setUp.containers()
                 .valueStream()
                 .filter(container -> areIn(setUp) && container.has("nodes") && !container.has(BELOW))
-                .filter(container -> container.toString().contains("`" + host() + "`"));
+                .filter(this::names);
+    }
+
+    private boolean names(JsonNode container) {
+        return container.toString().contains("`" + host() + "`");
     }
 
     private JsonNode containerOf(String router) {
