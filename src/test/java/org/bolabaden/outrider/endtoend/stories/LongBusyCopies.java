@@ -207,13 +207,14 @@ class LongBusyCopies {
         List<Got> got = visit(
                 Duration.ofSeconds(14),
                 new Load("light", alder, 0.4),
-                new Load("light", alder, 0.2, "poll"),
                 new Load("slow", alder, 0.6),
                 new Load("limited", alder, 1.3),
-                new Load("turns", alder, 1.3));
+                new Load("turns", alder, 1.3),
+                // These long polls stay open until their visitors leave.
+                new Load("light", alder, 0.2, "poll"));
 
-        got.subList(0, 4).forEach(Got::tookNoHop);
-        assertThat(got.get(4).by("node")).hasSize(1);
+        got.subList(0, 3).forEach(Got::tookNoHop);
+        assertThat(got.get(3).by("node")).hasSize(1);
     }
 
     @Test
