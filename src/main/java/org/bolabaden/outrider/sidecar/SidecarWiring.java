@@ -37,6 +37,7 @@ import org.bolabaden.outrider.fleet.routing.RestoredNames;
 import org.bolabaden.outrider.fleet.routing.RoutingStage;
 import org.bolabaden.outrider.fleet.traefik.RouterCounts;
 import org.bolabaden.outrider.fleet.traefik.TraefikPoller;
+import org.bolabaden.outrider.health.outliers.FullCopies;
 import org.bolabaden.outrider.health.outliers.OutlierStage;
 import org.bolabaden.outrider.health.sentinel.PrimaryStage;
 import org.bolabaden.outrider.health.sentinel.SentinelConnector;
@@ -238,8 +239,7 @@ class SidecarWiring {
                                 .discovered()
                                 .map(DiscoveredRouting::unlikeGuards)
                                 .orElse(Set.of()),
-                        checks::probeOnce),
-                replan,
+                        new FullCopies(() -> configuration.peers().fleet().healthyRoutes(), configuration.discovery().healthyRoutes()::full), checks::probeOnce), replan,
                 events);
     }
 

@@ -14,6 +14,7 @@ public final class HealthyRoutes {
     private Set<String> healthy = Set.of();
     private Set<String> misrouted = Set.of();
     private Set<String> updates = Set.of();
+    private Set<String> full = Set.of();
     private volatile Set<String> routes = Set.of();
 
     /**
@@ -64,8 +65,20 @@ public final class HealthyRoutes {
         return true;
     }
 
+    /** Sets the entries for the copies that have no room for another node's visitors. */
+    public void full(Set<String> entries) {
+        synchronized (this) {
+            if (entries.equals(full)) {
+                return;
+            }
+            full = entries;
+            combine();
+        }
+        changed.run();
+    }
+
     private void combine() {
-        routes = Stream.concat(healthy.stream(), updates.stream())
+        routes = Stream.of(healthy, updates, full).flatMap(Set::stream)
                 .filter(key -> !misrouted.contains(OfferedRoute.hostOf(key)))
                 .collect(Collectors.toUnmodifiableSet());
     }

@@ -32,7 +32,12 @@ final class QueueWatch {
     // A front page that takes longer than these seconds may have met a queue.
     private static final double TWINS_WAIT = 0.75;
 
+    // A node whose copy fills up at the same time has said so by then. A longer queue than those seconds cannot wait for that.
+    private static final Duration TWINS_WORD = Duration.ofSeconds(3);
+    private static final double URGENT_SECONDS = 1;
+
     private final RisingTimes times;
+    private Optional<Instant> suspectedSince = Optional.empty();
     private Optional<PageRace> last = Optional.empty();
     private Instant racedAt = Instant.MIN;
     private Duration pause = FIRST_PAUSE;
@@ -52,12 +57,21 @@ final class QueueWatch {
         times.add(outcomes, now);
         if (suspicion(now).isEmpty()) {
             losses = 0;
+            suspectedSince = Optional.empty();
+        } else if (suspectedSince.isEmpty()) {
+            suspectedSince = Optional.of(now);
         }
+    }
+
+    /** Returns true if requests may queue at the copy, so that it has no room for another node's visitors. */
+    boolean fillsUp(Instant now) {
+        return suspicion(now).isPresent() && times.mayBeRaised();
     }
 
     /** Forgets the evidence, because the copy shares its visitors now. */
     void interrupt(Instant now) {
         times.interrupt(now);
+ suspectedSince = Optional.empty();
         last = Optional.empty();
         allBusy = false;
         brokenSeries = 0;
@@ -82,6 +96,9 @@ final class QueueWatch {
 
     boolean wantsRace(Instant now) {
         return suspicion(now)
+                .filter(reading -> suspectedSince.filter(since -> !now.isBefore(since.plus(TWINS_WORD))).isPresent()
+                        || reading.time() >= times.low() + URGENT_SECONDS
+                        || fails(reading))
                 .filter(reading -> isUndecided()
                         || !now.isBefore(racedAt.plus(pause))
                         || (!allBusy && reading.time() >= WORSE * timeAtRace))

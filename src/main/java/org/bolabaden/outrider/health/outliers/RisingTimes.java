@@ -94,6 +94,11 @@ final class RisingTimes {
         return readings.size() >= 4 && readings.getLast().time() <= 1.3 * low;
     }
 
+    /** Returns true unless enough readings show that the latest time is near the lowest. */
+    boolean mayBeRaised() {
+        return readings.size() < 3 || readings.getLast().time() >= Math.max(1.5 * low, low + 0.3);
+    }
+
     /** Returns true if the times have lately fallen by much from one reading to the next, as those of very unequal requests do. */
     boolean jumps() {
         return latest().filter(reading -> deepestFall > 0.4 * reading.time()).isPresent();

@@ -55,6 +55,7 @@ final class SteeredPool {
     private boolean goesByLoad;
     private boolean behindTraefik;
     private boolean wantsRace;
+    private boolean fillsUp;
     private boolean several;
     private boolean allBusy;
     private PoolShares shares = PoolShares.NONE;
@@ -64,7 +65,8 @@ final class SteeredPool {
      *
      * @param haproxy HAProxy's latest counters
      * @param canShare true if the pool's container with Traefik's labels on this node can share its visitors
-     */
+     * @param twinsFillUp true if the nodes of all other copies report that theirs fills up
+ */
     record Facts(
             Twins twins,
             Map<BackendId, Suspicion> suspicions,
@@ -72,7 +74,7 @@ final class SteeredPool {
             Map<BackendId, ResponseCounts> haproxy,
             WeightController.Rules rules,
             boolean localFirst,
-            boolean canShare) {
+            boolean canShare, boolean twinsFillUp) {
         boolean hasLabels() {
             return twins.service().route().isPresent();
         }
@@ -185,6 +187,7 @@ final class SteeredPool {
 
     private LocalQueue watchQueue(Facts facts, List<Backend> weighed, Outcomes own, Instant now) {
         wantsRace = false;
+ fillsUp = false;
         if (!behindTraefik || facts.rules().slowFloor().isEmpty()) {
             return LocalQueue.UNWATCHED.with(spread(facts, now));
         }
@@ -195,6 +198,10 @@ final class SteeredPool {
         } else {
             queue.count(own, now);
         }
+        fillsUp = queue.fillsUp(now);
+        if (facts.twinsFillUp()) {
+            return new LocalQueue(LocalQueue.Finding.NO_ROOM, "", spread(facts, now));
+        }
         wantsRace = queue.wantsRace(now) && PageRace.canTell(facts.twins());
         return queue.finding(now).with(spread(facts, now));
     }
@@ -204,7 +211,12 @@ final class SteeredPool {
         return wantsRace && !isShared();
     }
 
-    void take(PageRace race, Instant now) {
+    /** Returns true if this node's copy has no room for another node's visitors. */
+ boolean fillsUp() {
+ return fillsUp || isShared();
+ }
+
+ void take(PageRace race, Instant now) {
         queue.take(race, now);
     }
 

@@ -3,13 +3,16 @@ package org.bolabaden.outrider.health.outliers;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.BackendId;
 import org.bolabaden.outrider.config.registry.NodeSettings;
 import org.bolabaden.outrider.config.registry.PoolRules;
@@ -77,7 +80,7 @@ public final class SteeredPools {
                                 counts.orElse(Map.of()),
                                 inputs.keepsWeights().test(service) ? FIXED : rules,
                                 settings.pool().localFirst(),
-                                rotation.canShare(service)),
+                                rotation.canShare(service), twinsFillUp(twins)),
                         now);
                 if (pool.wantsRace()) {
                     races.computeIfAbsent(service, _ -> PageRace.run(twins, inputs.prober(), raceNumber++));
@@ -85,6 +88,20 @@ public final class SteeredPools {
             }
         });
         pools.values().removeIf(pool -> all && pool.isIdle(now));
+    }
+
+    private boolean twinsFillUp(Twins twins) {
+        List<Backend> others = twins.up().stream().filter(backend -> !backend.local()).toList();
+        return !others.isEmpty()
+                && others.stream().allMatch(backend -> inputs.fullCopies().isFull(backend.node(), twins.service().name()));
+    }
+
+    /** Returns the services whose copy on this node has no room for another node's visitors. */
+    Set<ServiceName> fillingUp() {
+        return pools.entrySet().stream()
+                .filter(pool -> pool.getValue().fillsUp())
+                .map(Map.Entry::getKey)
+                .collect(Collectors.toSet());
     }
 
     private void endRace(ServiceName service, SteeredPool pool, Instant now) {

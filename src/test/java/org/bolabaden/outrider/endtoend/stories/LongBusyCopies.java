@@ -176,7 +176,6 @@ class LongBusyCopies {
         got.getLast().isServedBy("alder", "birch", "cedar");
     }
 
-    /** The requests for the front page, by which a node learns that the other is busy too, have their place in the queues. */
     @Test
     @Order(2)
     void twoBusyCopiesKeepTheirVisitorsAndFareAsWithoutSharing() {
@@ -192,7 +191,7 @@ class LongBusyCopies {
 
         got.forEach(Got::tookNoHop);
         assertThat(got.get(0).failed() + got.get(1).failed())
-                .isLessThanOrEqualTo(Math.round(1.1 * (double) (got.get(2).failed() + got.get(3).failed())));
+                .isLessThanOrEqualTo(Math.round(1.02 * (double) (got.get(2).failed() + got.get(3).failed())));
     }
 
     @Test

@@ -61,10 +61,9 @@ class BusyCopyTest {
         });
     }
 
-    /** The races themselves cost a few requests. */
     @Test
     void twoBusyNodesKeepTheirVisitors() {
-        assertThat(failing(Setup.PROXY, 1.3, 1.3)).isLessThan(failing(Setup.WITHOUT_SHARING, 1.3, 1.3) + 0.03);
+        assertThat(failing(Setup.PROXY, 1.3, 1.3)).isLessThan(failing(Setup.WITHOUT_SHARING, 1.3, 1.3) + 0.005);
         assertThat(fleets(Setup.PROXY, 2).map(fleet -> fleet.run(120, 1.3, 1.3)))
                 .allMatch(result -> result.left() < result.requests() / 20);
     }

@@ -65,7 +65,11 @@ final class SimulatedNode {
         return end;
     }
 
-    boolean shares() {
+    boolean fillsUp() {
+ return pool.fillsUp();
+ }
+
+ boolean shares() {
         return inFile.localShares().isPresent();
     }
 
@@ -108,7 +112,7 @@ final class SimulatedNode {
     }
 
     /** Lets a tenth of a second pass. {@code frontPage} asks a node's copy, and returns the time that it takes. */
-    void tick(int tick, ToDoubleFunction<Integer> frontPage) {
+    void tick(int tick, boolean twinsFillUp, ToDoubleFunction<Integer> frontPage) {
         Instant now = Instant.EPOCH.plusMillis(100L * tick);
         if (tick % TRAEFIKS_PACE == 0) {
             inTraefik.forEach((copies, outcomes) -> pool.countInTraefik(copies, outcomes, now));
@@ -119,11 +123,11 @@ final class SimulatedNode {
             inFile = pool.shares();
         }
         if (tick % 10 == 0 || (tick % 5 == 0 && pool.isLively(now))) {
-            step(tick / 10.0, now, frontPage);
+            step(tick / 10.0, now, twinsFillUp, frontPage);
         }
     }
 
-    private void step(double time, Instant now, ToDoubleFunction<Integer> frontPage) {
+    private void step(double time, Instant now, boolean twinsFillUp, ToDoubleFunction<Integer> frontPage) {
         if (race.isPresent() && time >= raceEnds) {
             pool.take(race.get(), now);
             race = Optional.empty();
@@ -132,7 +136,7 @@ final class SimulatedNode {
         for (int node = 0; byProxy && node < open.length; node++) {
             waiting.put(id(node), new ResponseCounts(0, 0, 0, open[node]));
         }
-        pool.step(new SteeredPool.Facts(twins, Map.of(), Set.of(), waiting, RULES, true, true), now);
+        pool.step(new SteeredPool.Facts(twins, Map.of(), Set.of(), waiting, RULES, true, true, twinsFillUp), now);
         if (pool.wantsRace() && race.isEmpty()) {
             double twin = IntStream.range(0, open.length)
                     .filter(node -> node != number)

@@ -74,7 +74,7 @@ final class SimulatedSite {
                         Map.of(),
                         new WeightController.Rules(Optional.empty(), true),
                         true,
-                        false),
+                        false, false),
                 now);
         everEjected.addAll(report().ejected().keySet());
         if (watch.wantsFrontPages()) {
