@@ -90,7 +90,7 @@ abstract class LibraryRules {
     void onlyTheSeriesOfBackendsAndServicesGoRoundMicrometer() {
         assertThat(callersOf(ROOT + "support.observe.MetricsWriter", "sample"))
                 .containsExactly(
-                        "apply.haproxy.TrafficMetrics",
+                        "apply.haproxy.traffic.TrafficMetrics",
                         "fleet.traefik.TraefikMetrics",
                         "plan.PlanMetrics",
                         "report.traffic.RequestMetrics");
@@ -105,7 +105,7 @@ abstract class LibraryRules {
         assertThat(subscribersOf("plans"))
                 .containsExactly(
                         "sidecar.FilesSubscriber", "sidecar.HaproxySubscriber", "sidecar.ProxyFilesSubscriber");
-        assertThat(callersOf(ROOT + "apply.haproxy.RuntimeApplier", "submit"))
+        assertThat(callersOf(ROOT + "apply.haproxy.sync.RuntimeApplier", "submit"))
                 .containsExactly("sidecar.HaproxySubscriber");
         assertThat(callersOf(ROOT + "apply.render.OutputStage", "submit")).containsExactly("sidecar.FilesSubscriber");
         assertThat(callersOf(ROOT + "apply.proxyfiles.ProxyFiles", "follow"))

@@ -1,7 +1,7 @@
 package org.bolabaden.outrider.sidecar;
 
 import jakarta.enterprise.context.ApplicationScoped;
-import org.bolabaden.outrider.apply.haproxy.RuntimeAddresses;
+import org.bolabaden.outrider.apply.haproxy.desired.RuntimeAddresses;
 import org.bolabaden.outrider.apply.render.OutputStage;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.plan.PlanUpdate;

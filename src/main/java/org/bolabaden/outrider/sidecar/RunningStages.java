@@ -9,7 +9,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.apply.haproxy.EarlierRelease;
+import org.bolabaden.outrider.apply.haproxy.sync.EarlierRelease;
 import org.bolabaden.outrider.apply.render.check.MissingPrograms;
 import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.KnownNodes;

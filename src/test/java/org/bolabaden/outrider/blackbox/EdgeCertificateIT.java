@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import org.bolabaden.outrider.apply.certificates.TestAuthority;
 import org.bolabaden.outrider.apply.dns.update.CloudflareStandIn;
 import org.bolabaden.outrider.apply.haproxy.HaproxyVersion;
-import org.bolabaden.outrider.apply.haproxy.RuntimeSocket;
+import org.bolabaden.outrider.apply.haproxy.socket.RuntimeSocket;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;

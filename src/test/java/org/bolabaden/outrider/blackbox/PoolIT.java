@@ -13,7 +13,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.bolabaden.outrider.apply.haproxy.HaproxyProcess;
 import org.bolabaden.outrider.apply.haproxy.HaproxyVersion;
-import org.bolabaden.outrider.apply.haproxy.ServerState;
+import org.bolabaden.outrider.apply.haproxy.socket.ServerState;
 import org.bolabaden.outrider.plan.ServerPlan.Admin;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;

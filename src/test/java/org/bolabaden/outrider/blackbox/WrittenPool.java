@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import org.bolabaden.outrider.apply.haproxy.HaproxyProcess;
 import org.bolabaden.outrider.apply.haproxy.HaproxyVersion;
-import org.bolabaden.outrider.apply.haproxy.ServerState;
+import org.bolabaden.outrider.apply.haproxy.socket.ServerState;
 import org.bolabaden.outrider.endtoend.rig.WebServer;
 
 /** Servers on loopback behind a hand-written haproxy.cfg without weights. */

@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.bolabaden.outrider.apply.certificates.HostileCertificates;
 import org.bolabaden.outrider.apply.dns.update.HostileProviders;
-import org.bolabaden.outrider.apply.haproxy.HostileReplies;
+import org.bolabaden.outrider.apply.haproxy.socket.HostileReplies;
 import org.bolabaden.outrider.apply.render.HostileTemplates;
 import org.bolabaden.outrider.cli.importing.HostileImports;
 import org.bolabaden.outrider.config.distribution.HostileRepositories;

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
-import org.bolabaden.outrider.apply.haproxy.SimulatedDriver;
+import org.bolabaden.outrider.apply.haproxy.sync.SimulatedDriver;
 import org.bolabaden.outrider.apply.render.check.Candidate;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.BackendId;

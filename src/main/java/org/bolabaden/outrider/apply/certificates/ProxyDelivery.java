@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
-import org.bolabaden.outrider.apply.haproxy.RuntimeSocket;
+import org.bolabaden.outrider.apply.haproxy.socket.RuntimeSocket;
 import org.bolabaden.outrider.apply.proxyfiles.ProxyFiles;
 import org.bolabaden.outrider.config.registry.CertificatePlaces;
 import org.bolabaden.outrider.config.registry.DiscoverySettings;

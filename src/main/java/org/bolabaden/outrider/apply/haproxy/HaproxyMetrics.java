@@ -10,6 +10,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongConsumer;
+import org.bolabaden.outrider.apply.haproxy.sync.ApplierListener;
+import org.bolabaden.outrider.apply.haproxy.traffic.PassiveCheckSignal;
 import org.bolabaden.outrider.apply.render.Reload;
 
 /**

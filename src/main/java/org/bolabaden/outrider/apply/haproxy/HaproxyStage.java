@@ -9,6 +9,30 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.bolabaden.outrider.apply.haproxy.desired.ConfigurationFiles;
+import org.bolabaden.outrider.apply.haproxy.desired.UserWrittenBackends;
+import org.bolabaden.outrider.apply.haproxy.sessions.OldWorkerSweep;
+import org.bolabaden.outrider.apply.haproxy.sessions.SessionCount;
+import org.bolabaden.outrider.apply.haproxy.sessions.SessionShutdown;
+import org.bolabaden.outrider.apply.haproxy.sessions.SwitchListener;
+import org.bolabaden.outrider.apply.haproxy.socket.AbandonedSocket;
+import org.bolabaden.outrider.apply.haproxy.socket.ActualState;
+import org.bolabaden.outrider.apply.haproxy.socket.MasterSocket;
+import org.bolabaden.outrider.apply.haproxy.socket.RuntimeSocket;
+import org.bolabaden.outrider.apply.haproxy.socket.ServerRef;
+import org.bolabaden.outrider.apply.haproxy.socket.SocketAccess;
+import org.bolabaden.outrider.apply.haproxy.socket.SocketFault;
+import org.bolabaden.outrider.apply.haproxy.socket.Ticker;
+import org.bolabaden.outrider.apply.haproxy.sync.ApplierListener;
+import org.bolabaden.outrider.apply.haproxy.sync.BackendDifferences;
+import org.bolabaden.outrider.apply.haproxy.sync.Comparison;
+import org.bolabaden.outrider.apply.haproxy.sync.EarlierChanges;
+import org.bolabaden.outrider.apply.haproxy.sync.RuntimeApplier;
+import org.bolabaden.outrider.apply.haproxy.sync.Steering;
+import org.bolabaden.outrider.apply.haproxy.traffic.HaproxyRequests;
+import org.bolabaden.outrider.apply.haproxy.traffic.PassiveChecks;
+import org.bolabaden.outrider.apply.haproxy.traffic.TrafficListener;
+import org.bolabaden.outrider.apply.haproxy.traffic.TrafficMetrics;
 import org.bolabaden.outrider.config.registry.BackendId;
 import org.bolabaden.outrider.config.registry.NodeSettings;
 import org.bolabaden.outrider.config.registry.Proxy;
@@ -84,7 +108,7 @@ public final class HaproxyStage implements Stage, CauseSource {
     /**
      * Creates the stage, or returns empty if no HAProxy socket is configured. {@link #start()} begins the work.
      *
-     * @param upgraded what {@link EarlierRelease#ranHere} returned
+     * @param upgraded what {@code EarlierRelease.ranHere} returned
      */
     public static Optional<HaproxyStage> of(
             NodeSettings settings, boolean upgraded, EventSink events, Listeners listeners) {

@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.apply.haproxy.RuntimeSocket;
+import org.bolabaden.outrider.apply.haproxy.socket.RuntimeSocket;
 import org.bolabaden.outrider.support.json.JsonTrees;
 
 /** Reads what one node's Outrider and HAProxy say. An answer is empty while they do not say it, or do not answer. */

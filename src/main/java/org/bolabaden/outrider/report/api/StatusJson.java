@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
-import org.bolabaden.outrider.apply.haproxy.ActualState;
+import org.bolabaden.outrider.apply.haproxy.socket.ActualState;
 import org.bolabaden.outrider.apply.render.OutputStatus;
 import org.bolabaden.outrider.config.distribution.DistributionStatus;
 import org.bolabaden.outrider.config.registry.NodeSettings;

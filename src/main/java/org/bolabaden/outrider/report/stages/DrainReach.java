@@ -6,7 +6,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.apply.haproxy.HaproxyStage;
-import org.bolabaden.outrider.apply.haproxy.Steering;
+import org.bolabaden.outrider.apply.haproxy.sync.Steering;
 import org.bolabaden.outrider.config.registry.BackendId;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.ServiceName;

@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.apply.haproxy.SessionCount;
+import org.bolabaden.outrider.apply.haproxy.sessions.SessionCount;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.BackendId;
 import org.bolabaden.outrider.config.registry.DiscoveredRoute;

@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import org.bolabaden.outrider.apply.haproxy.HaproxyRequests;
+import org.bolabaden.outrider.apply.haproxy.traffic.HaproxyRequests;
 import org.bolabaden.outrider.config.registry.BackendId;
 import org.bolabaden.outrider.config.registry.Hops;
 import org.bolabaden.outrider.config.registry.Registry;

@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import org.bolabaden.outrider.apply.haproxy.HaproxyVersion;
-import org.bolabaden.outrider.apply.haproxy.RuntimeSocket;
+import org.bolabaden.outrider.apply.haproxy.socket.RuntimeSocket;
 import org.bolabaden.outrider.apply.proxyfiles.StartedFiles;
 import org.bolabaden.outrider.blackbox.Pki;
 import org.bolabaden.outrider.support.process.FreePorts;

@@ -9,12 +9,12 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** An HTTP server on loopback that answers with its name, a number counting forwarded requests, and their headers. */
-final class EchoServer implements AutoCloseable {
+public final class EchoServer implements AutoCloseable {
     private final HttpServer server;
     private final String name;
     private final AtomicInteger requests = new AtomicInteger();
 
-    EchoServer(String name) throws IOException {
+    public EchoServer(String name) throws IOException {
         this(name, "127.0.0.1");
     }
 
@@ -44,7 +44,7 @@ final class EchoServer implements AutoCloseable {
         exchange.close();
     }
 
-    int port() {
+    public int port() {
         return server.getAddress().getPort();
     }
 

@@ -13,6 +13,12 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
+import org.bolabaden.outrider.apply.haproxy.socket.ActualState;
+import org.bolabaden.outrider.apply.haproxy.socket.MasterSocket;
+import org.bolabaden.outrider.apply.haproxy.socket.RuntimeSocket;
+import org.bolabaden.outrider.apply.haproxy.socket.ServerRef;
+import org.bolabaden.outrider.apply.haproxy.socket.ServerState;
+import org.bolabaden.outrider.apply.haproxy.socket.WorkerInfo;
 import org.bolabaden.outrider.support.process.FreePorts;
 
 /** A real HAProxy on free ports, with its files in a temporary directory. Closing stops it and deletes the files. */

@@ -3,6 +3,7 @@ package org.bolabaden.outrider.apply.haproxy;
 import java.io.IOException;
 import java.net.SocketTimeoutException;
 import java.time.Duration;
+import org.bolabaden.outrider.apply.haproxy.socket.RuntimeSocket;
 
 /** Asks HAProxy on behalf of a test. The product's deadline of a second is too short for an observer on a busy machine. */
 public final class PatientSocket {

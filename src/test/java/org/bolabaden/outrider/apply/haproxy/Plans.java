@@ -30,7 +30,7 @@ import org.bolabaden.outrider.plan.ServicePlan;
 import org.bolabaden.outrider.support.names.Endpoint;
 
 /** Builds plans for tests: a tcp service whose servers are ready, active, of weight 100, unless said otherwise. */
-final class Plans {
+public final class Plans {
     private static final Check CHECK = new Check.Tcp(new Check.Schedule(Duration.ofSeconds(2), Duration.ofMillis(500)));
 
     private final Map<ServiceName, List<ServerPlan>> services = new LinkedHashMap<>();
@@ -38,40 +38,40 @@ final class Plans {
     private Section section = Section.TCP;
     private ServiceName service;
 
-    static Plans service(String name) {
+    public static Plans service(String name) {
         return new Plans().and(name);
     }
 
-    Plans and(String name) {
+    public Plans and(String name) {
         service = new ServiceName(name);
         services.put(service, new ArrayList<>());
         return this;
     }
 
     /** Of this service one server may have sessions at the most. */
-    Plans exclusive() {
+    public Plans exclusive() {
         exclusive.add(service);
         return this;
     }
 
-    Plans http() {
+    public Plans http() {
         section = Section.HTTP;
         return this;
     }
 
-    Plans ready(String host, int port, int weight) {
+    public Plans ready(String host, int port, int weight) {
         return server(host, port, Admin.READY, weight, Role.ACTIVE, Optional.empty());
     }
 
-    Plans ready(String host, int port) {
+    public Plans ready(String host, int port) {
         return ready(host, port, 100);
     }
 
-    Plans ready(String host, int port, String address) {
+    public Plans ready(String host, int port, String address) {
         return server(host, port, Admin.READY, 100, Role.ACTIVE, Optional.of(InetAddress.ofLiteral(address)));
     }
 
-    Plans lowered(String host, int port, int percent) {
+    public Plans lowered(String host, int port, int percent) {
         services.get(service)
                 .add(new ServerPlan(
                         backend(host, port, Optional.empty()),
@@ -85,7 +85,7 @@ final class Plans {
         return this;
     }
 
-    Plans asIfUp(String host, int port) {
+    public Plans asIfUp(String host, int port) {
         services.get(service)
                 .add(new ServerPlan(
                         backend(host, port, Optional.empty()),
@@ -98,7 +98,7 @@ final class Plans {
         return this;
     }
 
-    Plans unchecked(String host, int port) {
+    public Plans unchecked(String host, int port) {
         services.get(service)
                 .add(new ServerPlan(
                         backend(host, port, Optional.empty()),
@@ -111,19 +111,19 @@ final class Plans {
         return this;
     }
 
-    Plans fallback(String host, int port) {
+    public Plans fallback(String host, int port) {
         return server(host, port, Admin.READY, 100, Role.FALLBACK, Optional.empty());
     }
 
-    Plans maint(String host, int port) {
+    public Plans maint(String host, int port) {
         return server(host, port, Admin.MAINT, 100, Role.ACTIVE, Optional.empty());
     }
 
-    Plans drain(String host, int port) {
+    public Plans drain(String host, int port) {
         return server(host, port, Admin.DRAIN, 100, Role.ACTIVE, Optional.empty());
     }
 
-    Plans tls(String host) {
+    public Plans tls(String host) {
         Backend backend = backend(host, 443, Optional.of(URI.create("https://" + host)));
         services.get(service)
                 .add(new ServerPlan(
@@ -136,7 +136,7 @@ final class Plans {
         return this;
     }
 
-    Plans server(String host, int port, Admin admin, int weight, Role role, Optional<InetAddress> address) {
+    public Plans server(String host, int port, Admin admin, int weight, Role role, Optional<InetAddress> address) {
         services.get(service)
                 .add(new ServerPlan(
                         backend(host, port, Optional.empty()), admin, new Weight(weight), role, address, "test"));
@@ -156,11 +156,11 @@ final class Plans {
                 CHECK);
     }
 
-    Plan plan() {
+    public Plan plan() {
         return plan(1);
     }
 
-    Plan plan(long sequence) {
+    public Plan plan(long sequence) {
         Map<ServiceName, ServicePlan> plans = new LinkedHashMap<>();
         services.forEach((name, servers) -> plans.put(
                 name,
@@ -169,7 +169,7 @@ final class Plans {
         return new Plan(sequence, plans);
     }
 
-    List<Service> registry() {
+    public List<Service> registry() {
         return plan().services().values().stream().map(ServicePlan::service).toList();
     }
 

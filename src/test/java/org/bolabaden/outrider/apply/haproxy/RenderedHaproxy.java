@@ -15,6 +15,9 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
+import org.bolabaden.outrider.apply.haproxy.desired.ServerMatcher;
+import org.bolabaden.outrider.apply.haproxy.socket.ActualState;
+import org.bolabaden.outrider.apply.haproxy.socket.RuntimeSocket;
 import org.bolabaden.outrider.apply.render.engine.Renderer;
 import org.bolabaden.outrider.apply.render.model.TemplateModelBuilder;
 import org.bolabaden.outrider.config.registry.Backend;
@@ -34,7 +37,7 @@ import org.bolabaden.outrider.plan.PlanInput;
 import org.bolabaden.outrider.plan.Planner;
 
 /** A real HAProxy that runs what the built-in templates make of a registry, in a directory of the test's. */
-final class RenderedHaproxy implements AutoCloseable {
+public final class RenderedHaproxy implements AutoCloseable {
     private final Path directory;
     private final NodeSettings settings;
     private final Process process;
@@ -95,7 +98,7 @@ final class RenderedHaproxy implements AutoCloseable {
         return plan;
     }
 
-    static Plan plan(Registry registry) {
+    public static Plan plan(Registry registry) {
         Map<BackendId, BackendVerdict> verdicts = new LinkedHashMap<>();
         for (Backend backend : registry.backends()) {
             Optional<InetAddress> address = backend.address().host().equals("localhost")

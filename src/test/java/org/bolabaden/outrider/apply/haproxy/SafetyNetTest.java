@@ -8,6 +8,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import org.awaitility.Awaitility;
+import org.bolabaden.outrider.apply.haproxy.socket.ProxyStats;
+import org.bolabaden.outrider.apply.haproxy.socket.TableRow;
 import org.bolabaden.outrider.support.observe.GuardsOrWrites;
 import org.bolabaden.outrider.support.process.FreePorts;
 import org.junit.jupiter.api.Tag;

@@ -8,22 +8,22 @@ import java.net.Socket;
 import java.net.SocketTimeoutException;
 
 /** A connection through HAProxy. */
-final class TcpClient implements AutoCloseable {
+public final class TcpClient implements AutoCloseable {
     private static final int PATIENCE_MILLIS = 30_000;
 
     private final Socket socket;
 
-    TcpClient(int port) throws IOException {
+    public TcpClient(int port) throws IOException {
         socket = new Socket(InetAddress.getLoopbackAddress(), port);
         socket.setSoTimeout(PATIENCE_MILLIS);
     }
 
-    void send(String text) throws IOException {
+    public void send(String text) throws IOException {
         socket.getOutputStream().write(text.getBytes(US_ASCII));
     }
 
     /** Whether what it says comes back. */
-    boolean answered(String text) {
+    public boolean answered(String text) {
         try {
             send(text);
             return new String(socket.getInputStream().readNBytes(text.length()), US_ASCII).equals(text);
@@ -33,7 +33,7 @@ final class TcpClient implements AutoCloseable {
     }
 
     /** Whether the other side has ended the connection; says nothing. */
-    boolean ended() throws IOException {
+    public boolean ended() throws IOException {
         socket.setSoTimeout(1);
         try {
             return socket.getInputStream().read() < 0;

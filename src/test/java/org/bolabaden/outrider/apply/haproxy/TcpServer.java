@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /** An echo server on loopback that records what it receives. It can start in a state in which connecting hangs. */
-final class TcpServer implements AutoCloseable {
+public final class TcpServer implements AutoCloseable {
     private final ServerSocket listening;
     private final List<SocketChannel> fillers = new ArrayList<>();
     private final List<Socket> accepted = new CopyOnWriteArrayList<>();
@@ -24,19 +24,19 @@ final class TcpServer implements AutoCloseable {
         listening = new ServerSocket(0, backlog, InetAddress.getLoopbackAddress());
     }
 
-    static TcpServer echo() throws IOException {
+    public static TcpServer echo() throws IOException {
         TcpServer server = new TcpServer(100);
         server.open();
         return server;
     }
 
     /** Returns a server whose connections the kernel completes, and which neither reads nor closes them. */
-    static TcpServer frozen() throws IOException {
+    public static TcpServer frozen() throws IOException {
         return new TcpServer(100);
     }
 
     /** Closes the client once its connection has arrived, waits until that shows here, and keeps this end open. */
-    void isHungUpOnBy(TcpClient client) throws IOException {
+    public void isHungUpOnBy(TcpClient client) throws IOException {
         client.send("x");
         listening.setSoTimeout(30_000);
         Socket session = listening.accept();
@@ -48,7 +48,7 @@ final class TcpServer implements AutoCloseable {
     }
 
     /** Returns a server with a full backlog: the kernel drops connection attempts until {@link #open}. */
-    static TcpServer stuck() throws IOException {
+    public static TcpServer stuck() throws IOException {
         TcpServer server = new TcpServer(1);
         for (int i = 0; i < 5; i++) {
             SocketChannel filler = SocketChannel.open();
@@ -60,7 +60,7 @@ final class TcpServer implements AutoCloseable {
     }
 
     /** Accepts everybody from now on. */
-    void open() {
+    public void open() {
         Thread.ofVirtual().start(() -> {
             while (!listening.isClosed()) {
                 try {
@@ -91,16 +91,16 @@ final class TcpServer implements AutoCloseable {
     }
 
     /** Closes its port and goes on with its sessions, as a program does that stops gracefully. */
-    void stopListening() throws IOException {
+    public void stopListening() throws IOException {
         listening.close();
     }
 
-    int port() {
+    public int port() {
         return listening.getLocalPort();
     }
 
     /** All that anybody has sent. */
-    String received() {
+    public String received() {
         synchronized (received) {
             return received.toString(US_ASCII);
         }

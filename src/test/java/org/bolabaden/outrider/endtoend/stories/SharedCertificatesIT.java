@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.UUID;
 import org.bolabaden.outrider.apply.certificates.TestAuthority;
-import org.bolabaden.outrider.apply.haproxy.RuntimeSocket;
+import org.bolabaden.outrider.apply.haproxy.socket.RuntimeSocket;
 import org.bolabaden.outrider.endtoend.rig.Answer;
 import org.bolabaden.outrider.endtoend.rig.CertificateFleet;
 import org.bolabaden.outrider.endtoend.rig.Daemon;

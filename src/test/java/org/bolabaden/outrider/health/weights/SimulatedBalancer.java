@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
-import org.bolabaden.outrider.apply.haproxy.SlidingMean;
+import org.bolabaden.outrider.apply.haproxy.traffic.SlidingMean;
 import org.bolabaden.outrider.config.registry.BackendId;
 import org.bolabaden.outrider.config.registry.PoolRules;
 import org.bolabaden.outrider.config.registry.TestBackends;

@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import org.bolabaden.outrider.apply.haproxy.ConfigurationWords;
-import org.bolabaden.outrider.apply.haproxy.UserSections;
+import org.bolabaden.outrider.apply.haproxy.files.ConfigurationWords;
+import org.bolabaden.outrider.apply.haproxy.files.UserSections;
 
 /**
  * A section of a haproxy.cfg.

@@ -2,12 +2,12 @@ package org.bolabaden.outrider.apply.haproxy.follow;
 
 import java.util.Optional;
 import java.util.function.Predicate;
-import org.bolabaden.outrider.apply.haproxy.ActualState;
-import org.bolabaden.outrider.apply.haproxy.CheckFailure;
-import org.bolabaden.outrider.apply.haproxy.ProxyChecks;
-import org.bolabaden.outrider.apply.haproxy.ProxyStats;
-import org.bolabaden.outrider.apply.haproxy.ServerRef;
-import org.bolabaden.outrider.apply.haproxy.ServerState;
+import org.bolabaden.outrider.apply.haproxy.desired.ProxyChecks;
+import org.bolabaden.outrider.apply.haproxy.socket.ActualState;
+import org.bolabaden.outrider.apply.haproxy.socket.CheckFailure;
+import org.bolabaden.outrider.apply.haproxy.socket.ProxyStats;
+import org.bolabaden.outrider.apply.haproxy.socket.ServerRef;
+import org.bolabaden.outrider.apply.haproxy.socket.ServerState;
 import org.bolabaden.outrider.health.followed.ProxyReport;
 import org.bolabaden.outrider.health.standby.RoleChecks;
 

@@ -9,4 +9,4 @@ import org.bolabaden.outrider.config.registry.yaml.Values;
  * @param keys the file's top-level keys
  * @param services the {@code http:} and then the {@code tcp:} services
  */
-record RawRegistry(Values keys, List<RawService> services) {}
+public record RawRegistry(Values keys, List<RawService> services) {}

@@ -1,0 +1,337 @@
+package org.bolabaden.outrider.apply.haproxy.desired;
+
+import java.net.InetAddress;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.apply.haproxy.desired.UserWrittenBackends.Found;
+import org.bolabaden.outrider.apply.haproxy.socket.ActualState;
+import org.bolabaden.outrider.apply.haproxy.socket.ProxyStats;
+import org.bolabaden.outrider.apply.haproxy.socket.ServerRef;
+import org.bolabaden.outrider.apply.haproxy.socket.ServerState;
+import org.bolabaden.outrider.config.registry.Backend;
+import org.bolabaden.outrider.config.registry.BackendId;
+import org.bolabaden.outrider.config.registry.Check;
+import org.bolabaden.outrider.config.registry.HopNames;
+import org.bolabaden.outrider.config.registry.Weight;
+import org.bolabaden.outrider.plan.Plan;
+import org.bolabaden.outrider.plan.ServerPlan;
+import org.bolabaden.outrider.plan.ServerPlan.Admin;
+import org.bolabaden.outrider.plan.ServerPlan.Caveat;
+import org.bolabaden.outrider.plan.ServerPlan.Role;
+import org.bolabaden.outrider.plan.ServicePlan;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The plan in HAProxy's terms: what each of its servers shall be. Pure.
+ *
+ * @param pools one for each service that has a backend in HAProxy
+ */
+public record DesiredState(List<Pool> pools) {
+    public DesiredState {
+        pools = List.copyOf(pools);
+    }
+
+    /**
+     * The desired state of one HAProxy backend.
+     *
+     * @param servers the servers that must exist
+     * @param surplus the servers that must be removed
+     * @param exclusive whether at most one server may have sessions
+     * @param handWritten whether the user wrote the backend by hand, so that HAProxy's own check has the last word
+     */
+    public record Pool(List<Server> servers, List<ServerRef> surplus, boolean exclusive, boolean handWritten) {
+        public Pool {
+            servers = List.copyOf(servers);
+            surplus = List.copyOf(surplus);
+        }
+    }
+
+    /**
+     * The desired state of one server.
+     *
+     * @param ref its name in HAProxy
+     * @param backend its name in the registry
+     * @param admin its administrative state
+     * @param weight its weight, when ready
+     * @param address the address to connect to; if empty, it is unknown and left as it is
+     * @param port the port to connect to
+     * @param initialWeight the weight with which it is added
+     * @param backup whether it is added as {@code backup}
+     * @param caveats what qualifies its state, such as that it was never checked
+     */
+    public record Server(
+            ServerRef ref,
+            BackendId backend,
+            Admin admin,
+            Weight weight,
+            Optional<InetAddress> address,
+            int port,
+            Weight initialWeight,
+            boolean backup,
+            Set<Caveat> caveats) {
+        public Server {
+            caveats = Set.copyOf(caveats);
+        }
+
+        public boolean ready() {
+            return admin == Admin.READY;
+        }
+
+        public boolean is(Caveat caveat) {
+            return caveats.contains(caveat);
+        }
+
+        /** Returns a copy that is ready at its present address, although our checks do not say so. */
+        Server asIfUp(Weight share) {
+            return new Server(
+                    ref,
+                    backend,
+                    Admin.READY,
+                    share,
+                    Optional.empty(),
+                    port,
+                    initialWeight,
+                    backup,
+                    Set.of(Caveat.AS_IF_UP));
+        }
+
+        Server with(Caveat caveat) {
+            Set<Caveat> more = new HashSet<>(caveats);
+            more.add(caveat);
+            return new Server(ref, backend, admin, weight, address, port, initialWeight, backup, more);
+        }
+
+        /** Returns a copy of this server with the given state, weight and address. */
+        Server with(Admin state, Weight share, Optional<InetAddress> where) {
+            return new Server(ref, backend, state, share, where, port, initialWeight, backup, caveats);
+        }
+    }
+
+    /**
+     * Translates the plan for this HAProxy.
+     *
+     * @param backups tells which of HAProxy's servers stand by for the others
+     * @param foreignWeights the servers whose weights an operator or an agent has set
+     * @param checks tells what HAProxy's own checks ask
+     */
+    public static DesiredState of(
+            Plan plan,
+            ServerMapping binding,
+            ActualState actual,
+            Predicate<ServerRef> backups,
+            Set<ServerRef> foreignWeights,
+            ProxyChecks checks,
+            UserFiles userFiles) {
+        Map<String, List<ServerState>> members = actual.byBackend();
+        Translation translation = new Translation(
+                binding,
+                actual,
+                backups,
+                foreignWeights,
+                checks,
+                userFiles,
+                binding.surplus(actual),
+                actual.backends(),
+                members);
+        return new DesiredState(Stream.concat(translation.pools(plan), HopBackends.pools(plan, actual))
+                .filter(pool -> !pool.handWritten() || !pool.servers().isEmpty())
+                .map(pool -> LastServers.kept(pool, actual, members))
+                .toList());
+    }
+
+    /** All servers, by their name in HAProxy. */
+    public Map<ServerRef, Server> byRef() {
+        Map<ServerRef, Server> byRef = new HashMap<>();
+        pools.forEach(pool -> pool.servers().forEach(server -> byRef.put(server.ref(), server)));
+        return byRef;
+    }
+
+    /** Translates a plan into the backends and servers of one HAProxy. */
+    private record Translation(
+            ServerMapping binding,
+            ActualState actual,
+            Predicate<ServerRef> backups,
+            Set<ServerRef> foreignWeights,
+            ProxyChecks checks,
+            UserFiles userFiles,
+            Map<String, List<ServerRef>> surplus,
+            Set<String> present,
+            Map<String, List<ServerState>> members) {
+
+        Stream<Pool> pools(Plan plan) {
+            // A written service without backends is skipped, or a slip in the editor would be an outage.
+            return plan.services().values().stream()
+                    .filter(service -> !service.servers().isEmpty()
+                            || service.service().turn().isPresent())
+                    .flatMap(service -> Stream.ofNullable(
+                                    binding.backends().get(service.service().name()))
+                            .filter(backend -> !HopNames.isOne(backend))
+                            .flatMap(backend -> Stream.concat(
+                                    Stream.of(pool(service, backend)),
+                                    localPool(service, DerivedBackends.local(backend)).stream())));
+        }
+
+        private Pool pool(ServicePlan service, String backend) {
+            boolean hasLocal = service.service().hasLocal() && !service.exclusive() && !service.isShared();
+            String edge = DerivedBackends.edge(backend);
+            boolean followed = service.service().isFollowed();
+            List<Server> servers = service.servers().stream()
+                    .filter(server -> !followed
+                            || binding.servers().containsKey(server.backend().id()))
+                    .map(server -> server(server, ref(server.backend(), backend, edge), hasLocal))
+                    .toList();
+            List<ServerRef> leftOver = new ArrayList<>(surplus.getOrDefault(backend, List.of()));
+            leftOver.addAll(surplus.getOrDefault(edge, List.of()));
+            Map<ServerRef, Found> found = found(service);
+            boolean ofUser = userFiles.servesAlone(members.getOrDefault(backend, List.of()));
+            if (followed) {
+                leftOver.clear();
+            } else if (ofUser) {
+                leftOver.removeIf(userFiles::declares);
+            }
+            if (servers.isEmpty()
+                    || !(followed
+                            || ofUser
+                            || UserWrittenBackends.is(found.values(), asksMoreThanOurs(service, backend)))) {
+                return new Pool(servers, leftOver, service.exclusive(), followed);
+            }
+            boolean unlisted = members.getOrDefault(backend, List.of()).stream()
+                    .anyMatch(server ->
+                            server.serving() && !found.containsKey(server.ref()) && !backups.test(server.ref()));
+            ProxyStats whole = actual.backendStats().get(backend);
+            UserWrittenBackends written = new UserWrittenBackends(
+                    List.copyOf(found.values()), whole == null ? "" : whole.algorithm(), unlisted);
+            return new Pool(
+                    servers.stream()
+                            .map(server -> asWritten(server, found.get(server.ref()), written, service.exclusive()))
+                            .toList(),
+                    leftOver,
+                    service.exclusive(),
+                    true);
+        }
+
+        /** Returns the service's servers that exist in HAProxy, in the plan's order. */
+        private Map<ServerRef, Found> found(ServicePlan service) {
+            Map<ServerRef, Found> found = new LinkedHashMap<>();
+            service.servers()
+                    .forEach(plan -> Optional.ofNullable(
+                                    binding.servers().get(plan.backend().id()))
+                            .flatMap(actual::server)
+                            .ifPresent(state -> found.put(
+                                    state.ref(),
+                                    new Found(
+                                            plan,
+                                            state,
+                                            backups.test(state.ref()),
+                                            foreignWeights.contains(state.ref())))));
+            return found;
+        }
+
+        /** Adjusts the server's weight and address where the user's haproxy.cfg takes precedence. */
+        private Server asWritten(Server server, @Nullable Found found, UserWrittenBackends written, boolean exclusive) {
+            if (found == null) {
+                return server;
+            }
+            // If haproxy.cfg gives the server a host name and the registry an address, HAProxy keeps following the
+            // name: the address may be outdated.
+            boolean named = found.state().fqdn().isPresent()
+                    && ServerMatcher.literal(found.plan().backend()).isPresent();
+            boolean slot = !server.is(Caveat.FOLLOWED)
+                    && found.state()
+                            .sharesName(members.getOrDefault(server.ref().backend(), List.of()));
+            boolean stays = named || slot || server.is(Caveat.FOLLOWED) || userFiles.mayResolve(found.state());
+            // A check of one address of a name says nothing of a slot that has another.
+            boolean checkedElsewhere =
+                    slot && !exclusive && !server.address().equals(found.state().address());
+            return (checkedElsewhere ? server.with(Caveat.LEFT_TO_HAPROXY) : server)
+                    .with(
+                            server.admin(),
+                            exclusive ? primaryWeight(server, found.state()) : written.weight(found),
+                            stays ? Optional.empty() : server.address());
+        }
+
+        /** With more than the file's weight, a former primary would get nearly all clients once Outrider is gone. */
+        private Weight primaryWeight(Server server, ServerState now) {
+            boolean asInFile = userFiles.has(now.ref().backend())
+                    && now.initialWeight() > 0
+                    && server.weight().value() > 0;
+            return asInFile ? new Weight(now.initialWeight()) : server.weight();
+        }
+
+        /**
+         * Returns true if HAProxy's check asks for more than our templates would: HTTP where we use HTTP, else a
+         * connect.
+         */
+        private boolean asksMoreThanOurs(ServicePlan service, String backend) {
+            return checks.ask(backend)
+                    && service.servers().stream()
+                            .noneMatch(server -> server.backend().check() instanceof Check.Http);
+        }
+
+        private ServerRef ref(Backend backend, String own, String edge) {
+            ServerRef bound = binding.servers().get(backend.id());
+            boolean toEdge = backend.url().isPresent() && present.contains(edge);
+            return bound != null
+                    ? bound
+                    : new ServerRef(toEdge ? edge : own, backend.id().serverName());
+        }
+
+        /** Returns the pool of this node's servers, if HAProxy has a separate backend for them. */
+        private Optional<Pool> localPool(ServicePlan service, String companion) {
+            if (!present.contains(companion)) {
+                return Optional.empty();
+            }
+            List<Server> servers = service.servers().stream()
+                    .filter(server -> server.backend().local())
+                    .map(local -> server(
+                            local, new ServerRef(companion, local.backend().id().serverName()), true))
+                    .toList();
+            Set<ServerRef> kept = servers.stream().map(Server::ref).collect(Collectors.toSet());
+            return servers.isEmpty()
+                    ? Optional.empty()
+                    : Optional.of(new Pool(
+                            servers,
+                            members.getOrDefault(companion, List.of()).stream()
+                                    .map(ServerState::ref)
+                                    .filter(ref -> !kept.contains(ref) && ServerMapping.isOurs(ref.server()))
+                                    .toList(),
+                            service.exclusive(),
+                            false));
+        }
+
+        private Server server(ServerPlan plan, ServerRef ref, boolean hasLocal) {
+            Backend backend = plan.backend();
+            boolean toBackUp = hasLocal && !backend.local();
+            boolean backup = actual.server(ref).isPresent() ? backups.test(ref) : toBackUp;
+            boolean waits = plan.admin() == Admin.READY
+                    && plan.role() == Role.FALLBACK
+                    && !backup
+                    && backend.followed().isEmpty();
+            Set<Caveat> caveats = new HashSet<>(plan.caveats());
+            if (waits && !caveats.contains(Caveat.PASSED_OVER)) {
+                caveats.add(Caveat.UNPROVEN);
+            }
+            return new Server(
+                    ref,
+                    backend.id(),
+                    plan.admin(),
+                    // Give weight 0 to a standby server that is not marked "backup" in HAProxy, or it would share the
+                    // traffic with the active servers.
+                    waits ? Weight.ZERO : plan.weight(),
+                    plan.address().or(() -> ServerMatcher.literal(backend)),
+                    backend.address().port(),
+                    new Weight(Math.max(1, backend.weight().value())),
+                    toBackUp,
+                    caveats);
+        }
+    }
+}

@@ -1,0 +1,67 @@
+package org.bolabaden.outrider.apply.haproxy.desired;
+
+import java.util.HashMap;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.Forwarding;
+import org.bolabaden.outrider.config.registry.HopNames;
+import org.bolabaden.outrider.config.registry.NodeName;
+import org.bolabaden.outrider.config.registry.RouteVariant;
+import org.bolabaden.outrider.config.registry.Service;
+import org.bolabaden.outrider.config.registry.ServiceName;
+import org.bolabaden.outrider.config.registry.Turn;
+import org.bolabaden.outrider.fleet.discovery.passthrough.Relay;
+import org.bolabaden.outrider.plan.Plan;
+
+/**
+ * Lists the backends through which Traefik leads the passed connections and WebSockets of {@code one-at-a-time} names. Their servers are
+ * named after the nodes and never change their state, but only the one in turn may have sessions. Pure.
+ */
+public final class TurnBackends {
+    private TurnBackends() {}
+
+    /** Returns the pools by HAProxy backend. A name is left out while this node follows no turn for it. */
+    public static Map<String, SinglePrimaryBackends.Pool> of(Plan plan) {
+        Map<String, SinglePrimaryBackends.Pool> pools = new HashMap<>();
+        plan.forwarding().listener().ifPresent(listener -> {
+            plan.routing().relays().forEach(relay -> add(relay, pools));
+            plan.services().values().forEach(service -> add(service.service(), listener, pools));
+        });
+        return pools;
+    }
+
+    private static void add(Relay relay, Map<String, SinglePrimaryBackends.Pool> pools) {
+        relay.turn()
+                .ifPresent(turn -> pools.put(
+                        relay.backend(),
+                        pool(
+                                relay.name().serviceNames().getFirst(),
+                                relay.links().stream().map(Relay.Link::node),
+                                turn)));
+    }
+
+    private static void add(
+            Service service, Forwarding.Listener listener, Map<String, SinglePrimaryBackends.Pool> pools) {
+        if (!service.copies().standsIn()
+                || service.turn().isEmpty()
+                || service.route().isEmpty()) {
+            return;
+        }
+        for (RouteVariant variant : service.route().orElseThrow().variants()) {
+            pools.put(
+                    HopNames.ofWebSockets(service.name(), variant.scheme()),
+                    pool(
+                            service.name(),
+                            listener.all(variant.scheme()).stream().map(Forwarding.Target::node),
+                            service.turn().orElseThrow()));
+        }
+    }
+
+    private static SinglePrimaryBackends.Pool pool(ServiceName service, Stream<NodeName> nodes, Turn turn) {
+        return new SinglePrimaryBackends.Pool(
+                service,
+                nodes.collect(Collectors.toMap(NodeName::value, NodeName::value)),
+                turn.node().stream().map(NodeName::value).collect(Collectors.toSet()));
+    }
+}

@@ -1,0 +1,196 @@
+package org.bolabaden.outrider.apply.haproxy.reload;
+
+import java.io.IOException;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.BooleanSupplier;
+import org.bolabaden.outrider.apply.haproxy.socket.MasterProcesses;
+import org.bolabaden.outrider.apply.haproxy.socket.MasterSocket;
+import org.bolabaden.outrider.apply.haproxy.socket.RuntimeSocket;
+import org.bolabaden.outrider.apply.haproxy.socket.Ticker;
+import org.bolabaden.outrider.apply.haproxy.socket.WorkerInfo;
+import org.bolabaden.outrider.apply.haproxy.sync.RuntimeApplier;
+
+/**
+ * Waits for the new worker of a reload. An answering socket proves nothing: the old worker answers too, and commands
+ * sent to it during the reload are lost. So the verifier compares process ids, and waits until the applier has read the
+ * new worker.
+ */
+final class ReloadVerifier {
+    private static final long POLL_NANOS = 2_000_000;
+    // The applier is woken this often in case it found the old worker again; reading 1,000 servers takes some 10 ms.
+    private static final long LOOK_NANOS = 25_000_000;
+
+    private static final long MASTER_NANOS = 3_000_000_000L;
+
+    private final Optional<RuntimeSocket> runtime;
+    private final Optional<MasterSocket> master;
+    private final BooleanSupplier stopped;
+    private final Ticker ticks;
+    private final long began;
+    private final Optional<WorkerInfo> workerBefore;
+    private final Optional<MasterProcesses> processesBefore;
+
+    /**
+     * Records HAProxy's processes before the reload. A socket is empty if it is not configured.
+     *
+     * @param stopped tells whether Outrider is stopping; nothing is waited for then
+     */
+    ReloadVerifier(
+            Optional<RuntimeSocket> runtime, Optional<MasterSocket> master, BooleanSupplier stopped, Ticker ticks) {
+        this.ticks = ticks;
+        this.began = ticks.nanos();
+        this.runtime = runtime;
+        this.master = master;
+        this.stopped = stopped;
+        this.workerBefore = worker();
+        this.processesBefore = masterOf(workerBefore.isPresent());
+    }
+
+    /** Asks the master for its processes, with retries: just after a start or reload only the worker listens. */
+    private Optional<MasterProcesses> masterOf(boolean workerAnswers) {
+        long end = ticks.nanos() + MASTER_NANOS;
+        Optional<MasterProcesses> found = processes();
+        while (found.isEmpty() && master.isPresent() && workerAnswers && ticks.nanos() - end < 0 && !ended()) {
+            ticks.rest(POLL_NANOS);
+            found = processes();
+        }
+        return found;
+    }
+
+    private boolean ended() {
+        return stopped.getAsBoolean() || Thread.currentThread().isInterrupted();
+    }
+
+    /** Returns true if HAProxy was not running before the reload, as far as its sockets tell. */
+    boolean nobodyBefore() {
+        boolean askable = runtime.isPresent() || master.isPresent();
+        return askable && workerBefore.isEmpty() && processesBefore.isEmpty();
+    }
+
+    boolean masterAnswers() {
+        return processesBefore.isPresent();
+    }
+
+    /** Returns true if a socket can tell of new workers; otherwise only the reload command's exit status is known. */
+    boolean visible() {
+        return runtime.isPresent() || masterAnswers();
+    }
+
+    /**
+     * Waits for a new worker.
+     *
+     * @param end {@code Ticker.nanos()} when to give up
+     * @return its process id; empty: none came up in time
+     * @throws ReloadFailedException when the master says that there will be none
+     */
+    OptionalLong await(long end) throws ReloadFailedException {
+        OptionalLong found = find();
+        while (found.isEmpty() && pause(end)) {
+            found = find();
+        }
+        return found;
+    }
+
+    /**
+     * Waits until the new worker answers and the applier has proven a plan on it.
+     *
+     * @param pid the new worker
+     * @param applier makes the worker match the plan, if present
+     * @param end the {@code Ticker.nanos()} at which to give up
+     * @return what could not be proven in time; empty if everything was
+     */
+    Optional<String> prove(long pid, Optional<RuntimeApplier> applier, long end) {
+        if (applier.isPresent()) {
+            return follows(applier.get(), pid, end)
+                    ? Optional.empty()
+                    : Optional.of("HAProxy has reloaded, but its new worker " + pid
+                            + " is not yet proven to follow the plan");
+        }
+        return runtime.isEmpty() || answers(pid, end)
+                ? Optional.empty()
+                : Optional.of("HAProxy's new worker " + pid + " does not answer at " + runtime.get());
+    }
+
+    private boolean answers(long pid, long end) {
+        while (worker().filter(worker -> worker.pid() == pid).isEmpty()) {
+            if (!pause(end)) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private OptionalLong find() throws ReloadFailedException {
+        if (processesBefore.isPresent()) {
+            Optional<MasterProcesses> now = processes();
+            return now.isEmpty() ? OptionalLong.empty() : find(processesBefore.get(), now.get());
+        }
+        return worker().filter(this::isNew)
+                .map(WorkerInfo::pid)
+                .map(OptionalLong::of)
+                .orElse(OptionalLong.empty());
+    }
+
+    private static OptionalLong find(MasterProcesses before, MasterProcesses now) throws ReloadFailedException {
+        if (now.failed() > before.failed()) {
+            throw new ReloadFailedException("HAProxy refused the file and goes on with the last one; its log says why");
+        }
+        return now.workers().stream()
+                .mapToLong(Long::longValue)
+                .filter(pid -> !before.pids().contains(pid))
+                .findFirst();
+    }
+
+    /** Returns true if the worker is new. The uptime counts too, since a restarted container may reuse the pid. */
+    private boolean isNew(WorkerInfo now) {
+        return workerBefore.isEmpty()
+                || now.pid() != workerBefore.get().pid()
+                || now.uptimeSeconds() < workerBefore.get().uptimeSeconds();
+    }
+
+    private boolean follows(RuntimeApplier applier, long pid, long end) {
+        long lookAt = ticks.nanos();
+        while (!applier.followed(pid)) {
+            if (ticks.nanos() - lookAt >= 0) {
+                applier.lookFor(pid);
+                lookAt = ticks.nanos() + LOOK_NANOS;
+            }
+            if (!pause(end)) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /** Waits briefly before the next poll, or returns false if the time is up or Outrider is stopping. */
+    private boolean pause(long end) {
+        if (ticks.nanos() - end >= 0 || ended()) {
+            return false;
+        }
+        // A reload that takes seconds is not slowed down further by five hundred questions in each.
+        ticks.rest(Math.clamp((ticks.nanos() - began) / 50, POLL_NANOS, LOOK_NANOS));
+        return true;
+    }
+
+    private Optional<WorkerInfo> worker() {
+        return answer(
+                runtime, socket -> WorkerInfo.parse(socket.ask("show info").getFirst()));
+    }
+
+    private Optional<MasterProcesses> processes() {
+        return answer(master, MasterSocket::processes);
+    }
+
+    private interface Asked<S, T> {
+        T of(S socket) throws IOException;
+    }
+
+    private static <S, T> Optional<T> answer(Optional<S> socket, Asked<S, T> question) {
+        try {
+            return socket.isEmpty() ? Optional.empty() : Optional.of(question.of(socket.get()));
+        } catch (IOException notNow) {
+            return Optional.empty();
+        }
+    }
+}

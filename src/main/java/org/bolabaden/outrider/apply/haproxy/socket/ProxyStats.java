@@ -1,0 +1,120 @@
+package org.bolabaden.outrider.apply.haproxy.socket;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import org.bolabaden.outrider.support.observe.PrintableText;
+
+/**
+ * One row of {@code show stat}: a server's, or a whole backend's. Counters count from the worker's start; what this
+ * version of HAProxy does not tell is 0 or empty.
+ *
+ * @param proxy the backend's name
+ * @param server the server's name; {@code BACKEND} in a backend's row
+ * @param whole whether the row sums up the backend
+ * @param checkStatus the last check's result, such as {@code L4OK}; empty: not checked
+ * @param checkSaid the deciding check's last result, for operators; empty: not checked
+ * @param algorithm the balancing algorithm, in a backend's row
+ * @param backup whether it is a {@code backup} server
+ * @param tracked the {@code backend/server} whose check the server follows; empty if none
+ * @param failure the details of the last check, if it has failed at layer 7
+ * @param weight the effective weight; in a backend's row the sum
+ * @param traffic the traffic counters
+ */
+public record ProxyStats(
+        String proxy,
+        String server,
+        boolean whole,
+        String checkStatus,
+        String checkSaid,
+        String algorithm,
+        boolean backup,
+        String tracked,
+        Optional<CheckFailure> failure,
+        long weight,
+        TrafficTotals traffic) {
+    public static final int BACKEND_ROW = 1;
+    private static final int SERVER_ROW = 2;
+    private static final int LONGEST_REASON = 200;
+
+    /** The command that asks for the statistics of all servers. */
+    static final String ALL_SERVERS = "show stat -1 4 -1";
+
+    /**
+     * Returns the command for one backend's server statistics. If a frontend has the same name, the answer is empty.
+     */
+    public static String servers(String backend) {
+        // In "show stat", type 4 selects servers.
+        return "show stat " + ServerRef.requireName(backend) + " 4 -1";
+    }
+
+    /** Reads the rows of servers and backends. */
+    public static List<ProxyStats> parse(String answer) throws UnreadableReplyException {
+        return parse(answer.lines().toList());
+    }
+
+    public static List<ProxyStats> parse(List<String> answer) throws UnreadableReplyException {
+        List<ProxyStats> rows = new ArrayList<>();
+        Map<String, String> printable = new HashMap<>();
+        TableRow row = TableRow.before(answer, ',', "pxname", "svname", "bck", "stot", "type", "status", "weight");
+        // Most servers of a large registry have no traffic, and share one object for that.
+        Map<TrafficTotals, TrafficTotals> totals = new HashMap<>();
+        while (row.next()) {
+            long type = row.number("type");
+            boolean named = ServerRef.isName(row.text("pxname")) && ServerRef.isName(row.text("svname"));
+            if (named && (type == BACKEND_ROW || type == SERVER_ROW)) {
+                rows.add(new ProxyStats(
+                        row.text("pxname"),
+                        row.text("svname"),
+                        type == BACKEND_ROW,
+                        row.text("check_status"),
+                        said(row, printable),
+                        row.text("algo"),
+                        type == SERVER_ROW && row.number("bck") == 1,
+                        row.text("tracked"),
+                        CheckFailure.of(row),
+                        row.number("weight"),
+                        totals.computeIfAbsent(TrafficTotals.of(row), Function.identity())));
+            }
+        }
+        return rows;
+    }
+
+    /**
+     * Describes the last check, such as {@code L7STS 503 (Layer7 wrong status)}, or the agent-check
+     * if that took the server out. At layer 7, {@code last_chk} may repeat the server's own text, so it is left out.
+     *
+     * @param printable the descriptions of earlier rows, since most servers have the same
+     */
+    private static String said(TableRow row, Map<String, String> printable) {
+        boolean agent = row.text("status").contains("(agent)");
+        String status = row.text(agent ? "agent_status" : "check_status");
+        if (status.isEmpty()) {
+            return "";
+        }
+        String code = row.text(agent ? "agent_code" : "check_code");
+        String text = row.text(agent ? "last_agt" : "last_chk");
+        String why = text.isBlank() || (!agent && status.contains("L7"))
+                ? row.text(agent ? "agent_desc" : "check_desc")
+                : text;
+        String said = (agent ? "agent-check " : "") + status + (code.isEmpty() || code.equals("0") ? "" : " " + code);
+        return printable.computeIfAbsent(
+                why.isBlank() ? said : said + " (" + why + ")", whole -> PrintableText.line(whole, LONGEST_REASON));
+    }
+
+    /** Returns the number of sessions that are open now. */
+    public long sessions() {
+        return traffic.sessions();
+    }
+
+    public boolean tracks() {
+        return !tracked.isEmpty();
+    }
+
+    public boolean isHttp() {
+        return traffic.http();
+    }
+}

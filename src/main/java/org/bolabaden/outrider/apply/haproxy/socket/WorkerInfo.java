@@ -1,0 +1,54 @@
+package org.bolabaden.outrider.apply.haproxy.socket;
+
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.bolabaden.outrider.support.observe.PrintableText;
+
+/**
+ * The HAProxy worker that answers, from {@code show info}.
+ *
+ * @param pid the worker's process id: a new id means a new worker, which knows none of the earlier commands
+ * @param version HAProxy's version
+ * @param uptimeSeconds since the worker started
+ */
+public record WorkerInfo(long pid, String version, long uptimeSeconds) {
+    private static final Pattern NUMBER = Pattern.compile("[0-9]{1,18}");
+    private static final Pattern RELEASE = Pattern.compile("([0-9]{1,4})\\.([0-9]{1,4})");
+    private static final int LONGEST_VERSION = 100;
+
+    public static WorkerInfo parse(String answer) throws UnreadableReplyException {
+        long pid = number(value(answer, "Pid").orElse(""));
+        if (pid <= 0) {
+            throw new UnreadableReplyException("'show info' with a Pid", answer);
+        }
+        return new WorkerInfo(
+                pid,
+                PrintableText.line(value(answer, "Version").orElse("unknown"), LONGEST_VERSION),
+                number(value(answer, "Uptime_sec").orElse("")));
+    }
+
+    public boolean isAtLeast(int major, int minor) {
+        Matcher release = RELEASE.matcher(version);
+        return release.lookingAt()
+                && (number(release.group(1)) > major
+                        || (number(release.group(1)) == major && number(release.group(2)) >= minor));
+    }
+
+    /**
+     * Finds one field without splitting the answer: only three of some eighty lines are needed, four times a second.
+     */
+    private static Optional<String> value(String answer, String name) {
+        String start = name + ": ";
+        int at = answer.startsWith(start) ? 0 : answer.indexOf("\n" + start) + 1;
+        int end = answer.indexOf('\n', at);
+        return answer.startsWith(start, at)
+                ? Optional.of(answer.substring(at + start.length(), end < 0 ? answer.length() : end)
+                        .strip())
+                : Optional.empty();
+    }
+
+    private static long number(String text) {
+        return NUMBER.matcher(text).matches() ? Long.parseLong(text) : 0;
+    }
+}

@@ -1,0 +1,163 @@
+package org.bolabaden.outrider.apply.haproxy.sync;
+
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+import org.bolabaden.outrider.apply.haproxy.socket.ActualState;
+import org.bolabaden.outrider.apply.haproxy.socket.Command;
+import org.bolabaden.outrider.apply.haproxy.socket.Command.AddServer;
+import org.bolabaden.outrider.apply.haproxy.socket.Command.CountSessions;
+import org.bolabaden.outrider.apply.haproxy.socket.Command.SetWeight;
+import org.bolabaden.outrider.apply.haproxy.socket.CurrentWorker;
+import org.bolabaden.outrider.apply.haproxy.socket.RuntimeReply;
+import org.bolabaden.outrider.apply.haproxy.socket.RuntimeSocket;
+import org.bolabaden.outrider.apply.haproxy.socket.ServerRef;
+import org.bolabaden.outrider.apply.haproxy.socket.UnreadableReplyException;
+
+/**
+ * Sends commands, and keeps what HAProxy's replies tell and no reading shows, such as a static algorithm. Confined to the
+ * applier's thread.
+ */
+final class CommandSender {
+    private final RuntimeSocket socket;
+    private final ApplierListener listener;
+    private final RejectedCommands rejected;
+    private final ServerAdditions additions;
+    private final HeldServers holds;
+    private final Consumer<Command> carriedOut;
+    private final Map<ServerRef, Integer> counted = new HashMap<>();
+    private final Set<String> fixedWeights = new HashSet<>();
+    // The servers whose checks we have paused while they are being removed.
+    private final Set<ServerRef> paused = new HashSet<>();
+    // The backup servers that we added. The table of states does not show them, and statistics are read only at times.
+    private final Set<ServerRef> addedBackups = new HashSet<>();
+
+    CommandSender(
+            RuntimeSocket socket,
+            ApplierListener listener,
+            RejectedCommands rejected,
+            ServerAdditions additions,
+            HeldServers holds,
+            Consumer<Command> carriedOut) {
+        this.socket = socket;
+        this.listener = listener;
+        this.rejected = rejected;
+        this.additions = additions;
+        this.holds = holds;
+        this.carriedOut = carriedOut;
+    }
+
+    Set<String> fixedWeights() {
+        return fixedWeights;
+    }
+
+    Set<ServerRef> addedBackups() {
+        return addedBackups;
+    }
+
+    /** Returns the sessions that were counted since {@link #beginCount()}. */
+    Map<ServerRef, Integer> counted() {
+        return counted;
+    }
+
+    void beginCount() {
+        counted.clear();
+    }
+
+    /** Returns the commands that resume the checks which we have paused. */
+    List<Command> resumptions() {
+        return paused.stream().<Command>map(Command.EnableHealth::new).toList();
+    }
+
+    /** Notes a full reading, after which the refused commands are tried again. */
+    void readInFull() {
+        rejected.retry();
+        additions.retry();
+        addedBackups.clear();
+    }
+
+    void workerChanged() {
+        paused.clear();
+        rejected.forget();
+        fixedWeights.clear();
+    }
+
+    /** Sends the additions first, and then the commands for the servers that exist. */
+    void send(List<Command> todo, ActualState last) throws IOException {
+        int refused = 0;
+        Set<ServerRef> absent = new HashSet<>();
+        List<Command> additions =
+                todo.stream().filter(command -> command instanceof AddServer).toList();
+        refused += judge(additions, socket.send(additions), absent, last);
+        List<Command> present = todo.stream()
+                .filter(command -> !(command instanceof AddServer) && !absent.contains(command.server()))
+                .toList();
+        List<Command> rest = this.additions.sparing(absent, present);
+        refused += judge(rest, socket.send(rest), absent, last);
+        listener.commands(additions.size() + rest.size() - refused, refused);
+    }
+
+    private int judge(List<Command> commands, List<RuntimeReply> replies, Set<ServerRef> absent, ActualState last)
+            throws UnreadableReplyException {
+        int refused = 0;
+        for (int i = 0; i < commands.size(); i++) {
+            RuntimeReply reply = replies.get(i);
+            if (reply.accepted()) {
+                accepted(commands.get(i), reply.text(), last);
+            } else {
+                refused++;
+                refused(commands.get(i), reply.text(), absent);
+            }
+        }
+        return refused;
+    }
+
+    private void accepted(Command command, String text, ActualState last) throws UnreadableReplyException {
+        rejected.accepted(command);
+        carriedOut.accept(command);
+        if (command instanceof AddServer add && add.backup()) {
+            addedBackups.add(add.server());
+        } else if (command instanceof Command.DisableHealth) {
+            paused.add(command.server());
+        } else if (command instanceof Command.EnableHealth || command instanceof Command.DeleteServer) {
+            paused.remove(command.server());
+        } else if (command instanceof CountSessions) {
+            Map<ServerRef, Integer> sessions = CurrentWorker.count(text);
+            counted.putAll(sessions.isEmpty() ? lastCounted(command.server().backend(), last) : sessions);
+        }
+    }
+
+    /**
+     * Returns the backend's session counts from the last full reading. They are needed when a frontend has the same
+     * name, since HAProxy then does not report the backend by name.
+     */
+    private static Map<ServerRef, Integer> lastCounted(String backend, ActualState last) {
+        Map<ServerRef, Integer> sessions = new HashMap<>();
+        last.serverStats().forEach((server, row) -> {
+            if (server.backend().equals(backend)) {
+                sessions.put(server, (int) Math.min(row.sessions(), Integer.MAX_VALUE));
+            }
+        });
+        return sessions;
+    }
+
+    private void refused(Command command, String text, Set<ServerRef> absent) {
+        if (command instanceof SetWeight && text.contains("static LB algorithm")) {
+            // This backend's algorithm accepts only weights of 0 % or 100 %. Remember that for the next attempt.
+            fixedWeights.add(command.server().backend());
+            return;
+        }
+        if (text.contains("tracking server")) {
+            holds.tracks(command.server());
+            return;
+        }
+        rejected.refused(command, text);
+        if (command instanceof AddServer) {
+            absent.add(command.server());
+        }
+    }
+}

@@ -1,0 +1,28 @@
+package org.bolabaden.outrider.apply.haproxy.sync;
+
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.apply.haproxy.desired.DesiredState;
+import org.bolabaden.outrider.apply.haproxy.desired.ServerMapping;
+import org.bolabaden.outrider.apply.haproxy.socket.ActualState;
+import org.bolabaden.outrider.apply.haproxy.socket.Command;
+import org.bolabaden.outrider.plan.Plan;
+
+/**
+ * A plan, and HAProxy's state after it was applied. Other threads read it, so that no report delays the applier.
+ *
+ * @param lostAtAKill the commands that give servers back at an orderly stop, and that HAProxy would not run by itself
+ * @param ports the ports of each frontend; empty if they are unknown
+ */
+public record Comparison(
+        Plan plan,
+        ServerMapping mapping,
+        DesiredState desired,
+        ActualState actual,
+        Set<Command> lostAtAKill,
+        Map<String, Set<Integer>> ports) {
+    Stream<DesiredState.Pool> handWritten() {
+        return desired.pools().stream().filter(DesiredState.Pool::handWritten);
+    }
+}

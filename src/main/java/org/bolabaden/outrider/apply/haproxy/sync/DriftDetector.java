@@ -1,0 +1,74 @@
+package org.bolabaden.outrider.apply.haproxy.sync;
+
+import java.util.List;
+import java.util.Map;
+import org.bolabaden.outrider.apply.haproxy.desired.DesiredState;
+import org.bolabaden.outrider.apply.haproxy.socket.ActualState;
+import org.bolabaden.outrider.apply.haproxy.socket.Command;
+import org.bolabaden.outrider.apply.haproxy.socket.Command.SetFullWeight;
+import org.bolabaden.outrider.apply.haproxy.socket.Command.SetWeight;
+import org.bolabaden.outrider.apply.haproxy.socket.ServerRef;
+import org.bolabaden.outrider.plan.Plan;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Tells which commands undo a change from outside, because HAProxy had matched the same plan before. Confined to the
+ * applier's thread.
+ */
+final class DriftDetector {
+    private final RejectedCommands rejected;
+    private final RemovedServers removed;
+    private final HeldServers holds;
+    private @Nullable Plan proven;
+    private DesiredState asProven = new DesiredState(List.of());
+
+    DriftDetector(RejectedCommands rejected, RemovedServers removed, HeldServers holds) {
+        this.rejected = rejected;
+        this.removed = removed;
+        this.holds = holds;
+    }
+
+    void matched(Plan plan, DesiredState desired) {
+        proven = plan;
+        asProven = desired;
+    }
+
+    void forget() {
+        proven = null;
+    }
+
+    List<Command> drifted(Plan plan, DesiredState desired, ActualState state, List<Command> todo) {
+        if (todo.isEmpty() || !plan.equals(proven)) {
+            return List.of();
+        }
+        Map<ServerRef, DesiredState.Server> before = asProven.byRef();
+        Map<ServerRef, DesiredState.Server> now = desired.byRef();
+        return todo.stream()
+                .filter(command -> command.setting()
+                        && !rejected.known(command)
+                        && !follows(command, before.get(command.server()), now.get(command.server())))
+                .filter(command -> !removed.isDrained(command.server()) && !answersACheck(command, state))
+                .toList();
+    }
+
+    /** Returns true if the command follows from a result of HAProxy's own check, which is no change by hand. */
+    private boolean answersACheck(Command command, ActualState state) {
+        return holds.cannotHold(command.server())
+                || (command instanceof Command.HealthDown
+                        && state.server(command.server())
+                                .filter(server -> server.checkEnabled() || server.agentEnabled())
+                                .isPresent());
+    }
+
+    /**
+     * Returns true if the command sets a weight whose desired value has changed under the same plan, because HAProxy
+     * found other servers up or down. Such a command is not reported as drift.
+     */
+    private static boolean follows(
+            Command command, DesiredState.@Nullable Server before, DesiredState.@Nullable Server now) {
+        return (command instanceof SetWeight || command instanceof SetFullWeight)
+                && before != null
+                && now != null
+                && !before.weight().equals(now.weight());
+    }
+}

@@ -1,0 +1,98 @@
+package org.bolabaden.outrider.apply.haproxy.sync;
+
+import java.net.InetAddress;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.bolabaden.outrider.apply.haproxy.desired.DesiredState;
+import org.bolabaden.outrider.apply.haproxy.desired.ServerMapping;
+import org.bolabaden.outrider.apply.haproxy.socket.ActualState;
+import org.bolabaden.outrider.apply.haproxy.socket.Command;
+import org.bolabaden.outrider.apply.haproxy.socket.ServerRef;
+import org.bolabaden.outrider.apply.haproxy.socket.ServerState;
+import org.bolabaden.outrider.config.registry.Section;
+import org.bolabaden.outrider.config.registry.ServiceName;
+import org.bolabaden.outrider.plan.Plan;
+import org.bolabaden.outrider.plan.ServicePlan;
+import org.bolabaden.outrider.support.observe.Event;
+import org.bolabaden.outrider.support.observe.EventSink;
+import org.bolabaden.outrider.support.observe.FaultTracker;
+
+/** Warns the operator where HAProxy differs from the plan: of a missing backend once, and of each drift. */
+final class HaproxyWarnings {
+    // A reload with an old file changes all settings at once, so the log names this many and counts the rest.
+    private static final int NAMED_DRIFTS = 20;
+
+    private final EventSink events;
+    private final Map<ServiceName, Long> missingSince = new HashMap<>();
+    private final FaultTracker<ServiceName> reportedMissing = new FaultTracker<>();
+
+    HaproxyWarnings(EventSink events) {
+        this.events = events;
+    }
+
+    /**
+     * Reports tcp services that HAProxy lacks.
+     *
+     * @param delivered the number of the last plan whose files are written and live, or cannot be: a backend that is
+     *     missing before may be about to come with them
+     */
+    void observe(Plan plan, ServerMapping mapping, long delivered) {
+        missingSince.keySet().retainAll(plan.services().keySet());
+        reportedMissing.retain(missingSince.keySet());
+        for (ServicePlan service : plan.services().values()) {
+            ServiceName name = service.service().name();
+            if (mapping.backends().containsKey(name) || service.service().isFollowed()) {
+                missingSince.remove(name);
+                reportedMissing.ends(name);
+            } else if (service.service().section() == Section.TCP
+                    && missingSince.computeIfAbsent(name, first -> plan.sequence()) <= delivered
+                    && reportedMissing.begins(name)) {
+                events.emit(Event.warn("haproxy_backend_missing")
+                        .service(name)
+                        .reason("HAProxy has no backend for the tcp service " + name + "; one named so, or be_" + name
+                                + ", is driven"));
+            }
+        }
+    }
+
+    void drift(List<Command> drifted, DesiredState desired, ActualState actual) {
+        Map<ServerRef, DesiredState.Server> servers = desired.byRef();
+        drifted.stream().limit(NAMED_DRIFTS).forEach(command -> {
+            ServerRef server = command.server();
+            Event event = Event.warn("haproxy_drift").reason(server + " was changed behind our back");
+            events.emit(server.in(
+                    changed(event, command, actual.server(server)),
+                    Optional.ofNullable(servers.get(server)).map(DesiredState.Server::backend)));
+        });
+        if (drifted.size() > NAMED_DRIFTS) {
+            events.emit(Event.warn("haproxy_drift").reason((drifted.size() - NAMED_DRIFTS) + " more settings drifted"));
+        }
+    }
+
+    /** Adds to the event the value that was found in HAProxy and the value that is planned. */
+    private static Event changed(Event event, Command command, Optional<ServerState> found) {
+        String admin = found.map(now -> now.admin().word()).orElse("");
+        String weight = "weight " + found.map(ServerState::weight).orElse(0);
+        String address = found.flatMap(ServerState::address)
+                        .map(InetAddress::getHostAddress)
+                        .orElse("unresolved") + ":"
+                + found.map(ServerState::port).orElse(0);
+        List<String> edge =
+                switch (command) {
+                    case Command.SetState set -> List.of(admin, set.admin().word());
+                    case Command.SetWeight set -> List.of(weight, "weight " + set.weight());
+                    case Command.SetFullWeight set -> List.of(weight, set.full() ? "weight 100%" : "weight 0%");
+                    case Command.SetAddress set ->
+                        List.of(address, set.address().getHostAddress() + ":" + set.port());
+                    case Command.EnableHealth _ -> List.of("check off", "check on");
+                    case Command.DisableHealth _ -> List.of("check on", "check off");
+                    case Command.EnableAgent _ -> List.of("agent-check off", "agent-check on");
+
+                    case Command.DeleteServer _ -> List.of("present", "absent");
+                    default -> List.of("absent", "present");
+                };
+        return event.change(found.isEmpty() ? "absent" : edge.getFirst(), edge.getLast());
+    }
+}

@@ -1,0 +1,280 @@
+package org.bolabaden.outrider.apply.haproxy.sync;
+
+import java.net.InetAddress;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.apply.haproxy.desired.DesiredState;
+import org.bolabaden.outrider.apply.haproxy.desired.ProxyChecks;
+import org.bolabaden.outrider.apply.haproxy.desired.ServerMapping;
+import org.bolabaden.outrider.apply.haproxy.desired.SinglePrimaryBackends;
+import org.bolabaden.outrider.apply.haproxy.socket.ActualState;
+import org.bolabaden.outrider.apply.haproxy.socket.Command;
+import org.bolabaden.outrider.apply.haproxy.socket.Command.AddServer;
+import org.bolabaden.outrider.apply.haproxy.socket.Command.CountSessions;
+import org.bolabaden.outrider.apply.haproxy.socket.Command.DeleteServer;
+import org.bolabaden.outrider.apply.haproxy.socket.Command.DisableHealth;
+import org.bolabaden.outrider.apply.haproxy.socket.Command.EnableHealth;
+import org.bolabaden.outrider.apply.haproxy.socket.Command.HealthUp;
+import org.bolabaden.outrider.apply.haproxy.socket.Command.SetAddress;
+import org.bolabaden.outrider.apply.haproxy.socket.Command.SetFullWeight;
+import org.bolabaden.outrider.apply.haproxy.socket.Command.SetState;
+import org.bolabaden.outrider.apply.haproxy.socket.Command.SetWeight;
+import org.bolabaden.outrider.apply.haproxy.socket.Command.ShutSessions;
+import org.bolabaden.outrider.apply.haproxy.socket.ProxyStats;
+import org.bolabaden.outrider.apply.haproxy.socket.ServerOptions;
+import org.bolabaden.outrider.apply.haproxy.socket.ServerRef;
+import org.bolabaden.outrider.apply.haproxy.socket.ServerState;
+import org.bolabaden.outrider.plan.ServerPlan.Admin;
+import org.bolabaden.outrider.plan.ServerPlan.Caveat;
+
+/**
+ * Computes the commands that bring HAProxy from its actual to its desired state; none if they are equal. Pure.
+ *
+ * <p>The order keeps every pool filled. Servers are added first. Then, pool by pool and in one line, servers come in
+ * before others go out ({@code new ready; old maint}). Deletions are last. A server that is no longer listed is drained
+ * first; {@link RemovedServers} says when it may be deleted. Single-primary pools come first, and a switch is sent with
+ * nothing in between: count the sessions, {@code new ready; old maint}, shut the old primary's sessions.
+ */
+final class ServerDiff {
+    private final ActualState actual;
+    private final ObservedLimits limits;
+
+    private final List<Command> add = new ArrayList<>();
+    private final List<Command> change = new ArrayList<>();
+    private final List<Command> delete = new ArrayList<>();
+
+    private ServerDiff(ActualState actual, ObservedLimits limits) {
+        this.actual = actual;
+        this.limits = limits;
+    }
+
+    static List<Command> difference(DesiredState desired, ActualState actual, ObservedLimits limits) {
+        ServerDiff diff = new ServerDiff(actual, limits);
+        desired.pools().stream().filter(DesiredState.Pool::exclusive).forEach(diff::exclusive);
+        desired.pools().stream().filter(pool -> !pool.exclusive()).forEach(diff::pool);
+        return Stream.of(diff.add, diff.change, diff.delete)
+                .flatMap(List::stream)
+                .toList();
+    }
+
+    /**
+     * A pool's commands, by the phase in which they are sent.
+     *
+     * @param prepare the commands that must precede any change of state
+     * @param in the commands that bring servers in
+     * @param out the commands that take servers out
+     * @param last the commands that can wait
+     */
+    private record Turns(List<Command> prepare, List<Command> in, List<Command> out, List<Command> last) {}
+
+    private void pool(DesiredState.Pool pool) {
+        Turns phases = new Turns(change, change, new ArrayList<>(), change);
+        servers(pool, phases);
+        change.addAll(phases.out);
+    }
+
+    private void exclusive(DesiredState.Pool pool) {
+        Turns phases = new Turns(new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
+        servers(pool, phases);
+        Set<ServerRef> offered = SinglePrimaryBackends.offered(pool.servers());
+        List<ServerRef> leaving = phases.out.stream()
+                .map(Command::server)
+                .filter(ref -> !offered.contains(ref))
+                .distinct()
+                .toList();
+        leaving.stream()
+                .map(ServerRef::backend)
+                .distinct()
+                .forEach(backend -> change.add(new CountSessions(first(leaving, backend))));
+        change.addAll(phases.prepare);
+        change.addAll(phases.in);
+        change.addAll(phases.out);
+        leaving.forEach(ref -> change.add(new ShutSessions(ref)));
+        change.addAll(phases.last);
+    }
+
+    private static ServerRef first(List<ServerRef> servers, String backend) {
+        return servers.stream()
+                .filter(ref -> ref.backend().equals(backend))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    private void servers(DesiredState.Pool pool, Turns phases) {
+        for (DesiredState.Server server : pool.servers()) {
+            Optional<ServerState> now = actual.server(server.ref());
+            if (now.isPresent()) {
+                change(server, now.get(), phases, pool);
+            } else {
+                server.address().ifPresent(address -> add(server, address, phases, pool));
+            }
+        }
+        for (ServerRef ref : pool.surplus()) {
+            actual.server(ref).ifPresent(now -> remove(now, phases.out, pool));
+        }
+    }
+
+    private void add(DesiredState.Server server, InetAddress address, Turns phases, DesiredState.Pool pool) {
+        add.add(new AddServer(
+                server.ref(), address, server.port(), server.initialWeight(), server.backup(), ServerOptions.PLAIN));
+        phases.prepare.add(new EnableHealth(server.ref()));
+        if (server.ready()) {
+            if (!server.weight().equals(server.initialWeight())) {
+                phases.prepare.add(new SetWeight(server.ref(), server.weight()));
+            }
+            if (pool.handWritten()) {
+                UserServerCommands.comeIn(server.ref(), phases.in);
+            } else {
+                phases.in.add(new SetState(server.ref(), Admin.READY));
+            }
+        } else if (server.admin() == Admin.DRAIN) {
+            phases.in.add(new SetState(server.ref(), Admin.DRAIN));
+        }
+    }
+
+    private void change(DesiredState.Server server, ServerState now, Turns phases, DesiredState.Pool pool) {
+        if (isListedAgain(server, now) && !pool.exclusive()) {
+            return;
+        }
+        if (!pool.handWritten() || mayMove(server, now)) {
+            server.address()
+                    .filter(address -> !now.address().equals(Optional.of(address)) || now.port() != server.port())
+                    .ifPresent(address -> phases.prepare.add(new SetAddress(server.ref(), address, server.port())));
+        }
+        // Checks are enabled only on servers that we added; an operator's "disable health" on other servers stands.
+        if (now.checkConfigured()
+                && !now.checkEnabled()
+                && ServerMapping.isOurs(server.ref().server())
+                && !pool.handWritten()) {
+            phases.prepare.add(new EnableHealth(server.ref()));
+        }
+        if (pool.handWritten() && !isRenderedPrimary(pool, now)) {
+            handWritten(server, now, phases, pool.exclusive());
+        } else if (server.ready()) {
+            ready(server, now, phases, pool);
+        } else if (now.admin() != server.admin()) {
+            phases.out.add(new SetState(server.ref(), server.admin()));
+        }
+    }
+
+    /**
+     * Returns true if a server that {@link #drain} drained for removal is back in the registry but not checked yet. It
+     * stays drained until its first check.
+     */
+    private static boolean isListedAgain(DesiredState.Server server, ServerState now) {
+        return server.is(Caveat.UNCHECKED)
+                && now.admin() == Admin.DRAIN
+                && now.checkConfigured()
+                && !now.checkEnabled();
+    }
+
+    /**
+     * Returns true if a hand-written server may get the registry's address. A server at another port takes its own
+     * route, such as a tunnel. An address that passes HAProxy's check stays, and none gives way to one that fails ours.
+     */
+    private boolean mayMove(DesiredState.Server server, ServerState now) {
+        if (now.port() != server.port()) {
+            return false;
+        }
+        if (limits.touched().isRendered(now.ref())
+                || limits.touched().userFiles().isOutriders(now.ref())) {
+            return true;
+        }
+        boolean passes = server.ready() && !server.is(Caveat.AS_IF_UP) && !server.is(Caveat.NEVER_PASSED);
+        return passes && (!now.checkEnabled() || now.operational() == 0);
+    }
+
+    /** Returns true if a user's template leaves it to Outrider alone to tell the primary from its replicas. */
+    private boolean isRenderedPrimary(DesiredState.Pool pool, ServerState now) {
+        return pool.exclusive()
+                && limits.touched().isRendered(now.ref())
+                && (!now.checkConfigured() || limits.onlyConnects().test(now));
+    }
+
+    private void handWritten(DesiredState.Server server, ServerState now, Turns phases, boolean exclusive) {
+        UserServerCommands handWritten = new UserServerCommands(limits, exclusive);
+        if (!server.ready()) {
+            handWritten.out(server, now, phases.out);
+            if (limits.touched().hasOurWeight(now)) {
+                if (exclusive && server.admin() == Admin.MAINT) {
+                    phases.last.add(new SetFullWeight(now.ref(), true));
+                } else if (!exclusive
+                        && now.weight() > 0
+                        && now.weight() != now.initialWeight()
+                        && !server.is(Caveat.UNCHECKED)) {
+                    // HAProxy's own check may bring it back among weights of another scale.
+                    phases.out.add(new SetFullWeight(now.ref(), true));
+                }
+            }
+            return;
+        }
+        ProxyStats row = actual.serverStats().get(now.ref());
+        handWritten.ready(server, now, row != null && ProxyChecks.passed(row), phases.in);
+        if (limits.touched().mayWeigh(now, server.weight().value())) {
+            weight(server, now).ifPresent(lowers(server, now) ? phases.out::add : phases.prepare::add);
+        }
+    }
+
+    private void ready(DesiredState.Server server, ServerState now, Turns phases, DesiredState.Pool pool) {
+        boolean comesIn = now.admin() != Admin.READY;
+        boolean goesOut = lowers(server, now) && !comesIn && !pool.exclusive();
+        weight(server, now).ifPresent(goesOut ? phases.out::add : phases.prepare::add);
+        if (comesIn) {
+            phases.in.add(new SetState(server.ref(), Admin.READY));
+        }
+        // Find out whether HAProxy's own check keeps the server down, so that it may need forcing up. That applies to
+        // ready and drained servers only: one that leaves maintenance starts as up.
+        boolean checkedDown =
+                now.checkedDown() || (now.admin() == Admin.DRAIN && now.operational() == 0 && now.checkConfigured());
+        if (checkedDown
+                && !pool.handWritten()
+                && !server.is(Caveat.AS_IF_UP)
+                && limits.mayForceUp().test(server.ref())) {
+            phases.last.add(new HealthUp(server.ref()));
+        }
+    }
+
+    private Optional<Command> weight(DesiredState.Server server, ServerState now) {
+        if (limits.fixedWeights().contains(server.ref().backend())) {
+            boolean full = server.weight().value() > 0;
+            return now.weight() == (full ? now.initialWeight() : 0)
+                    ? Optional.empty()
+                    : Optional.of(new SetFullWeight(server.ref(), full));
+        }
+        return now.weight() == server.weight().value()
+                ? Optional.empty()
+                : Optional.of(new SetWeight(server.ref(), server.weight()));
+    }
+
+    private static boolean lowers(DesiredState.Server server, ServerState now) {
+        return server.weight().value() < now.weight();
+    }
+
+    private void remove(ServerState now, List<Command> out, DesiredState.Pool pool) {
+        if (now.admin() == Admin.MAINT) {
+            delete.add(new DeleteServer(now.ref()));
+        } else if (pool.exclusive() || limits.drained().test(now.ref())) {
+            out.add(new SetState(now.ref(), Admin.MAINT));
+            if (!pool.exclusive()) {
+                out.add(new ShutSessions(now.ref()));
+            }
+            delete.add(new DeleteServer(now.ref()));
+        } else {
+            drain(now, out, pool);
+        }
+    }
+
+    private static void drain(ServerState now, List<Command> out, DesiredState.Pool pool) {
+        if (now.admin() != Admin.DRAIN) {
+            out.add(new SetState(now.ref(), Admin.DRAIN));
+        }
+        // Pause HAProxy's check of the draining server. A program that stops gracefully closes its port first, so the
+        // check would fail and HAProxy would cut the remaining sessions.
+        if (now.checkEnabled() && !pool.handWritten()) {
+            out.add(new DisableHealth(now.ref()));
+        }
+    }
+}

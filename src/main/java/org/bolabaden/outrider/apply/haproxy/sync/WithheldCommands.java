@@ -1,0 +1,104 @@
+package org.bolabaden.outrider.apply.haproxy.sync;
+
+import java.time.Instant;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.apply.haproxy.desired.DesiredState;
+import org.bolabaden.outrider.apply.haproxy.socket.ActualState;
+import org.bolabaden.outrider.apply.haproxy.socket.Command;
+import org.bolabaden.outrider.apply.haproxy.socket.ServerRef;
+import org.bolabaden.outrider.apply.haproxy.socket.ServerState;
+import org.bolabaden.outrider.config.registry.BackendId;
+import org.bolabaden.outrider.plan.Plan;
+import org.bolabaden.outrider.support.cause.Cause;
+import org.bolabaden.outrider.support.cause.CauseKind;
+import org.bolabaden.outrider.support.cause.Condition;
+import org.bolabaden.outrider.support.observe.Event;
+import org.bolabaden.outrider.support.observe.EventSink;
+
+/** Says what an observing Outrider would have sent to HAProxy. The applier's thread tells it, and any thread may ask. */
+public final class WithheldCommands {
+    private static final int MOST_KEPT = 10;
+
+    private final EventSink events;
+    private Set<List<Object>> open = Set.of();
+    private volatile List<String> latest = List.of();
+
+    WithheldCommands(EventSink events) {
+        this.events = events;
+    }
+
+    /** Takes the commands that are due. They stay due, so each kind is reported once for a server, until it is no longer needed. */
+    void take(List<Command> due, Comparison compared) {
+        Set<List<Object>> now = new HashSet<>();
+        Map<ServerRef, DesiredState.Server> servers =
+                due.isEmpty() ? Map.of() : compared.desired().byRef();
+        for (Command command : due) {
+            List<Object> kind = List.of(command.server(), command.getClass());
+            if (changesSomething(command, compared.actual()) && now.add(kind) && !open.contains(kind)) {
+                report(
+                        command,
+                        Optional.ofNullable(servers.get(command.server())).map(DesiredState.Server::backend),
+                        compared.plan());
+            }
+        }
+        open = now;
+    }
+
+    private static boolean changesSomething(Command command, ActualState actual) {
+        return switch (command) {
+            case Command.CountSessions _ -> false;
+            case Command.ShutSessions _ -> actual.sessions(command.server()) > 0;
+            case Command.HealthDown _ ->
+                actual.server(command.server()).filter(ServerState::serving).isPresent();
+            default -> true;
+        };
+    }
+
+    private void report(Command command, Optional<BackendId> backend, Plan plan) {
+        String why = backend.map(id -> plan.services().get(id.service())).stream()
+                .flatMap(service -> service.servers().stream())
+                .filter(server -> backend.equals(Optional.of(server.backend().id())))
+                .map(server -> " (" + server.reason() + ")")
+                .findFirst()
+                .orElse("");
+        String line = "Outrider would have " + words(command) + why;
+        events.emit(command.server()
+                .in(Event.info("haproxy_change_withheld"), backend)
+                .reason(line));
+        latest = Stream.concat(Stream.of(line), latest.stream())
+                .distinct()
+                .limit(MOST_KEPT)
+                .toList();
+    }
+
+    private static String words(Command command) {
+        return switch (command) {
+            case Command.HealthDown _ -> "taken " + command.server() + " out";
+            case Command.HealthUp _ -> "brought " + command.server() + " back";
+            case Command.SetWeight set -> "given " + command.server() + " the weight " + set.weight();
+            case Command.AddServer _ -> "added " + command.server();
+            default -> "sent '" + command.line() + "'";
+        };
+    }
+
+    /** Returns the note for the status, with the newest change first. */
+    public Cause note(Instant now) {
+        List<String> lines = latest;
+        return new Cause(
+                CauseKind.OBSERVING,
+                "",
+                Condition.WELL,
+                "Outrider only observes HAProxy",
+                lines.isEmpty() ? "it would have changed nothing so far" : "",
+                String.join("\n", lines),
+                "To let it steer, start it without --observe and haproxy.observe.",
+                now,
+                Cause.About.CONFIGURATION,
+                List.of());
+    }
+}

@@ -1,0 +1,125 @@
+package org.bolabaden.outrider.apply.haproxy.traffic;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.bolabaden.outrider.apply.haproxy.socket.RuntimeSocket;
+import org.bolabaden.outrider.apply.haproxy.socket.WorkerInfo;
+import org.bolabaden.outrider.apply.haproxy.sync.RuntimeApplier;
+import org.bolabaden.outrider.apply.haproxy.sync.SharedReading;
+import org.bolabaden.outrider.config.registry.BackendId;
+import org.bolabaden.outrider.config.registry.Stage;
+import org.bolabaden.outrider.support.observe.Cadence;
+import org.bolabaden.outrider.support.observe.Event;
+import org.bolabaden.outrider.support.observe.EventSink;
+import org.bolabaden.outrider.support.observe.ResponseCounts;
+import org.bolabaden.outrider.support.observe.Worker;
+
+/**
+ * Reads HAProxy's counters several times a second on its own thread, because clients' requests meet a fault before a
+ * check does. A sign of trouble only has the backend checked at once.
+ *
+ * <p>A reading costs HAProxy and us time that grows with the number of servers, so the pause is a hundred times as long
+ * as the quicker of the last two readings took, and at least 100 ms. Once no counter has moved for ten readings, it is
+ * at least half a second.
+ *
+ * <p>Each reading also tells which worker answers, which spares the {@link RuntimeApplier} its own question. The reading that is nearest
+ * to the applier's periodic pass is a {@link SharedReading}.
+ */
+public final class PassiveChecks implements Stage {
+    private static final long SHORTEST_PAUSE = Duration.ofMillis(100).toNanos();
+    private static final long IDLE_PAUSE = Duration.ofMillis(500).toNanos();
+    private static final int IDLE_READINGS = 10;
+    private static final long LONGEST_PAUSE = Duration.ofSeconds(2).toNanos();
+    private static final int SHARE = 100;
+    private static final Duration LONGEST_TURN = Duration.ofMinutes(1);
+    private static final Duration LAST_READING = Duration.ofSeconds(2);
+
+    private final CounterReader reader;
+    private final RuntimeApplier applier;
+    private final TrafficListener listener;
+    private final ServerResponses responses;
+    private final PassiveCheckLimit limit = new PassiveCheckLimit();
+    private final Worker worker;
+    private Map<String, ServerCounters> before = Map.of();
+    private int unmoved;
+    private long pause = SHORTEST_PAUSE;
+    private long tookBefore = Long.MAX_VALUE;
+
+    /**
+     * Creates the watcher of HAProxy's counters; {@link #start()} begins the work.
+     *
+     * @param applier knows whether HAProxy answers, and which backend each server stands for
+     */
+    public PassiveChecks(RuntimeSocket socket, RuntimeApplier applier, TrafficListener listener, EventSink events) {
+        this.reader = new CounterReader(socket);
+        this.applier = applier;
+        this.listener = listener;
+        this.responses = new ServerResponses(listener);
+        this.worker = new Worker(
+                "haproxy-passive-checks",
+                LONGEST_TURN,
+                Duration.ofNanos(LONGEST_PAUSE),
+                LAST_READING,
+                this::turn,
+                bug -> events.emit(Event.error("haproxy_traffic_fault").reason(bug.toString())));
+    }
+
+    private Duration turn() {
+        long began = System.nanoTime();
+        Map<String, ServerCounters> earlier = before;
+        Optional<WorkerInfo> answering = Optional.empty();
+        try {
+            answering = look(began);
+        } catch (IOException gone) {
+            applier.workerWatch().failed(gone);
+            // The applier reports the outage. The old counters are dropped, since the next worker starts its own.
+            before = Map.of();
+        }
+        long took = System.nanoTime() - began;
+        responses.read(earlier, before, applier.reading().bound(), Instant.now().minusNanos(took));
+        unmoved = before.equals(earlier) ? Math.min(unmoved + 1, IDLE_READINGS) : 0;
+        // One reading that meets a garbage collection would otherwise make the applier ask for the worker itself.
+        long quicker = Math.min(took, tookBefore);
+        tookBefore = took;
+        pause = Math.clamp(quicker * SHARE, unmoved < IDLE_READINGS ? SHORTEST_PAUSE : IDLE_PAUSE, LONGEST_PAUSE);
+        applier.workerWatch().saw(pause <= IDLE_PAUSE ? answering : Optional.empty());
+        return pause == IDLE_PAUSE ? Cadence.pause(Duration.ofNanos(pause)) : Duration.ofNanos(pause);
+    }
+
+    private Optional<WorkerInfo> look(long now) throws IOException {
+        Map<String, BackendId> bound = applier.reading().bound();
+        if (bound.isEmpty()) {
+            before = Map.of();
+            return Optional.empty();
+        }
+        Map<String, ServerCounters> earlier = before;
+        Optional<SharedReading.Order> order = applier.sharedReading().dueBy(now + pause / 2);
+        before = order.isPresent() ? reader.readFor(order.get()) : reader.read(bound.keySet());
+        before.forEach((server, counters) -> {
+            ServerCounters then = earlier.get(server);
+            BackendId backend = bound.get(server);
+            if (then != null && backend != null) {
+                limit.worthACheck(backend, then, counters, now)
+                        .ifPresent(signal -> listener.suspected(backend, signal));
+            }
+        });
+        limit.forget(now);
+        return reader.worker();
+    }
+
+    /**
+     * Returns the last response counts of the backends that have had HTTP requests, if there is a reading. Thread-safe.
+     */
+    public Optional<Map<BackendId, ResponseCounts>> responses() {
+        return responses.counts();
+    }
+
+    @Override
+    public List<Worker> workers() {
+        return List.of(worker);
+    }
+}

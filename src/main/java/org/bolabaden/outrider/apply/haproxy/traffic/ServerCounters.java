@@ -1,0 +1,81 @@
+package org.bolabaden.outrider.apply.haproxy.traffic;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.bolabaden.outrider.apply.haproxy.socket.ProxyStats;
+import org.bolabaden.outrider.apply.haproxy.socket.TableRow;
+import org.bolabaden.outrider.apply.haproxy.socket.UnreadableReplyException;
+import org.bolabaden.outrider.config.registry.HopNames;
+import org.bolabaden.outrider.support.observe.ResponseCounts;
+
+/**
+ * The counters of one server that tell how traffic fares there, as its worker has counted them since it started.
+ *
+ * @param sessions open now
+ * @param sessionsTotal since the start
+ * @param bytesIn received from clients for it
+ * @param bytesOut received from it for clients
+ * @param connectErrors connection attempts that failed, those that were repeated included
+ * @param responseErrors responses that broke off or did not come within HAProxy's own timeout. For the PROXY hop
+ *     answers of 5xx count too: the owner's Traefik answers 502 where a plain backend would refuse the connection
+ * @param inRotation false if the server is drained, in maintenance or without weight
+ * @param responses what became of its HTTP requests; none in mode tcp
+ */
+public record ServerCounters(
+        long sessions,
+        long sessionsTotal,
+        long bytesIn,
+        long bytesOut,
+        long connectErrors,
+        long responseErrors,
+        boolean inRotation,
+        ResponseCounts responses,
+        SlidingMean time) {
+    /** The command that asks for the statistics of the servers (type 4) of all proxies. */
+    static final String QUESTION = "show stat -1 4 -1";
+
+    /** Reads the servers' rows of a table of statistics, by {@code backend/server}. */
+    public static Map<String, ServerCounters> parse(List<String> answer) throws UnreadableReplyException {
+        TableRow row = TableRow.before(
+                answer, ',', "pxname", "svname", "scur", "stot", "bin", "bout", "econ", "eresp", "wretr");
+        Map<String, ServerCounters> counters = new HashMap<>();
+        while (row.next()) {
+            if (row.has("wretr") && row.number("type") != ProxyStats.BACKEND_ROW) {
+                counters.put(row.text("pxname") + "/" + row.text("svname"), of(row));
+            }
+        }
+        return counters;
+    }
+
+    static ServerCounters of(TableRow row) {
+        String status = row.text("status");
+        boolean http = row.number("stot") > 0 && row.text("mode").equals("http");
+        return new ServerCounters(
+                row.number("scur"),
+                row.number("stot"),
+                row.number("bin"),
+                row.number("bout"),
+                row.number("econ") + row.number("wretr"),
+                row.number("eresp") + (HopNames.isOne(row.text("pxname")) ? row.number("hrsp_5xx") : 0),
+                !status.startsWith("DRAIN")
+                        && !status.startsWith("MAINT")
+                        && !row.text("weight").equals("0"),
+                http ? responses(row) : ResponseCounts.NONE,
+                http
+                        ? new SlidingMean(row.number("req_tot"), row.number("hrsp_4xx"), row.number("rtime"))
+                        : SlidingMean.NONE);
+    }
+
+    /**
+     * Reads a server's response counts. HAProxy counts status codes when the headers arrive, and each attempt to
+     * connect as a session.
+     */
+    private static ResponseCounts responses(TableRow row) {
+        long answered =
+                row.number("hrsp_1xx") + row.number("hrsp_2xx") + row.number("hrsp_3xx") + row.number("hrsp_4xx");
+        long failed = row.number("hrsp_5xx") + row.number("eresp") + row.number("econ");
+        return new ResponseCounts(
+                answered, failed, 0, row.number("stot") - answered - failed - row.number("hrsp_other"));
+    }
+}

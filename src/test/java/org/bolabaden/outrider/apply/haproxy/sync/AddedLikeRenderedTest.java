@@ -1,0 +1,70 @@
+package org.bolabaden.outrider.apply.haproxy.sync;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import org.bolabaden.outrider.apply.haproxy.RenderedHaproxy;
+import org.bolabaden.outrider.apply.haproxy.desired.ConfiguredServers;
+import org.bolabaden.outrider.apply.render.engine.Renderer;
+import org.bolabaden.outrider.apply.render.model.TemplateModelBuilder;
+import org.bolabaden.outrider.config.registry.Backend;
+import org.bolabaden.outrider.config.registry.NodeSettings;
+import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
+import org.bolabaden.outrider.plan.Plan;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** A server that is added at run time has what the built-in templates write for it a moment later. */
+@Tag("slow")
+class AddedLikeRenderedTest {
+    @TempDir
+    private Path directory;
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "builtin:haproxy-tcp  | tcp  | web          | {host: 10.0.0.1, port: 80}          | {host: 10.0.0.2, port: 80}",
+                "builtin:haproxy-http | http | www.site.org | {host: 10.0.0.1, port: 80}          | {host: 10.0.0.2, port: 80}",
+                "builtin:haproxy-http | http | www.site.org | {url: 'https://www.a.example.org'}  | {url: 'https://www.b.example.org'}",
+            })
+    void hasAllThatItsLineHas(String template, String section, String service, String there, String added)
+            throws Exception {
+        Map<String, Backend> registered = new HashMap<>();
+        ConfiguredServers before = rendered(template, section, service, there, registered);
+        ConfiguredServers after = rendered(template, section, service, there + ", " + added, registered);
+        ConfiguredServers.Line line = after.servers().getLast();
+        assertThat(before.has(line.name())).isFalse();
+
+        Backend backend = Objects.requireNonNull(registered.get(line.name()));
+        assertThat(new NewServerOptions(before, true, registered, backend, line.host()).reach())
+                .isEqualTo(new ServerReach.LikeNeighbours(line.options()));
+        assertThat(line.options().toString()).contains("observe layer4", "on-marked-down shutdown-sessions");
+    }
+
+    private ConfiguredServers rendered(
+            String template, String section, String service, String backends, Map<String, Backend> registered)
+            throws Exception {
+        String port = section.equals("tcp") ? "port: 6000, " : "";
+        Files.writeString(directory.resolve("watcher.yaml"), "node: node9\n");
+        Files.writeString(
+                directory.resolve("services.yaml"),
+                "version: 1\n%s:\n  %s: {%sbackends: [%s]}\n".formatted(section, service, port, backends));
+        ConfigurationDirectory files = new ConfigurationDirectory(directory, Map.of());
+        NodeSettings settings = files.settings();
+        Plan plan = RenderedHaproxy.plan(files.registry(settings));
+        plan.services()
+                .values()
+                .forEach(one -> one.service()
+                        .backends()
+                        .forEach(backend -> registered.put(backend.id().serverName(), backend)));
+        String text = new Renderer().render(template, TemplateModelBuilder.of("1", "v", settings, plan, true));
+        return Objects.requireNonNull(ConfiguredServers.byBackend(text).get(service));
+    }
+}

@@ -1,0 +1,119 @@
+package org.bolabaden.outrider.apply.haproxy.sync;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import org.awaitility.Awaitility;
+import org.awaitility.core.ThrowingRunnable;
+import org.bolabaden.outrider.apply.haproxy.HaproxyProcess;
+import org.bolabaden.outrider.apply.haproxy.desired.ConfigurationFiles;
+import org.bolabaden.outrider.apply.haproxy.socket.RuntimeSocket;
+import org.bolabaden.outrider.apply.haproxy.socket.Ticker;
+import org.bolabaden.outrider.plan.Plan;
+import org.bolabaden.outrider.support.observe.Event;
+import org.bolabaden.outrider.support.observe.EventSink;
+
+/** A real HAProxy and an applier that drives it, whose events are recorded. Closing stops both. */
+public final class DrivenHaproxy implements AutoCloseable {
+    public final HaproxyProcess haproxy;
+    public final RuntimeApplier applier;
+    final List<Event> events = new CopyOnWriteArrayList<>();
+    final List<Long> applied = new CopyOnWriteArrayList<>();
+    final AtomicInteger drifts = new AtomicInteger();
+    private final AtomicLong skipped = new AtomicLong();
+
+    public DrivenHaproxy(HaproxyProcess haproxy) {
+        this(haproxy, found -> 0);
+    }
+
+    DrivenHaproxy(HaproxyProcess haproxy, RuntimeApplier.FirstMeeting meeting) {
+        this(haproxy, meeting, false);
+    }
+
+    DrivenHaproxy(HaproxyProcess haproxy, RuntimeApplier.FirstMeeting meeting, boolean upgraded) {
+        this.haproxy = haproxy;
+        ApplierListener listener = new ApplierListener() {
+            @Override
+            public void applied(long sequence, Duration sinceCause, int commands) {
+                applied.add(sequence);
+            }
+
+            @Override
+            public void drift(int settings) {
+                drifts.addAndGet(settings);
+            }
+        };
+        EarlierChanges earlier = new EarlierChanges(Optional.empty(), upgraded, false);
+        applier = applier(haproxy.runtime(), earlier, events::add, listener, meeting, new Ticker() {
+            @Override
+            public long nanos() {
+                return System.nanoTime() + skipped.get();
+            }
+
+            @Override
+            public void rest(long nanos) {
+                Ticker.SYSTEM.rest(nanos);
+            }
+        });
+        applier.start();
+    }
+
+    /** Returns an applier that reads no haproxy.cfg, and does not follow up on sessions after a switch. */
+    public static RuntimeApplier applier(
+            RuntimeSocket socket, EventSink events, ApplierListener listener, RuntimeApplier.FirstMeeting meeting) {
+        return applier(socket, EarlierChanges.NONE, events, listener, meeting, Ticker.SYSTEM);
+    }
+
+    static RuntimeApplier applier(
+            RuntimeSocket socket,
+            EarlierChanges earlier,
+            EventSink events,
+            ApplierListener listener,
+            RuntimeApplier.FirstMeeting meeting,
+            Ticker ticks) {
+        return new RuntimeApplier(
+                socket,
+                new ConfigurationFiles(Optional.empty(), List.of()),
+                earlier,
+                events,
+                listener,
+                meeting,
+                SinglePrimaryListener.NONE,
+                ticks);
+    }
+
+    /** Moves the applier's clock forward. */
+    void skip(Duration time) {
+        skipped.addAndGet(time.toNanos());
+        applier.look();
+    }
+
+    /** Submits the plan, and waits until the applier reports it as applied. */
+    public void apply(Plan plan) {
+        applier.submit(plan);
+        eventually(() -> assertThat(applied).contains(plan.sequence()));
+    }
+
+    /** The names of the events, in their order. */
+    List<String> names() {
+        return events.stream().map(Event::name).toList();
+    }
+
+    public static void eventually(ThrowingRunnable assertion) {
+        Awaitility.await()
+                .atMost(Duration.ofSeconds(30))
+                .pollInterval(Duration.ofMillis(10))
+                .untilAsserted(assertion);
+    }
+
+    @Override
+    public void close() {
+        applier.close();
+        haproxy.close();
+    }
+}

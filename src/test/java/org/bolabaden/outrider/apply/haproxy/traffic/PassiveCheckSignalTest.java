@@ -1,0 +1,130 @@
+package org.bolabaden.outrider.apply.haproxy.traffic;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.bolabaden.outrider.apply.haproxy.socket.UnreadableReplyException;
+import org.bolabaden.outrider.config.registry.BackendId;
+import org.bolabaden.outrider.config.registry.ServiceName;
+import org.bolabaden.outrider.support.names.Endpoint;
+import org.bolabaden.outrider.support.observe.ResponseCounts;
+import org.junit.jupiter.api.Test;
+
+class PassiveCheckSignalTest {
+    private static final BackendId BACKEND = new BackendId(new ServiceName("a"), new Endpoint("h", 1));
+    private static final ServerCounters BEFORE =
+            new ServerCounters(2, 10, 1_000, 5_000, 3, 4, true, ResponseCounts.NONE, SlidingMean.NONE);
+
+    @Test
+    void risingConnectionErrorsTriggerACheck() {
+        assertThat(PassiveCheckSignal.between(
+                        BEFORE,
+                        new ServerCounters(2, 11, 1_100, 5_500, 4, 4, true, ResponseCounts.NONE, SlidingMean.NONE)))
+                .contains(PassiveCheckSignal.CONNECT_ERRORS);
+    }
+
+    @Test
+    void risingResponseErrorsTriggerACheck() {
+        assertThat(PassiveCheckSignal.between(
+                        BEFORE,
+                        new ServerCounters(2, 11, 1_100, 5_500, 3, 5, true, ResponseCounts.NONE, SlidingMean.NONE)))
+                .contains(PassiveCheckSignal.RESPONSE_ERRORS);
+    }
+
+    @Test
+    void requestsWithoutAByteInReturnAreAStall() {
+        assertThat(PassiveCheckSignal.between(
+                        BEFORE,
+                        new ServerCounters(4, 12, 1_200, 5_000, 3, 4, true, ResponseCounts.NONE, SlidingMean.NONE)))
+                .contains(PassiveCheckSignal.STALL);
+    }
+
+    @Test
+    void answeredTrafficTriggersNoCheck() {
+        assertThat(PassiveCheckSignal.between(
+                        BEFORE,
+                        new ServerCounters(4, 12, 1_200, 5_001, 3, 4, true, ResponseCounts.NONE, SlidingMean.NONE)))
+                .isEmpty();
+    }
+
+    @Test
+    void aRequestThatHasOnlyJustComeTriggersNoCheck() {
+        ServerCounters idle =
+                new ServerCounters(0, 10, 1_000, 5_000, 3, 4, true, ResponseCounts.NONE, SlidingMean.NONE);
+
+        assertThat(PassiveCheckSignal.between(
+                        idle,
+                        new ServerCounters(1, 11, 1_100, 5_000, 3, 4, true, ResponseCounts.NONE, SlidingMean.NONE)))
+                .isEmpty();
+    }
+
+    @Test
+    void idleSessionsTriggerNoCheck() {
+        assertThat(PassiveCheckSignal.between(BEFORE, BEFORE)).isEmpty();
+    }
+
+    @Test
+    void anotherWorkerBeginsAnew() {
+        assertThat(PassiveCheckSignal.between(
+                        BEFORE, new ServerCounters(1, 1, 10, 0, 9, 9, true, ResponseCounts.NONE, SlidingMean.NONE)))
+                .isEqualTo(Optional.empty());
+    }
+
+    @Test
+    void countersAreReadByTheirNamesFromTheFirstColumns() throws UnreadableReplyException {
+        String answer = """
+                # pxname,svname,qcur,qmax,scur,smax,slim,stot,bin,bout,dreq,dresp,ereq,econ,eresp,wretr,wredis,last_chk
+                web,a:1,0,0,2,3,,10,1000,5000,,0,,1,4,2,0,"Layer7, ok"
+                web,short
+                """;
+
+        assertThat(ServerCounters.parse(answer.lines().toList())).isEqualTo(Map.of("web/a:1", BEFORE));
+    }
+
+    @Test
+    void anAnswerThatIsNotHaproxysIsRefused() {
+        assertThatThrownBy(() -> ServerCounters.parse(List.of("Unknown command")))
+                .isInstanceOf(UnreadableReplyException.class);
+    }
+
+    @Test
+    void aServerThatKeepsTriggeringChecksIsCheckedEverMoreRarely() {
+        PassiveCheckLimit suspicions = new PassiveCheckLimit();
+        int asked = 0;
+        for (long now = 0;
+                now < Duration.ofMinutes(1).toNanos();
+                now += Duration.ofMillis(100).toNanos()) {
+            asked += suspicions.admits(BACKEND, now) ? 1 : 0;
+        }
+        assertThat(asked).isBetween(8, 11);
+    }
+
+    @Test
+    void aServerThatWentOutOfRotationIsAskedAtOnceAtItsNextFault() {
+        PassiveCheckLimit suspicions = new PassiveCheckLimit();
+        ServerCounters failing =
+                new ServerCounters(2, 11, 1_100, 5_500, 4, 4, true, ResponseCounts.NONE, SlidingMean.NONE);
+        ServerCounters out =
+                new ServerCounters(2, 11, 1_100, 5_500, 4, 4, false, ResponseCounts.NONE, SlidingMean.NONE);
+        assertThat(suspicions.worthACheck(BACKEND, BEFORE, failing, 0)).isPresent();
+        assertThat(suspicions.worthACheck(BACKEND, BEFORE, failing, 1)).isEmpty();
+
+        suspicions.worthACheck(BACKEND, failing, out, 2);
+
+        assertThat(suspicions.worthACheck(BACKEND, BEFORE, failing, 3)).isPresent();
+    }
+
+    @Test
+    void halfAMinuteWithoutATriggerClearsTheRecord() {
+        PassiveCheckLimit suspicions = new PassiveCheckLimit();
+        assertThat(suspicions.admits(BACKEND, 0)).isTrue();
+        assertThat(suspicions.admits(BACKEND, 1)).isFalse();
+        long later = Duration.ofSeconds(31).toNanos();
+        suspicions.forget(later);
+        assertThat(suspicions.admits(BACKEND, later)).isTrue();
+    }
+}

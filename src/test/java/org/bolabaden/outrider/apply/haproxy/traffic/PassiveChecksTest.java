@@ -1,0 +1,188 @@
+package org.bolabaden.outrider.apply.haproxy.traffic;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.IntStream;
+import org.awaitility.Awaitility;
+import org.bolabaden.outrider.apply.haproxy.EchoServer;
+import org.bolabaden.outrider.apply.haproxy.HaproxyProcess;
+import org.bolabaden.outrider.apply.haproxy.HaproxyVersion;
+import org.bolabaden.outrider.apply.haproxy.PatientSocket;
+import org.bolabaden.outrider.apply.haproxy.Plans;
+import org.bolabaden.outrider.apply.haproxy.socket.ActualState;
+import org.bolabaden.outrider.apply.haproxy.socket.RuntimeSocket;
+import org.bolabaden.outrider.apply.haproxy.sync.ApplierListener;
+import org.bolabaden.outrider.apply.haproxy.sync.DrivenHaproxy;
+import org.bolabaden.outrider.apply.haproxy.sync.RuntimeApplier;
+import org.bolabaden.outrider.apply.haproxy.sync.SharedReading;
+import org.bolabaden.outrider.config.registry.BackendId;
+import org.bolabaden.outrider.config.registry.EdgeScheme;
+import org.bolabaden.outrider.config.registry.HopNames;
+import org.bolabaden.outrider.config.registry.ServiceName;
+import org.bolabaden.outrider.support.process.FreePorts;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+@Tag("slow")
+class PassiveChecksTest {
+    private static final String WEB = "web";
+
+    private final Map<BackendId, PassiveCheckSignal> suspected = new ConcurrentHashMap<>();
+    private final List<AutoCloseable> open = new ArrayList<>();
+    private HaproxyProcess haproxy;
+
+    @AfterEach
+    void stop() throws Exception {
+        for (AutoCloseable one : open.reversed()) {
+            one.close();
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void requestsThatHangAreNoticedBeforeAnyTimeout(HaproxyVersion version) throws IOException {
+        ServerSocket silent = opened(new ServerSocket(0, 50, InetAddress.getLoopbackAddress()));
+        watch(version, silent.getLocalPort());
+
+        Awaitility.await().atMost(Duration.ofSeconds(30)).until(() -> {
+            opened(new Socket(InetAddress.getLoopbackAddress(), haproxy.port("in")))
+                    .getOutputStream()
+                    .write("GET / HTTP/1.0\r\n\r\n".getBytes(US_ASCII));
+            return suspected.containsValue(PassiveCheckSignal.STALL);
+        });
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void refusedConnectionsAreNoticed(HaproxyVersion version) throws IOException {
+        ServerSocket gone = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
+        gone.close();
+        watch(version, gone.getLocalPort());
+
+        Awaitility.await().atMost(Duration.ofSeconds(30)).until(() -> {
+            opened(new Socket(InetAddress.getLoopbackAddress(), haproxy.port("in")));
+            return suspected.containsValue(PassiveCheckSignal.CONNECT_ERRORS);
+        });
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = "V2_6")
+    void trafficThatIsAnsweredRaisesNoSuspicion(HaproxyVersion version) throws IOException {
+        EchoServer echo = opened(new EchoServer("echo"));
+        watch(version, echo.port());
+
+        for (int i = 0; i < 200; i++) {
+            try (Socket client = new Socket(InetAddress.getLoopbackAddress(), haproxy.port("in"))) {
+                client.getOutputStream().write("GET / HTTP/1.0\r\n\r\n".getBytes(US_ASCII));
+                assertThat(new String(client.getInputStream().readAllBytes(), US_ASCII))
+                        .contains("200");
+            }
+        }
+
+        assertThat(suspected).isEmpty();
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void onlyOnTheHopAnAnswerOf502ToAPostCountsAsAnError(HaproxyVersion version) throws Exception {
+        String hop = HopNames.ofPool(new ServiceName("shop"), EdgeScheme.HTTPS);
+        int owner = FreePorts.next();
+        List<String> pool = List.of("mode http", "server owner 127.0.0.1:" + owner);
+        haproxy = opened(HaproxyProcess.of(version)
+                .section(
+                        "frontend owner",
+                        List.of("mode http", "bind 127.0.0.1:" + owner, "http-request return status 502"))
+                .httpFrontend("hop", hop)
+                .httpFrontend("plain", WEB)
+                .section("backend " + hop, pool)
+                .section("backend " + WEB, pool)
+                .start());
+
+        for (String frontend : List.of("hop", "plain")) {
+            try (Socket client = new Socket(InetAddress.getLoopbackAddress(), haproxy.port(frontend))) {
+                client.getOutputStream().write("POST / HTTP/1.0\r\nContent-Length: 0\r\n\r\n".getBytes(US_ASCII));
+                assertThat(new String(client.getInputStream().readAllBytes(), US_ASCII))
+                        .contains("502");
+            }
+        }
+
+        Awaitility.await()
+                .untilAsserted(() -> assertThat(counters().get(hop + "/owner").responseErrors())
+                        .isOne());
+        assertThat(counters().get(WEB + "/owner").responseErrors()).isZero();
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void ofManyServersOnlyThoseWithTrafficAreReadAgain(HaproxyVersion version) throws Exception {
+        EchoServer echo = opened(new EchoServer("echo"));
+        String[] quiet = IntStream.rangeClosed(0, SharedReading.FEW_SERVERS)
+                .mapToObj(number -> "server s" + number + " 127.0.0.1:1")
+                .toArray(String[]::new);
+        haproxy = opened(HaproxyProcess.of(version)
+                .frontend("in", WEB)
+                .backend("quiet", quiet)
+                .backend(WEB, "server echo 127.0.0.1:" + echo.port())
+                .start());
+        CounterReader reader = new CounterReader(new RuntimeSocket(haproxy.socket(), Duration.ofSeconds(30)));
+        Set<String> servers = counters().keySet();
+        ServerCounters first = reader.read(servers).get("quiet/s0");
+
+        try (Socket client = new Socket(InetAddress.getLoopbackAddress(), haproxy.port("in"))) {
+            client.getOutputStream().write("GET / HTTP/1.0\r\n\r\n".getBytes(US_ASCII));
+            assertThat(new String(client.getInputStream().readAllBytes(), US_ASCII))
+                    .contains("200");
+        }
+
+        Awaitility.await().untilAsserted(() -> assertThat(reader.read(servers)).isEqualTo(counters()));
+        assertThat(reader.read(servers).get(WEB + "/echo").sessionsTotal()).isOne();
+        assertThat(reader.read(servers).get("quiet/s0")).isSameAs(first);
+
+        SharedReading shared = new SharedReading(() -> {});
+        shared.order(0);
+        SharedReading.Order order = shared.dueBy(0).orElseThrow();
+        Awaitility.await().untilAsserted(() -> assertThat(reader.readFor(order)).isEqualTo(counters()));
+        assertThat(ActualState.of(shared.collect().orElseThrow().tables()).servers())
+                .hasSize(servers.size());
+    }
+
+    private Map<String, ServerCounters> counters() throws IOException {
+        return ServerCounters.parse(PatientSocket.ask(haproxy.socket(), ServerCounters.QUESTION)
+                .lines()
+                .toList());
+    }
+
+    private void watch(HaproxyVersion version, int port) {
+        haproxy = opened(HaproxyProcess.of(version)
+                .frontend("in", WEB)
+                .backend(WEB, "retries 0", "server 127.0.0.1:" + port + " 127.0.0.1:" + port)
+                .start());
+        RuntimeApplier applier =
+                opened(DrivenHaproxy.applier(haproxy.runtime(), event -> {}, ApplierListener.NONE, found -> 0));
+        PassiveChecks watch = opened(new PassiveChecks(haproxy.runtime(), applier, suspected::put, event -> {}));
+        applier.submit(Plans.service(WEB).ready("127.0.0.1", port).plan(1));
+        applier.start();
+        watch.start();
+        Awaitility.await()
+                .atMost(Duration.ofSeconds(30))
+                .until(() -> !applier.reading().bound().isEmpty());
+    }
+
+    private <T extends AutoCloseable> T opened(T one) {
+        open.add(one);
+        return one;
+    }
+}
